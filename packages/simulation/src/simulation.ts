@@ -236,6 +236,7 @@ class Simulation {
       epoch: this.#plan.epoch,
       createEngine: this.#engine(environment, adversary !== undefined),
       options: this.#plan.options,
+      isRaft: this.#options.isRaft === true,
       companion: this.#options.companion ?? 'simple',
       isLedgerHasty: plant?.isLedgerHasty ?? false,
       isSyncCredulous: plant?.isSyncCredulous ?? false,

@@ -164,7 +164,8 @@ export class Effects {
   #isByHashes({ proposal, isAgain }: Effect<'propose'>, { committee }: PbftState): boolean {
     const { options, host, isBcosTsPeer } = this.#init
     if (options.isPrepareByHashes) return !isAgain || isLarge(proposal.block)
-    const reads = (id: NodeId): boolean => !host.network.isConnected(id) || isBcosTsPeer(id)
+    const reads = (id: NodeId): boolean =>
+      id === host.self || !host.network.isConnected(id) || isBcosTsPeer(id)
     return isLarge(proposal.block) && committee.workingIds.every(reads)
   }
 

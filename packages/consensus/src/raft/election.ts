@@ -102,10 +102,11 @@ function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
   return isUpToDate(state, request) ? VoteFlag.firstVote : VoteFlag.outdated
 }
 
+/** A node stays with its leader, or with the candidate that has its vote, as long as it hears that node. */
 function isLoyal(state: RaftState, candidate: number, nowMs: number): boolean {
   if (state.role === 'leader') return true
-  const { leader, leaderAtMs } = state
-  return leader !== undefined && leader !== candidate && nowMs - leaderAtMs < LOYALTY_MS
+  const chosen = state.leader ?? state.votedFor
+  return chosen !== undefined && chosen !== candidate && nowMs - state.leaderAtMs < LOYALTY_MS
 }
 
 /**
@@ -128,7 +129,7 @@ function vote(draft: RaftDraft, request: VoteRequest): number {
   const isSameTerm = term === state.term
   if (isSameTerm && state.votedFor !== undefined) {
     if (state.votedFor !== candidate) return VoteFlag.discarded
-    if (state.leader === undefined) follow(draft, undefined)
+    if (state.leader === undefined) awaitCandidate(draft)
     return VoteFlag.granted
   }
   // This node has followed a leader of this term, which counts as a vote for it.
@@ -138,8 +139,13 @@ function vote(draft: RaftDraft, request: VoteRequest): number {
     return VoteFlag.outdated
   }
   enterTerm(draft, term, candidate)
-  follow(draft, undefined)
+  awaitCandidate(draft)
   return VoteFlag.granted
+}
+
+function awaitCandidate(draft: RaftDraft): void {
+  follow(draft, undefined)
+  update(draft, { leaderAtMs: draft.nowMs })
 }
 
 export function onVoteResponse(draft: RaftDraft, from: number, response: VoteResponse): void {

@@ -54,7 +54,7 @@ export interface RaftState extends DurableRaft {
   readonly head: Head
   readonly role: RaftRole
   readonly leader: number | undefined
-  /** Time of the leader's last message. */
+  /** Time of the last message of the leader, or of the candidate that has this node's vote. */
   readonly leaderAtMs: number
   readonly lastLeaderTerm: number
   /** Election timeout. For a leader or candidate: when it must have answers of a majority. */

@@ -126,7 +126,10 @@ function onResumed(draft: RaftDraft, afterMs: number): void {
   const freshMs = isRepeating(state)
     ? nowMs + majorityTimeoutMs(state)
     : electionDeadlineMs(state, draft)
-  update(draft, { deadlineMs: Math.min(state.deadlineMs + afterMs, freshMs) })
+  update(draft, {
+    deadlineMs: Math.min(state.deadlineMs + afterMs, freshMs),
+    leaderAtMs: Math.min(state.leaderAtMs + afterMs, nowMs),
+  })
 }
 
 function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {

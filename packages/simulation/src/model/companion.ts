@@ -33,6 +33,8 @@ export interface CompanionInit {
   readonly chain: ModelChain
   readonly network: ModelNetwork
   readonly groupId: number
+  /** A Raft group uses no tree, and trusts its sealers. @default false */
+  readonly isRaft?: boolean | undefined
   readonly machines: number
   /** Node ids of all machines. */
   readonly nodeIds: readonly NodeId[]

@@ -28,6 +28,8 @@ export interface ModelNodeInit {
   readonly groupId?: number
   /** Default `simple`. */
   readonly companion?: CompanionKind
+  /** Sets the synchronisation up for Raft. */
+  readonly isRaft?: boolean
   readonly options?: Partial<PbftOptions>
   readonly isLedgerHasty?: boolean
   readonly isSyncCredulous?: boolean
@@ -87,6 +89,7 @@ export class ModelNode {
       chain: this.chain,
       network: this.#network,
       groupId,
+      isRaft: init.isRaft,
       machines: identities.length,
       nodeIds: identities.map(({ nodeId }) => nodeId),
       logger: init.logger ?? silentLogger,

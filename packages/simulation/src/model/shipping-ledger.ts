@@ -24,7 +24,7 @@ export class ShippingLedger implements Companion {
   readonly #committer: BlockCommitter
 
   constructor(init: CompanionInit) {
-    const { environment, suite, chain, network, groupId, logger } = init
+    const { environment, suite, chain, network, groupId, logger, isRaft = false } = init
     const { clock, timers, prng } = environment
     const shared = { suite, chain, clock, timers, logger }
     this.pool = createTxPool({ chainId: CHAIN_ID, groupId, shares: {} }, shared)
@@ -38,7 +38,12 @@ export class ShippingLedger implements Companion {
     this.blockClock = createGroupClock({ clock, self: network.self, sealers })
     this.sync = createSynchronizer(
       // Every node that commits here can prove it, so no block is accepted without evidence.
-      { groupId, blocks: { undecidedWaitMs: Infinity } },
+      {
+        groupId,
+        trustsSealers: isRaft,
+        blocks: { undecidedWaitMs: Infinity, isStatusByTree: !isRaft },
+        transactions: { isByTree: !isRaft },
+      },
       {
         ...shared,
         executor: { execute: (block) => init.execute(block) },

@@ -85,6 +85,8 @@ export class Clients {
       if (status !== TransactionStatus.gasOverflow || !isHonest(machine)) return
       checkers[group]?.fail(machine, 'progress: an ordinary transaction was dropped for its work')
     })
+    if (isTaken === false && this.#init.companion === 'shipping')
+      this.#dropped.add(transaction.hashText)
     if (node === undefined || isTaken !== true || !isHonest(machine)) return
     this.#accepted[group]?.push({ transaction, node })
   }

@@ -55,6 +55,7 @@ export class Episodes {
   /** Runs one episode. All machines run and have all blocks before it, and after it. */
   async run(): Promise<void> {
     const { prng, clients } = this.#init
+    await this.#catchUp([])
     clients.isPaused = prng.chance(0.5)
     const episode = prng.pick([this.#restart, this.#restart, this.#transfer, this.#stallDisks])
     await episode.call(this)
@@ -139,8 +140,9 @@ export class Episodes {
     await this.#pass(1)
     const values = this.#submit(sizes)
     const boundMs = progressBoundMs(site, sum(sizes)) + liarsMs
+    // Dishonest members send with the key of the clients, which a node may then pause.
     const isMined = ({ hashText }: Transaction): boolean =>
-      checker.isMined(hashText, Infinity) || clients.isDropped(hashText)
+      checker.isMined(hashText, Infinity) || (liarsMs > 0 && clients.isDropped(hashText))
     if (await this.#until(() => values.every(isMined), boundMs)) return
     const running = `${cluster.up().length} of ${cluster.size} nodes run`
     const seconds = (boundMs / 1000).toFixed(1)
@@ -148,14 +150,16 @@ export class Episodes {
   }
 
   async #catchUp(sizes: readonly number[]): Promise<void> {
-    const { cluster, site, checker, honest, liarsMs } = this.#init
+    const { cluster, site, checker, clients, honest, liarsMs } = this.#init
+    // A node whose disk is slower than the load would never catch up.
+    clients.isPaused = true
     cluster.startAll()
-    const height = checker.height()
-    const lagging = (): number | undefined => honest.find((one) => this.#heightOf(one) < height)
-    const missed = height - Math.min(...honest.map((one) => this.#heightOf(one)))
+    const lagging = (): number | undefined =>
+      honest.find((one) => this.#heightOf(one) < checker.height())
+    const missed = checker.height() - Math.min(...honest.map((one) => this.#heightOf(one)))
     const boundMs = CATCH_UP_MS + liarsMs + progressBoundMs(site, sum(sizes)) * (1 + missed / 8)
     if (await this.#until(() => lagging() === undefined, boundMs)) return
-    checker.fail(lagging() ?? 0, `progress: it does not catch up with block ${height}`)
+    checker.fail(lagging() ?? 0, `progress: it does not catch up with block ${checker.height()}`)
   }
 
   #heightOf(machine: number): number {

@@ -30,6 +30,7 @@ const EPISODES_IN_A_ROUND = 2
 const BLOCKS_AFTER_FAULTS = 2
 const FAULTS_MS = { min: 20_000, max: 90_000 }
 const CALM_MS = { min: 0, max: 8000 }
+const TRACED_KILOBYTES_MIN = 10
 const HOUR_MS = 3_600_000
 const STARTING_MS = 5000
 
@@ -138,7 +139,9 @@ class GroupRun {
     this.#cluster.network.watch(({ from, to, message: { group, message } }) => {
       if (this.#cluster.isTracing) {
         const where = this.#checkers.length > 1 ? ` g${group + 1}` : ''
-        this.#cluster.trace(`n${from} → n${to}${where} ${describeMessage(message)}`)
+        const kilobytes = Math.round(bytesOf({ group, message }) / 1000)
+        const size = kilobytes < TRACED_KILOBYTES_MIN ? '' : `, ${kilobytes} kB`
+        this.#cluster.trace(`n${from} → n${to}${where} ${describeMessage(message)}${size}`)
       }
       this.#noteClock(from)
       this.#checkers[group]?.onSent(from, message)
@@ -329,6 +332,7 @@ class GroupRun {
       ...this.#membershipOf(sealers),
       groupId,
       companion: this.#roles.companion,
+      isRaft: engine.name === 'raft',
       logger: this.#logger(index, group),
       isLedgerHasty: plant?.isLedgerHasty ?? false,
       isSyncCredulous: plant?.isSyncCredulous ?? false,

@@ -78,6 +78,8 @@ const RECOVERY_COST = 4
  * lead for long.
  */
 const REMIND_MS = 5000
+/** A later bundle may be due before the one for which the timer was set. */
+const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
 /** Refusals that are not permanent. */
@@ -101,6 +103,10 @@ export interface GossipHost
 }
 
 type Happening = EventWithout<GossipEvent, 'moment'>
+
+function bytesOf(transactions: readonly Transaction[]): number {
+  return transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
+}
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
@@ -391,7 +397,8 @@ export class GossipDriver {
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
       else if (!PASSING.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
     }
-    this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree })
+    const bytes = bytesOf(transactions)
+    this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
   }
 
   #remind(): void {
@@ -434,7 +441,8 @@ export class GossipDriver {
     this.#cancelGathering = undefined
     const gathered = this.#gathered
     this.#gathered = []
-    this.#submit({ type: 'submitted', hashes: gathered.map(({ hashText }) => hashText) })
+    const hashes = gathered.map(({ hashText }) => hashText)
+    this.#submit({ type: 'submitted', hashes, bytes: bytesOf(gathered) })
     // Signers that are unknown now stay unknown.
     for (const transaction of gathered) transaction.dropSigner()
   }
@@ -459,7 +467,8 @@ export class GossipDriver {
     const dueMs = nextDueMs(this.#state)
     if (dueMs === undefined) return
     const { clock, timers } = this.#host
-    this.#cancelTick ??= timers.after(Math.max(1, dueMs - clock.nowMs()), () => {
+    const delayMs = Math.min(Math.max(1, dueMs - clock.nowMs()), TICK_MAX_MS)
+    this.#cancelTick ??= timers.after(delayMs, () => {
       this.#cancelTick = undefined
       this.#submit({ type: 'tick' })
     })

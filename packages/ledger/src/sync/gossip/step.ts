@@ -22,6 +22,8 @@ const MENTION_DELAY_MS = 50
  * an announcement that overtook it would have them sent twice. Many are mined by then and need none.
  */
 const CONNECTED_DELAY_MS = 1000
+/** That delay grows by the time that the transactions need on a narrow link, at this rate. */
+const NARROW_BYTES_PER_MS = 100
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
 /** Share of the reachable consensus nodes that receive an announcement. */
@@ -46,6 +48,11 @@ interface Bundle {
   readonly dueMs: number
 }
 
+interface Arrival extends Omit<Bundle, 'dueMs'> {
+  readonly isByTree?: boolean
+  readonly bytes?: number
+}
+
 interface Request {
   readonly hashes: ReadonlySet<HashText>
   readonly untilMs: number
@@ -62,7 +69,7 @@ export type GossipEvent = { readonly moment: Moment } & (
   | { readonly type: 'tick' }
   | { readonly type: 'view'; readonly view: GroupView }
   /** Transactions that clients of this node added to the pool. */
-  | { readonly type: 'submitted'; readonly hashes: readonly HashText[] }
+  | { readonly type: 'submitted'; readonly hashes: readonly HashText[]; readonly bytes?: number }
   /** A packet with transactions that this node does not have. `startIndex` is set when it travels along the tree. */
   | { readonly type: 'packet'; readonly from: NodeId; readonly startIndex: number | undefined }
   /** Transactions of a peer that entered the pool, and the nodes that have them. */
@@ -74,6 +81,8 @@ export type GossipEvent = { readonly moment: Moment } & (
       readonly isBacklog?: boolean
       /** They travel along the tree. */
       readonly isByTree?: boolean
+      /** The size of the transactions. */
+      readonly bytes?: number
     }
   /** Transactions that have been in the pool for long. The current leader may not have them. */
   | { readonly type: 'waiting'; readonly hashes: readonly HashText[] }
@@ -127,7 +136,7 @@ export function stepGossip(state: GossipState, event: GossipEvent): GossipTransi
     case 'view':
       return onView(state, event.view, moment)
     case 'submitted':
-      return onSubmitted(state, event.hashes, moment)
+      return onSubmitted(state, event, moment)
     case 'imported':
       return stay(event.isBacklog === true ? state : mentionLater(state, event, moment))
     case 'packet':
@@ -144,22 +153,26 @@ const stay = (state: GossipState): GossipTransition => ({ state, effects: [] })
 /** Nodes outside of the group send no transactions. */
 function mentionLater(
   state: GossipState,
-  { hashes, holders, isByTree = false }: Omit<Bundle, 'dueMs'> & { readonly isByTree?: boolean },
+  { hashes, holders, isByTree = false, bytes = 0 }: Arrival,
   { nowMs }: Moment,
 ): GossipState {
   if (!isMember(state.view) || hashes.length === 0) return state
   const { consensusNodes, connected, self } = state.view
   const reachesAll = consensusNodes.every((id) => id === self || connected.has(id))
-  const dueMs = isByTree && reachesAll ? sharedDueMs(state, nowMs) : nowMs + MENTION_DELAY_MS
+  const dueMs =
+    isByTree && reachesAll
+      ? sharedDueMs(state, nowMs + bytes / NARROW_BYTES_PER_MS)
+      : nowMs + MENTION_DELAY_MS
   const fresh = rounds(hashes).map((round) => ({ hashes: round, holders, dueMs }))
   // Announcements are optional. The oldest are dropped when there are too many.
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
 }
 
-/** Joins an announcement that is at least half the delay away, so that many small packets cause few messages. */
-function sharedDueMs({ bundles }: GossipState, nowMs: number): number {
-  const lastMs = bundles.at(-1)?.dueMs ?? nowMs
-  return lastMs - nowMs >= CONNECTED_DELAY_MS / 2 ? lastMs : nowMs + CONNECTED_DELAY_MS
+/** Joins an announcement that is half the delay or all of it away, so that many small packets cause few messages. */
+function sharedDueMs({ bundles }: GossipState, fromMs: number): number {
+  const lastMs = bundles.at(-1)?.dueMs ?? fromMs
+  const isNear = lastMs - fromMs >= CONNECTED_DELAY_MS / 2 && lastMs - fromMs <= CONNECTED_DELAY_MS
+  return isNear ? lastMs : fromMs + CONNECTED_DELAY_MS
 }
 
 function rounds(hashes: readonly HashText[]): readonly (readonly HashText[])[] {
@@ -235,7 +248,7 @@ function onTick(state: GossipState, moment: Moment): GossipTransition {
 /** Sends complete transactions to the first nodes of the tree, or to all sealers. An announcement follows. */
 function onSubmitted(
   state: GossipState,
-  hashes: readonly HashText[],
+  { hashes, bytes = 0 }: Extract<GossipEvent, { type: 'submitted' }>,
   moment: Moment,
 ): GossipTransition {
   const { view, options } = state
@@ -249,7 +262,7 @@ function onSubmitted(
       ? []
       : rounds(hashes).map((round) => ({ type: 'send', to, hashes: round, startIndex }))
   return {
-    state: mentionLater(state, { hashes, holders: to, isByTree: options.isByTree }, moment),
+    state: mentionLater(state, { hashes, holders: to, isByTree: options.isByTree, bytes }, moment),
     effects,
   }
 }
@@ -275,12 +288,14 @@ function mentions(
   )
 }
 
-/** Announces to random sealers. Those that have the transactions ignore it. */
+/** Announces to random sealers. Those that have the transactions ignore it. The first announcement is not overtaken. */
 function remind(
-  { view, options }: GossipState,
-  hashes: readonly HashText[],
+  { view, options, bundles }: GossipState,
+  waiting: readonly HashText[],
   { dice }: Moment,
 ): readonly GossipEffect[] {
+  const unannounced = new Set(bundles.flatMap((bundle) => bundle.hashes))
+  const hashes = waiting.filter((hash) => !unannounced.has(hash))
   if (!isMember(view) || hashes.length === 0) return []
   return shuffled(reachable(view), dice)
     .slice(0, options.mentionsMax)
