@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, isBcosError, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
-import type { BlockHeader, NodeId } from '@bcos-ts/protocol'
+import type { NodeId } from '@bcos-ts/protocol'
 import type { Attendance } from '../attendance.ts'
 import { HostFailedError } from '../errors.ts'
 import { prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
@@ -56,7 +56,6 @@ export interface EffectsInit {
 
 export class Effects {
   readonly #init: EffectsInit
-  readonly #repeatedTo = new WeakMap<BlockHeader, Set<number>>()
   #sequence: number
   #keyReportMs = -Infinity
 
@@ -139,7 +138,8 @@ export class Effects {
     const { hash } = proposal
     const isEmptyBlock = isEmpty(proposal)
     const isByHashes = !isEmptyBlock && this.#isByHashes(effect, state)
-    if (!isByHashes && !this.#maySendWhole(effect)) return undefined
+    // The first copy of a large proposal may still be under way.
+    if (!isByHashes && effect.to !== undefined && isLarge(proposal.block)) return undefined
     const packetType = isByHashes ? PbftPacketType.prepareWithHashes : PbftPacketType.packet
     const bond = prepareBinding(hash, host.suite)
     const body = signer.sign({ height, view, index: state.committee.self, hash, bond })
@@ -161,21 +161,13 @@ export class Effects {
   }
 
   /** Nodes of this implementation read hashes whatever their own option says. */
-  #isByHashes({ proposal, isAgain }: Effect<'propose'>, { committee }: PbftState): boolean {
+  #isByHashes({ proposal, isAgain, to }: Effect<'propose'>, { committee }: PbftState): boolean {
     const { options, host, isBcosTsPeer } = this.#init
     if (options.isPrepareByHashes) return !isAgain || isLarge(proposal.block)
     const reads = (id: NodeId): boolean =>
       id === host.self || !host.network.isConnected(id) || isBcosTsPeer(id)
-    return isLarge(proposal.block) && committee.workingIds.every(reads)
-  }
-
-  /** The first copy of a large proposal may still be under way, so each sealer gets at most one more. */
-  #maySendWhole({ proposal, to }: Effect<'propose'>): boolean {
-    if (to === undefined || !isLarge(proposal.block)) return true
-    const repeatedTo = this.#repeatedTo.get(proposal.header) ?? new Set()
-    if (repeatedTo.has(to)) return false
-    this.#repeatedTo.set(proposal.header, repeatedTo.add(to))
-    return true
+    const receivers = to === undefined ? committee.workingIds : committee.sealers.slice(to, to + 1)
+    return isLarge(proposal.block) && receivers.every(reads)
   }
 
   /**

@@ -82,6 +82,8 @@ export class MissingTransactions {
   /** Throws a typed error for malformed bytes. Ignores everything after an invalid transaction. */
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
+    // Only the answer to a further request can follow, and its bytes would show it.
+    if (this.#answerDueMs.has(from)) this.#answerDueMs.set(from, 0)
     const wanted = new Map<HashText, Transaction>()
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
       const decoded = decodeAnyTransaction(raw, suite)

@@ -94,7 +94,7 @@ export function onVoteRequest(draft: RaftDraft, from: number, request: VoteReque
 
 /** Returns the vote without casting it. */
 function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
-  if (isLoyal(state, request.candidate, nowMs)) return VoteFlag.leaderKnown
+  if (isLoyal(state, request, nowMs)) return VoteFlag.leaderKnown
   if (request.term < state.term) return VoteFlag.rejected
   if (request.term === state.term && state.votedFor !== request.candidate) {
     return state.votedFor === undefined ? VoteFlag.rejected : VoteFlag.discarded
@@ -102,10 +102,10 @@ function judge({ state, nowMs }: RaftDraft, request: VoteRequest): number {
   return isUpToDate(state, request) ? VoteFlag.firstVote : VoteFlag.outdated
 }
 
-/** A node stays with its leader, or with the candidate that has its vote, as long as it hears that node. */
-function isLoyal(state: RaftState, candidate: number, nowMs: number): boolean {
+/** A node stays with its leader as long as it hears it. It supports no trial against the candidate that has its vote either. */
+function isLoyal(state: RaftState, { candidate, isTrial }: VoteRequest, nowMs: number): boolean {
   if (state.role === 'leader') return true
-  const chosen = state.leader ?? state.votedFor
+  const chosen = state.leader ?? (isTrial ? state.votedFor : undefined)
   return chosen !== undefined && chosen !== candidate && nowMs - state.leaderAtMs < LOYALTY_MS
 }
 
@@ -124,7 +124,7 @@ function isUpToDate(
 function vote(draft: RaftDraft, request: VoteRequest): number {
   const { state } = draft
   const { term, candidate } = request
-  if (isLoyal(state, candidate, draft.nowMs)) return VoteFlag.leaderKnown
+  if (isLoyal(state, request, draft.nowMs)) return VoteFlag.leaderKnown
   if (term < state.term) return VoteFlag.rejected
   const isSameTerm = term === state.term
   if (isSameTerm && state.votedFor !== undefined) {

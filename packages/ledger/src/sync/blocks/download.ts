@@ -16,7 +16,7 @@ import {
   SHARD_BLOCKS_MAX,
   SHARDS_MAX,
 } from './state.ts'
-import { avoid, type Source } from './trust.ts'
+import { avoid, credibleBlock, type Source } from './trust.ts'
 
 /** Time limit of a request. */
 const ANSWER_MS = 6400
@@ -117,11 +117,13 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
+  // A peer that claims blocks which do not exist must not lengthen the wait for real ones.
+  const isReal = over.some(({ first }) => first <= credibleBlock(state, nowMs).number)
   let next: BlockSyncState = {
     ...state,
     shards: state.shards.filter((shard) => !over.includes(shard)),
     lapsed: [...state.lapsed, ...over].slice(-LAPSED_MAX),
-    unanswered: state.unanswered + 1,
+    unanswered: state.unanswered + (isReal ? 1 : 0),
     shardBlocks: Math.max(1, Math.floor(state.shardBlocks / 2)),
   }
   for (const shard of over) {

@@ -150,7 +150,7 @@ export interface BlockSyncState {
   readonly removed: ReadonlyMap<NodeId, ChainPoint>
   readonly shards: readonly Shard[]
   readonly lapsed: readonly Shard[]
-  /** Expired requests since the last received block. */
+  /** Expired requests since the last received or committed block. */
   readonly unanswered: number
   readonly queue: ReadonlyMap<number, BlockCandidate>
   readonly queueBytes: number

@@ -173,6 +173,7 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     proofs: new Map(),
     undecided: undefined,
     behindSinceMs: undefined,
+    unanswered: 0,
     isStatusDue: true,
   }
 }
