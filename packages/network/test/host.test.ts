@@ -386,3 +386,21 @@ describe('a hostile peer', () => {
     expect(a.isConnected(idOf(0))).toBe(false)
   })
 })
+
+it('tells a peer whose message is still arriving from one that has stopped', async () => {
+  const net = new TestNetwork()
+  const a = net.node({ number: 0, peers: [] })
+  await a.start()
+  const slow = await stranger(net, 7, 0)
+  slow.open({ onData: () => {}, onClose: () => {} })
+  const frame = encodeFrame({ ...message('x'.repeat(300)), seq: 1 }, { isCompressing: false })
+  const isReceivingAfter = async (piece: Uint8Array, ms: number): Promise<boolean> => {
+    slow.write(piece)
+    await net.time.pass(ms)
+    return a.isReceiving(idOf(7))
+  }
+  expect(await isReceivingAfter(frame.subarray(0, 100), 1000)).toBe(true)
+  expect(await isReceivingAfter(frame.subarray(100, 200), 3000)).toBe(false)
+  expect(await isReceivingAfter(frame.subarray(200, 250), 100)).toBe(true)
+  expect(await isReceivingAfter(frame.subarray(250), 100)).toBe(false)
+})

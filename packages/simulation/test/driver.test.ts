@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/consensus'
 import { encodeHashedProposal, newestRecord, PEER_MESSAGES_MAX } from '@bcos-ts/consensus/wire'
 import { decodeTransaction } from '@bcos-ts/protocol'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'
 import { envelopeOf } from '../src/model/trace.ts'
 import { Puppets } from './puppets.ts'
@@ -246,6 +247,37 @@ describe('missing transactions', () => {
     await group.pass(50)
     expect(group.votes()).toEqual(['sign 0'])
   })
+
+  it.each([
+    ['is silent', false, 3, 10],
+    ['sends slowly for ever', true, 30, 60],
+  ])(
+    'are asked of a later leader when the first %s, but not at once',
+    async (_, isReceiving, leastSeconds, mostSeconds) => {
+      const group = await puppets({
+        alterHost: (host) => ({
+          ...host,
+          network: forwarding(host.network, { isReceiving: () => isReceiving }),
+        }),
+      })
+      const transaction = group.transaction()
+      group.prepare(LEADER, group.proposal(LEADER, [transaction]), { isByHashes: true })
+      const requests = (): number =>
+        group.others().flatMap((to) => group.payloads(PbftPacketType.requestTransactions, to))
+          .length
+      let seconds = 0
+      for (let view = 2; requests() < 2 && seconds < 100; view += 4) {
+        await group.pass(2000)
+        seconds += 2
+        for (const index of group.others()) group.viewChange(index, view)
+        await group.pass(50)
+        group.prepare(2, group.proposal(2, [transaction]), { isByHashes: true, view })
+        await group.pass(50)
+      }
+      expect(seconds).toBeGreaterThan(leastSeconds)
+      expect(seconds).toBeLessThan(mostSeconds)
+    },
+  )
 
   it('are not asked for when gossip brings them', async () => {
     const group = await puppets()

@@ -1,5 +1,6 @@
 /**
- * Runs seeds from the command line, or replays one with a readable trace:
+ * Runs seeds from the command line, or replays one with a readable trace. A seed has two runs: one with dense faults and
+ * changes of the sealers, and one at a site with its narrow links, slow disks and idle times.
  *
  *     pnpm --filter @bcos-ts/simulation seeds 1000        seeds 1 to 1000
  *     pnpm --filter @bcos-ts/simulation seeds 1000 5001   seeds 5001 to 6000
@@ -9,7 +10,9 @@
  */
 import { argv, exit, stdout } from 'node:process'
 import { runSeeds } from '@bcos-ts/testing/simulator'
+import { runGroups } from '../src/run/group-run.ts'
 import { simulate } from '../src/simulation.ts'
+import { checkSite, siteRun } from './sites.ts'
 
 const write = (line: string): void => void stdout.write(`${line}\n`)
 const [first = '100', second = '1', engine = 'pbft', dataBytes = '4'] = argv.slice(2)
@@ -22,6 +25,8 @@ if (first === '--trace') {
   const result = await simulate({ seed: Number(second), isTracing: true, ...kind })
   for (const line of result.trace) write(line)
   write(result.violation?.message ?? `agreed on ${result.height} blocks, nothing wrong`)
+  const atSite = await runGroups({ ...siteRun(engine, Number(second)), onTrace: write })
+  write(atSite.violation?.message ?? `agreed on ${atSite.blocks} blocks at a site, nothing wrong`)
 } else {
   const report = await runSeeds({
     first: Number(second),
@@ -30,6 +35,7 @@ if (first === '--trace') {
     run: async (seed) => {
       const { violation } = await simulate({ seed, ...kind })
       if (violation !== undefined) throw violation
+      await checkSite(siteRun(engine, seed))
     },
   })
   exit(report.failures.length === 0 ? 0 : 1)

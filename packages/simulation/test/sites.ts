@@ -1,6 +1,7 @@
 import { Prng } from '@bcos-ts/testing/simulator'
 import { ENGINES } from '../src/engines.ts'
 import { FAULT_MIXES } from '../src/run/fault-mixes.ts'
+import { runGroups } from '../src/run/group-run.ts'
 import type { RunOptions } from '../src/run/options.ts'
 
 const SIZES = { pbft: [4, 4, 4, 5, 7], rpbft: [4, 5, 5, 7], raft: [3, 3, 4, 5] } as const
@@ -20,4 +21,10 @@ export function siteRun(engineName: string, seed: number): RunOptions {
     hours: 0.002,
     hasSite: true,
   }
+}
+
+/** Throws the violation of a run. */
+export async function checkSite(options: RunOptions): Promise<void> {
+  const { violation } = await runGroups(options)
+  if (violation !== undefined) throw new Error(`at a site, ${violation.message}`)
 }

@@ -30,6 +30,10 @@ export function addSimulate({ program, terminal, clock, action }: CommandContext
       'random',
     )
     .option('-f, --faults <mix>', FAULT_MIXES.map(({ name }) => name).join(', '), 'mixed')
+    .option(
+      '--site <kind>',
+      'random: narrow links, distances, slow disks, idle times and large values; none (default: random with mixed faults and a rate up to 20)',
+    )
     .option('--hours <count>', 'simulated hours of each seed', '0.1')
     .option('-r, --rate <count>', 'transactions per second in each group', '1')
     .option('-e, --engine <name>', ENGINES.map(({ name }) => name).join(', '), 'pbft')

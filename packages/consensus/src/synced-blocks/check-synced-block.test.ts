@@ -61,7 +61,9 @@ describe('a block that came by synchronisation (protocol/pbft §8)', () => {
     }
     expect(of({ sealerList: sealers.slice(1) })).toMatch(/list of sealers/)
     expect(of({ sealer: 4n })).toMatch(/sealer 4/)
-    expect(of({ sealer: 2n ** 256n - 1n })).toMatch(/not a working one/)
+    expect(of({ sealer: 2n ** 256n - 2n })).toMatch(/not a working one/)
+    // Only the signatures decide on a block that names no sealer.
+    expect(of({ sealer: 2n ** 256n - 1n })).toMatch(/0 valid signatures/)
   })
 
   it('must have the hash it comes with, and no more transactions than allowed', () => {

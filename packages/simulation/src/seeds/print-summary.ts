@@ -41,9 +41,9 @@ export function printSummary(
 }
 
 function replayLine(options: SimulateOptions, seed: number): string {
-  const { nodes, groups, adversaries, faults, hours, rate, engine } = options
+  const { nodes, groups, adversaries, faults, hours, rate, engine, site } = options
   return (
     `bcos-ts simulate --trace ${seed} --nodes ${nodes} --groups ${groups} --adversaries ${adversaries} ` +
-    `--faults ${faults} --hours ${hours} --rate ${rate} --engine ${engine}`
+    `--faults ${faults} --hours ${hours} --rate ${rate} --engine ${engine}${site === undefined ? '' : ` --site ${site}`}`
   )
 }

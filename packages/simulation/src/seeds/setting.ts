@@ -12,6 +12,7 @@ export interface SimulateOptions {
   readonly groups: string
   readonly adversaries: string
   readonly faults: string
+  readonly site?: string
   readonly hours: string
   readonly rate: string
   readonly engine: string
@@ -31,6 +32,8 @@ const GROUPS_MAX = 16
 const HOURS_MAX = 10_000
 const RATE_MAX = 1000
 const JOBS_MAX = 256
+/** The narrowest links and the slowest disks of a site cannot carry many more transactions. */
+const SITE_RATE_MAX = 20
 
 /** Checks and converts the options. Throws `CLI_USAGE`. */
 export function settingOf(options: SimulateOptions): Setting {
@@ -47,10 +50,17 @@ export function settingOf(options: SimulateOptions): Setting {
     groups: wholeNumber('--groups', options.groups, { max: GROUPS_MAX }),
     adversaries: adversariesOf(options.adversaries),
     faults,
+    hasSite: hasSite(options),
     engine,
     hours: decimal('--hours', options.hours, HOURS_MAX),
     transactionsPerSecond: decimal('--rate', options.rate, RATE_MAX),
   }
+}
+
+function hasSite({ site, faults, rate }: SimulateOptions): boolean {
+  if (site === undefined) return faults === 'mixed' && Number(rate) <= SITE_RATE_MAX
+  if (site === 'random' || site === 'none') return site === 'random'
+  throw new UsageError('--site', `there is no ${site}; give random or none`)
 }
 
 function adversariesOf(text: string): readonly AdversaryKind[] | 'random' {

@@ -1,0 +1,69 @@
+import { type PbftHost, raftStep, step } from '@bcos-ts/consensus'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
+import { describe, expect, it } from 'vitest'
+import { raftOn } from '../src/model/other-engines.ts'
+import { runGroups } from '../src/run/group-run.ts'
+import type { RunOptions } from '../src/run/options.ts'
+import { checkSite, siteRun } from './sites.ts'
+
+const seedsFrom = (first: number, count: number): number[] =>
+  Array.from({ length: count }, (_, i) => first + i)
+
+describe.each(['pbft', 'rpbft', 'raft'])('%s at a site', (engine) => {
+  it.each(seedsFrom(1, 3))('makes progress and sends values once, seed %i', (seed) =>
+    checkSite(siteRun(engine, seed)),
+  )
+
+  it.each(seedsFrom(4, 40))(
+    'makes progress and sends values once, seed %i',
+    { tags: 'long' },
+    (seed) => checkSite(siteRun(engine, seed)),
+  )
+})
+
+const withoutProof: typeof step = (state, event) => {
+  const next = step(state, event)
+  const effects = next.effects.map((effect) =>
+    effect.type === 'sendViewChange' ? { ...effect, withProof: false } : effect,
+  )
+  return { ...next, effects }
+}
+
+const blockInEveryHeartbeat: typeof raftStep = (state, event) => {
+  const next = raftStep(state, event)
+  const entryTo = state.committee.working.filter((index) => index !== state.committee.self)
+  const effects = next.effects.map((effect) =>
+    effect.type === 'sendHeartbeat' ? { ...effect, entryTo } : effect,
+  )
+  return { ...next, effects }
+}
+
+const deafToParts = (host: PbftHost): PbftHost => ({
+  ...host,
+  network: forwarding(host.network, { isReceiving: () => false }),
+})
+
+const MISTAKES: readonly (readonly [string, string, (run: RunOptions) => Partial<RunOptions>])[] = [
+  ['a view that nobody proves', 'pbft', () => ({ plant: { step: withoutProof } })],
+  [
+    'a block in every heartbeat',
+    'raft',
+    ({ engine }) => ({
+      engine: {
+        ...engine,
+        create: (host, prng, options) =>
+          raftOn(host, prng, { options, step: blockInEveryHeartbeat }),
+      },
+    }),
+  ],
+  ['a slow leader that counts as dead', 'raft', () => ({ plant: { alterHost: deafToParts } })],
+]
+
+it.each(MISTAKES)('finds %s', { tags: 'long' }, async (_, engine, plant) => {
+  let invariant: string | undefined
+  for (let seed = 1; seed <= 100 && invariant === undefined; seed++) {
+    const run = { ...siteRun(engine, seed), adversaries: [] }
+    invariant = (await runGroups({ ...run, ...plant(run) })).violation?.invariant
+  }
+  expect(invariant).toMatch(/^(progress|copies)$/)
+})
