@@ -57,7 +57,7 @@ it('proves the view of its last vote after a restart, when all others have forgo
   expect(group.votes()).toContain(`sign ${VIEW}`)
   group.cluster.crash(1)
   group.sent.length = 0
-  await group.start()
+  group.cluster.start(1)
   await group.pass(500)
   const requests = group
     .payloads(PbftPacketType.packet, 3)

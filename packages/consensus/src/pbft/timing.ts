@@ -28,6 +28,8 @@ const REPEAT_MS = 1000
 export const HEARD_EVERY_MS = 500
 /** Time limit for a leader without a connection to this node to propose. */
 const ABSENT_TIMEOUT_MS = 500
+/** Time limit for a view whose proposal this node has refused. */
+const REFUSED_TIMEOUT_MS = 500
 /**
  * A leader counts as absent when no message of it, forwarded or not, has arrived for this time. Every sealer sends a
  * message each second, even in an idle group.
@@ -43,18 +45,22 @@ export function viewDeadlineMs(state: PbftState): number {
   return Math.min(presentDeadlineMs(state), absentDeadlineMs(state))
 }
 
+/** Whether the view has had all its time. Only that shows that the timeouts may be too short. */
+export function isTimeUsedUp(state: PbftState, nowMs: number): boolean {
+  return state.round?.stage !== 'failed' && nowMs >= presentDeadlineMs(state)
+}
+
 /**
  * When an absent leader has used up its time. Applies only while a quorum is connected: without one no view can be
  * entered, and asking for higher ones is useless.
  */
 function absentDeadlineMs(state: PbftState): number {
-  const { committee, round, links, heardAtMs, changeCycle } = state
+  const { committee, round, links, heardAtMs } = state
   const leader = leaderOf(committee, state.view, state.head.number)
   if (round !== undefined || state.isLeaderFailed || leader === committee.self) return Infinity
   if (links.get(leader)?.isUp !== false || !isQuorumReachable(state)) return Infinity
-  const timeoutMs = stretched(ABSENT_TIMEOUT_MS, changeCycle)
   const silentMs = (heardAtMs.get(leader) ?? -Infinity) + SILENT_AFTER_MS
-  return Math.max(state.lastConsensusMs + timeoutMs, silentMs)
+  return Math.max(state.lastConsensusMs + ABSENT_TIMEOUT_MS, silentMs)
 }
 
 /** Whether this node and its connected sealers form a quorum. */
@@ -79,6 +85,7 @@ function presentDeadlineMs(state: PbftState): number {
       case 'executed':
         return round.executedAtMs + stretched(VIEW_TIMEOUT_MS, changeCycle, maxMs)
       case 'failed':
+        return round.arrivedAtMs + REFUSED_TIMEOUT_MS
       case 'committing':
     }
   }

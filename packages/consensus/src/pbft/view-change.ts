@@ -8,12 +8,12 @@ import { type Draft, update } from './draft.ts'
 import { offerLock } from './lock.ts'
 import { tellPosition } from './position.ts'
 import type { PbftState, ViewChange, ViewChangeEvent } from './state.ts'
-import { CHANGE_CYCLE_MAX } from './timing.ts'
+import { CHANGE_CYCLE_MAX, isTimeUsedUp } from './timing.ts'
 import { votesFromView } from './votes.ts'
 
 /** The view has timed out: asks for the next one. */
 export function timeOut(draft: Draft): void {
-  const { round, view, toView } = draft.state
+  const { round, view, toView, changeCycle } = draft.state
   const wasExecuted = round?.stage === 'executed'
   draft.effects.push({
     type: 'timedOut',
@@ -21,6 +21,8 @@ export function timeOut(draft: Draft): void {
     toView: toView + 1,
     txCount: wasExecuted ? round?.proposal.transactionHashes.length : undefined,
   })
+  if (isTimeUsedUp(draft.state, draft.nowMs))
+    update(draft, { changeCycle: Math.min(changeCycle + 1, CHANGE_CYCLE_MAX) })
   askForView(draft, toView + 1)
 }
 
@@ -40,7 +42,6 @@ function askForView(draft: Draft, toView: number): void {
   update(draft, {
     toView,
     isLeaderFailed: true,
-    changeCycle: Math.min(state.changeCycle + 1, CHANGE_CYCLE_MAX),
     lastConsensusMs: nowMs,
     viewChanges: new Map(state.viewChanges).set(state.committee.self, change),
   })

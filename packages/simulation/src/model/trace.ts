@@ -57,6 +57,14 @@ function describeSync(payload: Uint8Array): string {
   }
 }
 
+/** The first byte of a packet of blocks. */
+const BLOCKS_TYPE = 3
+
+/** Whether a frame has blocks that its receiver downloads. */
+export function hasBlocks({ protocolId, payload }: FrameMessage): boolean {
+  return (protocolId & 0xffff) === P2pModule.sync && payload[0] === BLOCKS_TYPE
+}
+
 /** Whether a frame belongs to consensus, of any group. */
 export function isConsensusFrame({ protocolId }: FrameMessage): boolean {
   return (protocolId & 0xffff) === P2pModule.pbft

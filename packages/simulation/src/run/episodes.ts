@@ -14,6 +14,7 @@ import {
   transferMs,
 } from '@bcos-ts/test-core/internal'
 import type { Checker } from '../checker.ts'
+import { hasBlocks } from '../model/trace.ts'
 import type { Clients } from './clients.ts'
 import type { GroupMessage, Machine } from './machine.ts'
 
@@ -29,6 +30,8 @@ export interface EpisodesInit {
   readonly spare: number
   /** The time that dishonest members may add to a deadline; 0 without any. */
   readonly liarsMs: number
+  /** A sealer of rPBFT that has begun to rest downloads whole blocks, also with transactions that it has got. */
+  readonly countsDownloads: boolean
   readonly onFault: (kind: string) => void
 }
 
@@ -48,7 +51,8 @@ export class Episodes {
   constructor(init: EpisodesInit) {
     this.#init = init
     init.cluster.network.watch(({ to, message: { message } }) => {
-      if (message.kind === 'p2p') this.#copies.note(to, message.payload)
+      const isCounted = message.kind === 'p2p' && (init.countsDownloads || !hasBlocks(message))
+      if (isCounted) this.#copies.note(to, message.payload)
     })
   }
 

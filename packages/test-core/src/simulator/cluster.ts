@@ -190,7 +190,7 @@ export class SimulatedCluster<TMessage, TNode extends SimulatedNode> {
           if (!life.isOver) network.send(index, to, message)
         },
         isConnected: (to) => !life.isOver && network.isConnected(index, to),
-        isReceiving: (from) => !life.isOver && network.isSending(from, index),
+        isReceiving: (from) => !life.isOver && network.isArriving(from, index),
         onMessage: (deliver) => network.attach(index, deliver),
       },
       isAlive: () => !life.isOver,

@@ -19,6 +19,8 @@ export const HEALTHY_LINKS: LinkFaults = {
 
 /** Keeps two messages in their order in spite of rounding. */
 const ORDER_STEP_MS = 0.001
+/** A shorter message arrives at once, as far as its receiver can tell. */
+const LONG_TRANSFER_MS = 50
 
 /** Receives a message with the index of the machine that sent it. */
 export type Delivery<TMessage> = (message: TMessage, from: number) => void
@@ -56,6 +58,8 @@ export class SimulatedNetwork<TMessage> {
   readonly #uplinks: readonly Uplink[]
   /** The time at which the last message of each connection arrives. */
   readonly #arrivalsMs = new Map<number, number>()
+  /** The same for the last message that has taken long to send. */
+  readonly #tailsMs = new Map<number, number>()
 
   constructor(world: World, prng: Prng, links?: Links<TMessage>) {
     this.#world = world
@@ -103,9 +107,19 @@ export class SimulatedNetwork<TMessage> {
     return this.#nodes.has(to) && this.#isLinked(from, to)
   }
 
-  /** Whether a message is partly on its way, because the uplink of its sender has not sent the rest yet. */
-  isSending(from: number, to: number): boolean {
-    return this.#uplinks[from]?.isSending(to) === true
+  /** Whether a part of a message has arrived, and the rest has not. */
+  isArriving(from: number, to: number): boolean {
+    const nowMs = this.#world.nowMs()
+    const startMs = (this.#uplinks[from]?.busySinceMs(to) ?? Infinity) + this.#delayMs(from, to)
+    return startMs <= nowMs || nowMs < (this.#tailsMs.get(this.#connection(from, to)) ?? 0)
+  }
+
+  #delayMs(from: number, to: number): number {
+    return (this.#links?.delayMs[from] ?? 0) + (this.#links?.delayMs[to] ?? 0)
+  }
+
+  #connection(from: number, to: number): number {
+    return from * this.#uplinks.length + to
   }
 
   #isLinked(from: number, to: number): boolean {
@@ -141,14 +155,15 @@ export class SimulatedNetwork<TMessage> {
     const uplink = this.#uplinks[from]
     if (links === undefined || uplink === undefined) return void this.#world.after(jitterMs, arrive)
     const isOrdered = this.#faults === HEALTHY_LINKS
+    const connection = this.#connection(from, to)
     uplink.send(to, links.bytesOf(message), () => {
       const nowMs = this.#world.nowMs()
-      let atMs = nowMs + jitterMs + (links.delayMs[from] ?? 0) + (links.delayMs[to] ?? 0)
+      let atMs = nowMs + jitterMs + this.#delayMs(from, to)
       if (isOrdered) {
-        const connection = from * this.#uplinks.length + to
         atMs = Math.max(atMs, (this.#arrivalsMs.get(connection) ?? 0) + ORDER_STEP_MS)
         this.#arrivalsMs.set(connection, atMs)
       }
+      if (nowMs - uplink.busySinceMs(to) > LONG_TRANSFER_MS) this.#tailsMs.set(connection, atMs)
       this.#world.after(atMs - nowMs, arrive)
     })
   }

@@ -2,6 +2,7 @@ import type { World } from './world.ts'
 
 interface Waiting {
   bytesLeft: number
+  readonly busySinceMs: number
   readonly onSent: () => void
 }
 
@@ -29,14 +30,15 @@ export class Uplink {
   send(to: number, bytes: number, onSent: () => void): void {
     this.#update()
     const queue = this.#queues.get(to) ?? []
-    queue.push({ bytesLeft: bytes, onSent })
+    const busySinceMs = queue[0]?.busySinceMs ?? this.#world.nowMs()
+    queue.push({ bytesLeft: bytes, busySinceMs, onSent })
     this.#queues.set(to, queue)
     this.#schedule()
   }
 
-  /** Whether a part of a message has left for this machine, and the rest has not. */
-  isSending(to: number): boolean {
-    return this.#queues.has(to)
+  /** Since when the connection to this machine has had waiting messages; `Infinity` if it has none. */
+  busySinceMs(to: number): number {
+    return this.#queues.get(to)?.[0]?.busySinceMs ?? Infinity
   }
 
   /** Discards the queues of the connections that have ended. */
@@ -66,7 +68,8 @@ export class Uplink {
     this.#update()
     for (const [to, queue] of this.#queues) {
       if (queue[0]!.bytesLeft > SENT_BYTES) continue
-      queue.shift()!.onSent()
+      queue[0]!.onSent()
+      queue.shift()
       if (queue.length === 0) this.#queues.delete(to)
     }
     this.#schedule()
