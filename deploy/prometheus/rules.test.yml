@@ -37,16 +37,15 @@ tests:
               summary: Execution differs from the group. Run bcos-ts difference.
   - interval: 30s
     input_series:
-      - { series: 'bcos_pending_transactions', values: 0+0x20 3+0x20 }
-      - { series: 'bcos_block_number', values: 7+0x20 7+0x20 }
+      - { series: 'bcos_stall_seconds{cause="link"}', values: _x22 30+30x20 }
     alert_rule_test:
       - { alertname: BcosTransactionsWait, eval_time: 10m30s }
       - alertname: BcosTransactionsWait
         eval_time: 17m
         exp_alerts:
-          - exp_labels: { severity: warning }
+          - exp_labels: { severity: warning, cause: link }
             exp_annotations:
-              summary: Transactions wait, and no block comes. Run bcos-ts why-stuck.
+              summary: 'Transactions wait, and no block comes. Likely cause: link. Run bcos-ts doctor.'
   - interval: 30s
     input_series:
       - { series: 'bcos_blocks_behind', values: 20+0x20 21+0x20 }

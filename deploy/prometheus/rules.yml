@@ -20,11 +20,10 @@ groups:
         annotations:
           summary: Execution differs from the group. Run bcos-ts difference.
       - alert: BcosTransactionsWait
-        expr: bcos_pending_transactions > 0 and changes(bcos_block_number[1m]) == 0
-        for: 1m
+        expr: bcos_stall_seconds > 0
         labels: { severity: warning }
         annotations:
-          summary: Transactions wait, and no block comes. Run bcos-ts why-stuck.
+          summary: 'Transactions wait, and no block comes. Likely cause: {{ $labels.cause }}. Run bcos-ts doctor.'
       - alert: BcosNodeBehind
         expr: bcos_blocks_behind > 20
         for: 2m

@@ -9,6 +9,7 @@ import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
 import { type NodeFolder } from '@bcos-ts/node'
 import { isAssignedAway } from '@bcos-ts/node/internal'
 import type { ConsensusType } from '@bcos-ts/protocol'
+import type { Stall } from '@bcos-ts/protocol/ports'
 import { forwardedSealers } from '@bcos-ts/provision/organisation'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
@@ -109,12 +110,13 @@ async function checkGroup(
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
     await checkHeight(name('Height'), groupId, ask),
     await checkClock(name('Clock'), { groupId, ask }, clock),
-    await checkConsensus(
-      name('Progress'),
-      { members, genesis, nodeId: running.nodeId },
-      ask,
-      timers,
-    ),
+    (await checkStall(name('Progress'), groupId, running)) ??
+      (await checkConsensus(
+        name('Progress'),
+        { members, genesis, nodeId: running.nodeId },
+        ask,
+        timers,
+      )),
   ]
 }
 
@@ -259,6 +261,29 @@ async function checkClock(
 }
 
 const SET_CLOCK = say('clockRemedy')
+
+/** For each cause of a stall: the codes of its description and of its remedy. */
+const STALLS = {
+  behind: ['stallBehind', 'heightRemedy'],
+  quorum: ['stallQuorum', 'sealersRemedy'],
+  link: ['stallLink', 'stallLinkRemedy'],
+  elections: ['stallElections', 'stallElectionsRemedy'],
+  leader: ['stallLeader', 'stallLeaderRemedy'],
+  sealers: ['stallSealers', 'stallSealersRemedy'],
+} as const satisfies Record<Stall['cause'], unknown>
+
+/** The verdict of the node itself, which has watched its pool for longer than the doctor can. */
+async function checkStall(
+  check: Text,
+  groupId: number,
+  { healthOf }: RunningNodeView,
+): Promise<Finding | undefined> {
+  const { seconds, cause } = recordOf((await healthOf?.(groupId))?.['stall'])
+  if (typeof seconds !== 'number') return undefined
+  const [detail, remedy] =
+    Object.entries(STALLS).find(([one]) => one === cause)?.[1] ?? STALLS.sealers
+  return wrong(check, say(detail, { seconds }), say(remedy))
+}
 
 /** Whether the group makes progress, as seen from this node. */
 async function checkConsensus(

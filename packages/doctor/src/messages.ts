@@ -122,6 +122,20 @@ const TEXTS = {
   advances: 'from block {fromBlock}, view {fromView} to block {block}, view {view}',
   standsStill: 'stands still at block {block}, view {view}',
   standsStillRemedy: 'Sealers do not agree: see the rows of sealers and clock.',
+  stallBehind: 'no block for {seconds} s while transactions wait: other nodes have later blocks',
+  stallQuorum: 'no block for {seconds} s while transactions wait: too few sealers are connected',
+  stallLink:
+    'no block for {seconds} s while transactions wait: data queue up on a link to a sealer',
+  stallLinkRemedy:
+    'Check the bandwidth between the sealers, and whether all of them read their connections.',
+  stallElections: 'no block for {seconds} s while transactions wait: the sealers keep no leader',
+  stallElectionsRemedy:
+    'Run bcos-ts doctor on the other sealers. Slow links, slow disks and wrong clocks make leaders fail.',
+  stallLeader: 'no block for {seconds} s while transactions wait: the leader makes no block',
+  stallLeaderRemedy: 'Read the log of the leader. If you restart it, another sealer leads.',
+  stallSealers:
+    'no block for {seconds} s while transactions wait: the sealers make no block, or lack these transactions',
+  stallSealersRemedy: 'Run bcos-ts doctor on a sealer.',
   filesCheck: 'configuration files',
   noFile: 'there is no {file}',
   noFileRemedy: 'Name the folder of a node: the one with config.ini.',

@@ -32,6 +32,8 @@ export interface RunningNodeView {
   readonly nodeId: string
   readonly peers: readonly Peer[]
   readonly ask: Ask
+  /** What `/ready` says about a group. Empty if the node does not tell. */
+  readonly healthOf?: (groupId: number) => Promise<Readonly<Record<string, unknown>>>
 }
 
 /**
@@ -63,7 +65,29 @@ export async function viewRunningNode(
   const { result, code } = await ask('getNodeInfo')
   const nodeId = REFUSED.has(code) ? '' : textOf(recordOf(result)['NodeID'])
   if (nodeId === undefined) return undefined
-  return { nodeId, peers: (await readPeers(ask)) ?? [], ask }
+  return {
+    nodeId,
+    peers: (await readPeers(ask)) ?? [],
+    ask,
+    healthOf: (groupId) => readHealth(files, groupId),
+  }
+}
+
+async function readHealth(
+  files: NodeFiles,
+  groupId: number,
+): Promise<Readonly<Record<string, unknown>>> {
+  const token = localTokenOf(files.folder)()
+  try {
+    const response = await fetch(`${urlOfNode(files)}/ready?group=${groupId}`, {
+      headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    })
+    return recordOf(listOf(recordOf(await response.json())['groups'])[0])
+  } catch {
+    // A C++ node has no such route, and the other checks report a node that does not answer.
+    return {}
+  }
 }
 
 /** The peers that the node lists now; `undefined` when it does not answer. */

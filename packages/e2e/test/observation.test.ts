@@ -8,6 +8,7 @@ import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { until } from '@bcos-ts/provision'
 import type { Span } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { bcosTs } from '../../cli/test/support.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER } from './load.ts'
 
@@ -104,5 +105,20 @@ describe('an operator', () => {
       return status === 503 && text.includes('2 of 4 sealers connected')
     })
     expect((await probe('/health'))[0]).toBe(200)
+  })
+
+  it('learns of a stall from /ready, the metrics and the doctor', { tags: 'long' }, async () => {
+    const [first, , third, fourth] = chain.nodes
+    await Promise.all([third!.kill(), fourth!.kill()])
+    await first!.client.submit(account, { to: DAG_TRANSFER, data: new Uint8Array(8) })
+    await expect
+      .poll(() => probe('/ready'))
+      .toEqual([503, expect.stringContaining('"cause":"quorum"')])
+    expect((await probe('/metrics'))[1]).toMatch(/^bcos_stall_seconds\{.*cause="quorum".*\} \d\d/m)
+    const { exitCode, out } = await bcosTs(['doctor', first!.folder])
+    expect(out).toMatch(
+      /WRONG.*progress.*no block for \d+ s while transactions wait: too few sealers/,
+    )
+    expect(exitCode).toBe(1)
   })
 })

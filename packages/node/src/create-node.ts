@@ -21,6 +21,7 @@ import type { GroupEntrance, NodeService, NodeVersion } from '@bcos-ts/protocol/
 import { JsonRpc } from '@bcos-ts/rpc'
 import { Forwarder } from '@bcos-ts/rpc/internal'
 import { retrySlowStart } from '@bcos-ts/storage-crud/internal/slow-start'
+import { StallWatch } from '@bcos-ts/telemetry/internal'
 import type { AboutNode } from '@bcos-ts/workers'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
@@ -138,16 +139,19 @@ export function createNode(
     },
     logger,
   })
-  const service: NodeService = serviceOf(init, network, groups)
+  const stallOf = (groupId: number) => stalls.stallOf(groupId)
+  const service: NodeService = { ...serviceOf(init, network, groups), stallOf }
+  const pendingBytes = (nodeId: string): number => network.pendingBytes(nodeId)
+  const stalls: StallWatch = new StallWatch({ node: service, timers, pendingBytes })
   const { rpc, forwarder } = rpcOf(init, service, groups)
   const setForwarding = (routes: NodeConfig['forwarding']): void => forwarder.setRoutes(routes)
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
   const services = { node: service, groups, network, rpc, flow, settingsOf, logger, metrics }
   const servers = init.servers({ ...services, setForwarding })
-  const order: readonly Startable[] = [network, groups, forwarder, ...servers]
+  const order: readonly Startable[] = [network, groups, stalls, forwarder, ...servers]
   const shown = withBlockingChains(groups)
   return {
-    service: serviceOf(init, network, shown),
+    service: { ...serviceOf(init, network, shown), stallOf },
     groups: shown,
     network,
     entrance: (groupId) => rpc.entrance(groupId),

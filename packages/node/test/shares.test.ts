@@ -275,6 +275,19 @@ describe('a leader with shares', () => {
     expect([await seal(), tooSlow]).toEqual([addresses(ALICE), []])
   })
 
+  it('does not count a postponed transaction as due, so it is no sign of a stall', async () => {
+    await open({ isLater: true }, DROPPING)
+    pay(ALICE, await factory(30))
+    pay(BOB)
+    time.ms += 6000
+    await seal()
+    expect(pool.dueBytes?.()).toBeGreaterThan(0)
+    await seal()
+    expect([pool.size(), pool.dueBytes?.()]).toEqual([1, 0])
+    time.ms += 5000
+    expect(pool.dueBytes?.()).toBeGreaterThan(0)
+  })
+
   it('counts the time for storing long logs, and chooses again without them', async () => {
     await open({ isLater: true }, DROPPING)
     flood(BOB, 2)

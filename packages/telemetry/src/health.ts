@@ -1,5 +1,9 @@
-import { type CompleteGroup, completeNode } from '@bcos-ts/protocol/internal/parts'
-import type { NodeService } from '@bcos-ts/protocol/ports'
+import {
+  type CompleteGroup,
+  type CompleteNode,
+  completeNode,
+} from '@bcos-ts/protocol/internal/parts'
+import type { NodeService, Stall } from '@bcos-ts/protocol/ports'
 
 /** Whether clients can use a node. */
 export interface Health {
@@ -13,11 +17,21 @@ export interface GroupHealth {
   readonly block: number
   /** What prevents transactions at present; absent when nothing does. */
   readonly problem?: string | undefined
+  /** Present while transactions wait and no block comes. */
+  readonly stall?: Stall | undefined
 }
 
 /** A group with a quorum enters the next view after one timeout. */
 const TIMEOUTS_MAX = 2
 const WAITS = 'the group has failed or cannot write, and waits; the log says why'
+const CAUSES: Readonly<Record<Stall['cause'], string>> = {
+  behind: 'other nodes have later blocks',
+  quorum: 'too few sealers are connected',
+  link: 'data queue up on a link to a sealer',
+  elections: 'the sealers keep no leader',
+  leader: 'the leader makes no block',
+  sealers: 'the sealers make no block, or lack these transactions',
+}
 
 /** Checks all running groups of a node, or one. A node without the group is not ready. */
 export function healthOf(given: NodeService, groupId?: number): Health {
@@ -28,7 +42,9 @@ export function healthOf(given: NodeService, groupId?: number): Health {
   const groups = chosen.map((group): GroupHealth => ({
     group: group.id,
     block: group.chain.height(),
-    problem: waiting.includes(group.id) ? WAITS : problemOf(node, group),
+    ...(waiting.includes(group.id)
+      ? { problem: WAITS }
+      : { problem: problemOf(node, group), stall: node.stallOf(group.id) }),
   }))
   for (const id of waiting.filter((one) => node.group(one) === undefined))
     groups.push({ group: id, block: -1, problem: WAITS })
@@ -36,7 +52,7 @@ export function healthOf(given: NodeService, groupId?: number): Health {
   return { isReady: isThere && groups.every(({ problem }) => problem === undefined), groups }
 }
 
-function problemOf(node: NodeService, group: CompleteGroup): string | undefined {
+function problemOf(node: CompleteNode, group: CompleteGroup): string | undefined {
   const { chain, sync } = group
   if (sync.difference() !== undefined) return 'execution on this node differs from its group'
   if (group.role() === 'free') return 'this node is not a member of the group'
@@ -49,17 +65,24 @@ function problemOf(node: NodeService, group: CompleteGroup): string | undefined 
 }
 
 /** Why a group makes no blocks, as far as one of its members can see. */
-export function whyStopped(
+export function whyStopped(node: CompleteNode, group: CompleteGroup): string | undefined {
+  const reason = group.sync.status().stopReason ?? missingSealers(node, group)
+  if (reason !== undefined) return reason
+  const { isSealer, view, toView } = group.consensus.status()
+  if (isSealer && toView - view > TIMEOUTS_MAX) return 'too few sealers answer'
+  const stall = node.stallOf(group.id)
+  return stall && `no block for ${stall.seconds} s while transactions wait: ${CAUSES[stall.cause]}`
+}
+
+/** Says how many sealers are connected, if they are too few. */
+export function missingSealers(
   { network }: NodeService,
-  { consensus, sync }: CompleteGroup,
+  { consensus }: CompleteGroup,
 ): string | undefined {
-  const { stopReason } = sync.status()
-  if (stopReason !== undefined) return stopReason
-  const { sealers, isSealer, maxFaulty, view, toView } = consensus.status()
+  const { sealers, isSealer, maxFaulty } = consensus.status()
   const reached = sealers.filter((id) => network.isConnected(id)).length + (isSealer ? 1 : 0)
   // An observer with few peers is not meant to reach all sealers. It needs one that passes its transactions on.
   const seesAll = isSealer || network.configuredPeers().length >= sealers.length
-  if (reached < (seesAll ? sealers.length - maxFaulty : 1))
-    return `${reached} of ${sealers.length} sealers connected`
-  return isSealer && toView - view > TIMEOUTS_MAX ? 'too few sealers answer' : undefined
+  const needed = seesAll ? sealers.length - maxFaulty : 1
+  return reached < needed ? `${reached} of ${sealers.length} sealers connected` : undefined
 }

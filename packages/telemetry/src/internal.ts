@@ -5,3 +5,4 @@
 export { healthProbes } from './health-probes.ts'
 export { type Machine, samplesOfMachine } from './metrics/machine-samples.ts'
 export { samplesOfHealth } from './metrics/samples.ts'
+export { StallWatch } from './stall-watch.ts'

@@ -153,6 +153,15 @@ class MemoryTxPool implements RunningTxPool {
     return this.#waiting.count - this.#queues.gappedCount
   }
 
+  dueBytes(): number {
+    const waiting = this.#waiting
+    const nowMs = this.#time.nowMs()
+    for (let slot = waiting.first; slot !== NO_SLOT; slot = waiting.next(slot))
+      if (this.#isSealable(slot) && this.#shares?.isHeldBack(slot, nowMs) !== true)
+        return waiting.bytes
+    return 0
+  }
+
   nextNonce(account: Address): bigint {
     return this.#queues.nextNonce(account, this.#ethereum.accountOf(account).nonce)
   }

@@ -13,6 +13,7 @@ import { type Complete, type Completer, completer, missing } from './with-defaul
 
 const POOL = [
   'prefetch',
+  'dueBytes',
   'nextNonce',
   'checkProposal',
   'dropForWork',
@@ -29,13 +30,14 @@ export type CompletePool = Complete<TxPool, (typeof POOL)[number]>
 const acceptsAll = (): undefined => undefined
 const dropsNothing = (): void => {}
 
-/** An older pool checks no proposal, drops nothing for its work, and has no Ethereum transactions. */
+/** An older pool checks no proposal, drops nothing for its work, holds nothing back, and has no Ethereum transactions. */
 export const completePool: Completer<
   Partial<TxPool>,
   CompletePool,
   (typeof POOL)[number]
-> = /* @__PURE__ */ completer(POOL, () => ({
+> = /* @__PURE__ */ completer(POOL, (pool: Partial<TxPool>) => ({
   prefetch: () => {},
+  dueBytes: () => pool.size?.() ?? 0,
   nextNonce: () => 0n,
   checkProposal: acceptsAll,
   dropForWork: dropsNothing,

@@ -84,7 +84,7 @@ export function completeGroup(given: GroupService): CompleteGroup {
 }
 
 /** A node inside its own packages. */
-export interface CompleteNode extends Complete<NodeService, 'waitingGroups'> {
+export interface CompleteNode extends Complete<NodeService, 'waitingGroups' | 'stallOf'> {
   groups(): readonly CompleteGroup[]
   group(id: number): CompleteGroup | undefined
   onGroupChange(
@@ -92,7 +92,7 @@ export interface CompleteNode extends Complete<NodeService, 'waitingGroups'> {
   ): () => void
 }
 
-/** An older node has no groups that wait. Its groups are completed too. */
+/** An older node has no groups that wait, and reports no stall. Its groups are completed too. */
 export function completeNode(node: NodeService): CompleteNode {
   return forwarding(node, {
     groups: () => node.groups().map(completeGroup),
@@ -101,6 +101,7 @@ export function completeNode(node: NodeService): CompleteNode {
       return group && completeGroup(group)
     },
     waitingGroups: () => node.waitingGroups?.() ?? [],
+    stallOf: (groupId) => node.stallOf?.(groupId),
     onGroupChange: (listener) =>
       node.onGroupChange((event) => listener({ ...event, group: completeGroup(event.group) })),
   } satisfies Partial<CompleteNode>)

@@ -121,8 +121,18 @@ export interface NodeService {
   group(id: number): GroupService | undefined
   /** Groups that have failed or are paused, and will continue by themselves. */
   waitingGroups?(): readonly number[]
+  /** Present while transactions of the group have waited too long on this node without a block. */
+  stallOf?(groupId: number): Stall | undefined
   /** Registers a listener for started and stopped groups. The returned function removes it. */
   onGroupChange(listener: (event: GroupChange) => void): () => void
+}
+
+/** Transactions wait, and no block comes. */
+export interface Stall {
+  /** How long they have waited. */
+  readonly seconds: number
+  /** The likely cause, as far as this node can see. Later releases can add others. */
+  readonly cause: 'behind' | 'quorum' | 'link' | 'elections' | 'leader' | 'sealers'
 }
 
 /** A group of this node has started or stopped. */

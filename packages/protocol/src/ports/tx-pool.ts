@@ -75,6 +75,8 @@ export interface TxPool {
   get(hash: HashText): Transaction | undefined
   /** Without Ethereum transactions that wait for an earlier nonce. */
   size(): number
+  /** The bytes that count for the limit of the pool; 0 while it has only transactions that a leader holds back on purpose. */
+  dueBytes?(): number
   /** The nonce for the next Ethereum transaction of an account: its counter, and those that wait without a gap. */
   nextNonce?(account: Address): bigint
   /** Pending transactions in order of arrival, at most `limit`. */

@@ -20,7 +20,14 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   },
   bcos_view: { type: 'gauge', help: 'PBFT: changes of the leader since the last block.' },
   bcos_halted: { type: 'gauge', help: '1 when execution on this node differs from its group.' },
-  bcos_group_stopped: { type: 'gauge', help: '1 while a group lacks sealers, or cannot write.' },
+  bcos_group_stopped: {
+    type: 'gauge',
+    help: '1 while a group lacks sealers, has stalled, or cannot write.',
+  },
+  bcos_stall_seconds: {
+    type: 'gauge',
+    help: 'In a stall: how long transactions have waited without a block.',
+  },
   bcos_sealer_silent_seconds: { type: 'gauge', help: 'Time since the last vote of a sealer.' },
   bcos_token_up: {
     type: 'gauge',

@@ -36,6 +36,10 @@ export function samplesOfHealth(given: NodeService): readonly Sample[] {
       const isStopped = one.role() !== 'free' && whyStopped(node, one) !== undefined
       return ['bcos_group_stopped', Number(isStopped), { group: one.id }]
     }),
+    ...running.flatMap(({ id: group }): readonly Sample[] => {
+      const stall = node.stallOf(group)
+      return stall ? [['bcos_stall_seconds', stall.seconds, { group, cause: stall.cause }]] : []
+    }),
   ]
 }
 

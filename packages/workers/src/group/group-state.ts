@@ -18,6 +18,7 @@ import type {
 export interface GroupState {
   readonly engine: Pick<ConsensusEngine, 'type' | 'name'>
   readonly pendingCount: number
+  readonly dueBytes: number
   readonly consensus: ConsensusStatus
   readonly sync: SyncStatus
   readonly isFarBehind: boolean
@@ -30,6 +31,7 @@ export function stateOf(group: GroupService): GroupState {
   return {
     engine: { type: consensus.type, name: consensus.name },
     pendingCount: pool.size(),
+    dueBytes: completeGroup(group).pool.dueBytes(),
     consensus: consensus.status(),
     sync: {
       ...status,
@@ -89,6 +91,7 @@ export function poolView(state: () => GroupState, pass: Pick<TxPool, 'submit' | 
     has: () => false,
     get: () => undefined,
     size: () => state().pendingCount,
+    dueBytes: () => state().dueBytes,
     pending: () => [],
     fetch: () => [],
     removeMined: () => {},

@@ -170,6 +170,13 @@ export class Shares {
     return this.#bySlot[slot]?.member !== undefined
   }
 
+  /** Whether {@link choose} leaves a transaction out even if no other one waits. */
+  isHeldBack(slot: Slot, nowMs: number): boolean {
+    if (this.#options.transactionMs === 0) return false
+    const share = this.#bySlot[slot]!
+    return isHeldOrResting(share, nowMs) || isHeldOrResting(share.member ?? share, nowMs)
+  }
+
   /** Chooses the transactions of the next block that this node leads. They stay in the pool. */
   choose(request: BlockRequest): readonly Transaction[] {
     const { blockMs, transactionMs } = this.#options
@@ -178,8 +185,7 @@ export class Shares {
       fillInTurns(this.#inOrder(), { ...request, blockMs, links: this.#links, nowMs, hasTurn })
     // A group that drops transactions for time expects floods. Its leader proposes nothing of a resting share even if no
     // other transaction waits, so that it is free when the next honest one arrives.
-    if (transactionMs > 0)
-      return fill((share) => nowMs >= share.heldUntilMs && !share.isResting(nowMs))
+    if (transactionMs > 0) return fill((share) => !isHeldOrResting(share, nowMs))
     const chosen = fill((share) => !share.isResting(nowMs) || this.#isOverdue(share, nowMs))
     // Resting shares get their turns back when nobody else has anything to seal.
     return chosen.length > 0 ? chosen : fill(() => true)
@@ -256,4 +262,8 @@ export class Shares {
       ? this.#senders.open(transaction.sender(suite) ?? '')
       : this.#bySlot[slot]!
   }
+}
+
+function isHeldOrResting(share: Share, nowMs: number): boolean {
+  return nowMs < share.heldUntilMs || share.isResting(nowMs)
 }
