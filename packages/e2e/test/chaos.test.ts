@@ -8,7 +8,7 @@ const SEED = 1
 const NODES = 4
 /** A disk that can be filled needs more rights than tests have. */
 const KINDS = FAULT_KINDS.filter((kind) => kind !== 'full disk')
-const PLAN = { seed: SEED, nodeCount: NODES, pace: 0.08, kindsInTurn: 5, kinds: KINDS }
+const PLAN = { seed: SEED, nodeCount: NODES, pace: 0.08, kindsInTurn: 6, kinds: KINDS }
 
 describe('the fault schedule', () => {
   it('is decided by the seed alone', () => {

@@ -7,7 +7,8 @@
  *     pnpm --filter @bcos-ts/e2e chaos --minutes 5 --seed 7 --engine raft
  *
  * `--nodes N` and `--rate N` (transactions a second) size it, `--report FILE` writes the table there too, `--keep` leaves
- * the folders, `--first N` begins with phase N. One seed is one schedule of faults. The exit code is 1 when a promise was broken.
+ * the folders, `--first N` begins with phase N, `--only 'narrow links'` leaves out the other kinds of faults.
+ * One seed is one schedule of faults. The exit code is 1 when a promise was broken.
  */
 import { writeFileSync } from 'node:fs'
 import process, { argv, exit, stdout } from 'node:process'
@@ -36,15 +37,23 @@ const { values } = parseArgs({
     rate: { type: 'string', default: '20' },
     report: { type: 'string' },
     first: { type: 'string', default: '0' },
+    only: { type: 'string', multiple: true },
     keep: { type: 'boolean', default: false },
   },
 })
 const consensus = ENGINES.find((one) => one === values.engine)
 const numbers = [values.minutes, values.seed, values.nodes, values.rate, values.first].map(Number)
 const [minutes = 0, seed = 0, nodeCount = 0, rate = 0, first = 0] = numbers
-if (consensus === undefined || !numbers.every((one) => one >= 0) || nodeCount < 4 || rate === 0) {
+const chosen = FAULT_KINDS.filter((kind) => values.only?.includes(kind) ?? true)
+if (
+  consensus === undefined ||
+  chosen.length < (values.only?.length ?? 0) ||
+  !numbers.every((one) => one >= 0) ||
+  nodeCount < 4 ||
+  rate === 0
+) {
   write(
-    'usage: chaos [--minutes 60] [--seed N] [--engine pbft|raft|rpbft] [--nodes 4] [--rate 20] [--report FILE] [--keep]',
+    'usage: chaos [--minutes 60] [--seed N] [--engine pbft|raft|rpbft] [--nodes 4] [--rate 20] [--only FAULT …] [--report FILE] [--keep]',
   )
   exit(2)
 }
@@ -58,7 +67,7 @@ process.on('exit', () => network.abandon())
 if (!hasOwnDisks)
   write('without the rights of root on Linux no disk can be filled: that is left out')
 write(`${nodeCount} nodes, ${consensus}, seed ${seed}, ${minutes} min, in ${network.folder}`)
-const kinds = FAULT_KINDS.filter((kind) => hasOwnDisks || kind !== 'full disk')
+const kinds = chosen.filter((kind) => hasOwnDisks || kind !== 'full disk')
 const plan = { seed, nodeCount, pace: 1, kindsInTurn: 1, kinds }
 const options = {
   ...plan,

@@ -9,6 +9,8 @@
  * `--guomi` makes chains with national cryptography, also in the TLS between nodes; they have no plan `observer`, whose
  * recording is of a standard chain. `--ports P2P,CHANNEL,RPC` chooses the first port of each kind.
  *
+ * `--narrow raft` or `--narrow pbft` lets a leader of each kind commit 2 MB on links of 10 Mbit/s instead.
+ *
  * `--version 2.4.0` makes chains of an older `supported_version`, `--rounds N` loses each node N times, `--large` sends
  * transactions of 2 and 7 MB instead, `--keep` leaves the folders, `--skip PATTERN` leaves out recorded transactions for
  * which the program was built without a library. The exit code is 1 when nodes disagree.
@@ -16,10 +18,11 @@
 import process, { argv, exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
 import { parsePorts } from '@bcos-ts/provision'
+import { LinkFaults } from './chaos/link-faults.ts'
 import { releaseOf } from './compare/reference-node.ts'
 import { complaintsOf } from './mixed/logs.ts'
 import { type Kind, MixedNetwork } from './mixed/network.ts'
-import { large, observe, type Outcome, seal } from './mixed/stories.ts'
+import { large, narrow, observe, type Outcome, seal } from './mixed/stories.ts'
 
 interface Plan {
   /** C++ nodes + nodes of ours. */
@@ -49,14 +52,16 @@ const { values, positionals } = parseArgs({
     guomi: { type: 'boolean', default: false },
     ports: { type: 'string' },
     large: { type: 'boolean', default: false },
+    narrow: { type: 'string' },
     keep: { type: 'boolean', default: false },
   },
 })
 const [program] = positionals
 const skippedLabels = values.skip === undefined ? undefined : new RegExp(values.skip)
-if (program === undefined) {
+const consensus = (['pbft', 'raft'] as const).find((one) => one === values.narrow)
+if (program === undefined || consensus !== values.narrow) {
   write(
-    'usage: mixed-network PROGRAM [--only NAME …] [--version V] [--guomi] [--ports P2P,CHANNEL,RPC] [--rounds N] [--large] [--skip PATTERN] [--keep]',
+    'usage: mixed-network PROGRAM [--only NAME …] [--version V] [--guomi] [--ports P2P,CHANNEL,RPC] [--rounds N] [--large] [--narrow pbft|raft] [--skip PATTERN] [--keep]',
   )
   exit(2)
 }
@@ -64,6 +69,7 @@ if (program === undefined) {
 async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Outcome[]> {
   write(`\n${name}: ${kinds.join(', ')}`)
   const isObserver = name === 'observer'
+  const links = new LinkFaults()
   const network = await MixedNetwork.make({
     kinds,
     program: file,
@@ -71,6 +77,8 @@ async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Ou
     isHasty: isObserver,
     supportedVersion: values.version ?? releaseOf(file),
     isGuomi: values.guomi,
+    consensus,
+    linkFaults: consensus && links,
     ...(values.ports !== undefined && { ports: parsePorts(values.ports, '--ports') }),
   })
   // A C++ node does not notice that its parent is gone.
@@ -82,6 +90,7 @@ async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Ou
   const say = (line: string): void => write(`  ${line}`)
   try {
     if (isObserver) return await observe(network, skippedLabels, say)
+    if (consensus !== undefined) return [await narrow(network, { links, consensus }, say)]
     if (values.large) return [await large(network, say)]
     return [await seal(network, Number(values.rounds), say)]
   } finally {
@@ -101,7 +110,7 @@ let isGood = true
 const lines: string[] = []
 for (const plan of PLANS) {
   if (values.only !== undefined && !values.only.includes(plan.name)) continue
-  if (values.guomi && plan.name === 'observer') continue
+  if ((values.guomi || consensus !== undefined) && plan.name === 'observer') continue
   for (const outcome of await runPlan(plan, program)) {
     const { what, blocks, transactions, disagreements } = outcome
     const verdict = disagreements.length === 0 ? 'equal on all nodes' : 'DIFFERENT'

@@ -1,19 +1,50 @@
 /** The way from one node to the address of another, on which bytes may be late, few, lost or refused. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { connect, createServer, type Server, type Socket } from 'node:net'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { LinkFaults } from './link-faults.ts'
+import type { LocalChain } from '@bcos-ts/provision'
+import { type LinkFaults, NARROW } from './link-faults.ts'
 import type { Flow } from './plan.ts'
 
 const HOST = '127.0.0.1'
 const LATE_MS = 400
 const DRIP_BYTES = 200
 const DRIP_MS = 100
+/** The connections of a node take turns on its narrow uplink with so many bytes. */
+const TURN_BYTES = 8192
 
 export interface FaultProxyInit {
   /** Who dials, and who is dialled. */
   readonly flow: Flow
   readonly targetPort: number
   readonly linkFaults: LinkFaults
+}
+
+/** Gives each node a proxy for each peer that it dials, in place of the address of that peer. */
+export async function connectByProxies(
+  chain: LocalChain,
+  linkFaults: LinkFaults,
+  dials = (from: number, to: number): boolean => from !== to,
+): Promise<FaultProxy[]> {
+  const proxies: FaultProxy[] = []
+  for (const [from, node] of chain.nodes.entries()) {
+    const lines: string[] = []
+    for (const [to, { p2p }] of chain.endpoints.entries()) {
+      if (!dials(from, to)) continue
+      const proxy = new FaultProxy({ flow: [from, to], targetPort: p2p, linkFaults })
+      proxies.push(proxy)
+      lines.push(`    node.${to}=127.0.0.1:${await proxy.listen()}`)
+    }
+    const file = join(node.folder, 'config.ini')
+    const others = readFileSync(file, 'utf8')
+      .split('\n')
+      .filter((line) => !/^\s*node\.\d+=/.test(line))
+      .join('\n')
+      .replaceAll('=0.0.0.0', '=127.0.0.1')
+    writeFileSync(file, others.replace('[p2p]\n', `[p2p]\n${lines.join('\n')}\n`))
+  }
+  return proxies
 }
 
 /** Listens in place of a node, for one other node. */
@@ -25,7 +56,9 @@ export class FaultProxy {
 
   constructor(init: FaultProxyInit) {
     this.#init = init
-    this.#server = createServer({ allowHalfOpen: true }, (socket) => this.#accept(socket))
+    this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
+      this.#accept(socket),
+    )
     this.#stopHearing = init.linkFaults.onChange(() => {
       if (this.#isCut) for (const tunnel of this.#tunnels) tunnel.reset()
     })
@@ -75,6 +108,8 @@ class Tunnel {
   readonly #init: FaultProxyInit
   #far: Socket | undefined
   #isOver = false
+  /** For each end: resolves when it has got the bytes that are under way on a narrow link. */
+  readonly #arrivals = new Map<Socket, Promise<void>>()
 
   constructor(near: Socket, init: FaultProxyInit) {
     this.#near = near
@@ -94,7 +129,7 @@ class Tunnel {
     const isLost = (await this.#admission(flow)) === 'lost'
     if (isLost) return swallow(this.#near)
     if (this.#isOver) return
-    const far = connect({ host: HOST, port: targetPort, allowHalfOpen: true })
+    const far = connect({ host: HOST, port: targetPort, allowHalfOpen: true, noDelay: true })
     far.on('error', () => {})
     this.#far = far
     await Promise.all([
@@ -110,6 +145,7 @@ class Tunnel {
       for await (const piece of source) {
         if (isWhole) isWhole = await this.#pass(flow, piece, target)
       }
+      await this.#arrivals.get(target)
       if (isWhole && (await this.#admission(flow)) === 'pass') target.end()
       else source.destroy()
     } catch {
@@ -123,6 +159,12 @@ class Tunnel {
     let rest = piece
     while (rest.length > 0 && !this.#isOver) {
       if ((await this.#admission(flow)) === 'lost') return false
+      if (this.#init.linkFaults.isNarrow) {
+        await this.#passNarrow(flow, rest.subarray(0, TURN_BYTES), target)
+        rest = rest.subarray(TURN_BYTES)
+        continue
+      }
+      await this.#arrivals.get(target)
       const isDripping = this.#init.linkFaults.of(flow) === 'trickle'
       const part = isDripping ? rest.subarray(0, DRIP_BYTES) : rest
       rest = rest.subarray(part.length)
@@ -130,6 +172,20 @@ class Tunnel {
       if (isDripping) await sleep(DRIP_MS)
     }
     return true
+  }
+
+  /** Resolves when the bytes have left the uplink, so that the next ones follow while these travel. */
+  async #passNarrow([from]: Flow, bytes: Uint8Array, target: Socket): Promise<void> {
+    const leftMs = this.#init.linkFaults.queue(from, bytes.length)
+    const turns = [
+      this.#arrivals.get(target) ?? Promise.resolve(),
+      sleepUntil(leftMs + NARROW.oneWayMs),
+    ]
+    this.#arrivals.set(
+      target,
+      Promise.all(turns).then(() => void target.write(bytes)),
+    )
+    await sleepUntil(leftMs)
   }
 
   /** Waits as long as nothing gets through. */
@@ -159,6 +215,11 @@ async function swallow(source: Socket): Promise<void> {
     })
     source.once('close', () => resolve())
   })
+}
+
+async function sleepUntil(atMs: number): Promise<void> {
+  const leftMs = atMs - performance.now()
+  if (leftMs > 0) await sleep(leftMs)
 }
 
 function written(target: Socket, bytes: Uint8Array): Promise<void> {

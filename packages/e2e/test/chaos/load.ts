@@ -51,6 +51,8 @@ export class Load {
   /** With a code that says why. */
   refused = 0
   acknowledged = 0
+  /** While it is true, the application sends nothing. */
+  isPaused = false
   readonly workload: Workload
   readonly #init: LoadInit
   readonly #account: Account
@@ -107,7 +109,7 @@ export class Load {
       count += 1
       const dueMs = begunMs + (count * SECOND_MS) / this.#init.rate
       await sleep(Math.max(0, dueMs - performance.now()))
-      if (this.#open < OPEN_MAX) void this.#submit()
+      if (this.#open < OPEN_MAX && !this.isPaused) void this.#submit()
     }
     while (this.#open > 0) await sleep(COLLECT_MS)
   }

@@ -1,5 +1,5 @@
 /** Local nodes that reach each other only through proxies, and what can be done to them. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ConsensusType } from '@bcos-ts/protocol'
@@ -7,7 +7,7 @@ import { type LocalChain, parseHostList, prepareChain, startNodes } from '@bcos-
 import { COMMAND, testPorts } from '../chain-kit.ts'
 import type { AbusiveClients } from './abusive-clients.ts'
 import { fillDisk, flipBit, freeDisk, mountDisk } from './disks.ts'
-import { FaultProxy } from './fault-proxy.ts'
+import { connectByProxies, type FaultProxy } from './fault-proxy.ts'
 import { LinkFaults } from './link-faults.ts'
 import { type Fault, isClientFault, isLinkFault } from './plan.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -26,7 +26,7 @@ export interface NetworkInit {
 export class ChaosNetwork {
   readonly folder: string
   readonly victims: readonly Victim[]
-  readonly #linkFaults: LinkFaults
+  readonly linkFaults: LinkFaults
   readonly #proxies: readonly FaultProxy[]
   readonly #unmounts: (() => void)[]
   readonly #ends = new Map<Fault, () => void>()
@@ -44,7 +44,7 @@ export class ChaosNetwork {
     this.victims = init.chain.nodes.map(
       (node, index) => new Victim(node, init.chain.endpoints[index]!.rpc),
     )
-    this.#linkFaults = init.linkFaults
+    this.linkFaults = init.linkFaults
     this.#proxies = init.proxies
     this.#unmounts = init.unmounts
   }
@@ -79,7 +79,7 @@ export class ChaosNetwork {
 
   async begin(fault: Fault): Promise<void> {
     const { kind, nodes, flows } = fault
-    if (isLinkFault(kind)) return this.#linkFaults.begin(kind, flows)
+    if (isLinkFault(kind)) return this.linkFaults.begin(kind, flows)
     const victims = nodes.map((index) => this.victims[index]!)
     const ends = await Promise.all(victims.map((victim) => this.#trouble(fault, victim)))
     this.#ends.set(fault, () => {
@@ -88,7 +88,7 @@ export class ChaosNetwork {
   }
 
   end(fault: Fault): void {
-    if (isLinkFault(fault.kind)) return this.#linkFaults.end(fault.kind, fault.flows)
+    if (isLinkFault(fault.kind)) return this.linkFaults.end(fault.kind, fault.flows)
     this.#ends.get(fault)?.()
     this.#ends.delete(fault)
   }
@@ -144,26 +144,4 @@ export class ChaosNetwork {
     this.unmount()
     rmSync(this.folder, { recursive: true })
   }
-}
-
-/** A proxy from each node to each other, in place of the addresses of the nodes. */
-async function connectByProxies(chain: LocalChain, linkFaults: LinkFaults): Promise<FaultProxy[]> {
-  const proxies: FaultProxy[] = []
-  for (const [from, node] of chain.nodes.entries()) {
-    const lines: string[] = []
-    for (const [to, { p2p }] of chain.endpoints.entries()) {
-      if (to === from) continue
-      const proxy = new FaultProxy({ flow: [from, to], targetPort: p2p, linkFaults })
-      proxies.push(proxy)
-      lines.push(`    node.${to}=127.0.0.1:${await proxy.listen()}`)
-    }
-    const file = join(node.folder, 'config.ini')
-    const others = readFileSync(file, 'utf8')
-      .split('\n')
-      .filter((line) => !/^\s*node\.\d+=/.test(line))
-      .join('\n')
-      .replaceAll('=0.0.0.0', '=127.0.0.1')
-    writeFileSync(file, others.replace('[p2p]\n', `[p2p]\n${lines.join('\n')}\n`))
-  }
-  return proxies
 }

@@ -7,13 +7,16 @@ const PROCESS_FAULTS = ['kill one', 'kill two', 'kill all', 'stop one', 'stop tw
 const CLIENT_FAULTS = ['large transactions', 'silent readers', 'heavy calls'] as const
 /** Two nodes whose disks forget at the same time are more than a group of four can bear. */
 const DISK_FAULTS = ['flipped bit', 'full disk'] as const
-const ONCE_A_PHASE: ReadonlySet<string> = new Set(DISK_FAULTS)
+/** They follow the other faults of their phase. */
+const LONE_FAULTS = ['narrow links', 'idle, then kill'] as const
+const ONCE_A_PHASE: ReadonlySet<string> = new Set([...DISK_FAULTS, ...LONE_FAULTS])
 export const FAULT_KINDS: readonly FaultKind[] = [
   ...PROCESS_FAULTS,
   ...LINK_FAULTS,
   ...CLIENT_FAULTS,
   ...DISK_FAULTS,
   'wrong clock',
+  ...LONE_FAULTS,
 ]
 
 export type LinkFault = (typeof LINK_FAULTS)[number]
@@ -25,6 +28,7 @@ export type FaultKind =
   | ProcessFault
   | (typeof DISK_FAULTS)[number]
   | 'wrong clock'
+  | (typeof LONE_FAULTS)[number]
 /** Bytes from one node to another. */
 export type Flow = readonly [from: number, to: number]
 
@@ -61,6 +65,7 @@ export interface PlanInit {
 const KILLED_MS = { min: 100, max: 20_000 }
 const STOPPED_MS = { min: 500, max: 40_000 }
 const LINK_MS = { min: 1000, max: 40_000 }
+const IDLE_MS = { min: 40_000, max: 90_000 }
 const BEGIN_MS_MAX = 10_000
 const EXTRAS_MAX = 2
 
@@ -70,7 +75,8 @@ export function phaseOf(init: PlanInit, number: number): Phase {
     return init.kinds[(number * init.kindsInTurn + index) % init.kinds.length]!
   })
   const repeatable = init.kinds.filter((kind) => !ONCE_A_PHASE.has(kind))
-  const extras = Array.from({ length: draw.below(EXTRAS_MAX + 1) }, () => draw.pick(repeatable))
+  const extraCount = repeatable.length === 0 ? 0 : draw.below(EXTRAS_MAX + 1)
+  const extras = Array.from({ length: extraCount }, () => draw.pick(repeatable))
   return { number, faults: [...inTurn, ...extras].map((kind) => faultOf(kind, init, draw)) }
 }
 
@@ -81,13 +87,14 @@ function faultOf(kind: FaultKind, { nodeCount, pace }: PlanInit, draw: SeededRan
   const common = { kind, atMs: draw.below(BEGIN_MS_MAX) * pace, lastsMs: Math.round(lastsMs) }
   if (isLinkFault(kind)) return { ...common, nodes: [], ...placeOf(kind, nodeCount, draw) }
   const nodes = draw
-    .some(indexes(nodeCount), victimsOf(kind, nodeCount))
+    .some(indexes(nodeCount), victimsOf(kind, nodeCount, draw))
     .toSorted((one, other) => one - other)
   return { ...common, nodes, flows: [], title: `${kind}: ${nodes.join(', ')}` }
 }
 
 function boundsOf(kind: FaultKind): { readonly min: number; readonly max: number } {
   if (isLinkFault(kind)) return LINK_MS
+  if (kind === 'idle, then kill') return IDLE_MS
   return kind.startsWith('kill') ? KILLED_MS : STOPPED_MS
 }
 
@@ -99,7 +106,12 @@ export function isClientFault(kind: FaultKind): kind is ClientFault {
   return CLIENT_FAULTS.some((one) => one === kind)
 }
 
-function victimsOf(kind: FaultKind, nodeCount: number): number {
+export function isLoneFault(kind: FaultKind): boolean {
+  return LONE_FAULTS.some((one) => one === kind)
+}
+
+function victimsOf(kind: FaultKind, nodeCount: number, draw: SeededRandom): number {
+  if (kind === 'idle, then kill') return 1 + draw.below(nodeCount)
   if (kind === 'kill all') return nodeCount
   return kind.endsWith('two') ? 2 : 1
 }

@@ -1,5 +1,6 @@
 /** A network, an application, and one phase of faults after another; each must be followed by progress. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { messageOf } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNodes, until } from '@bcos-ts/provision'
 import { allConnected } from '@bcos-ts/provision/internal'
@@ -8,8 +9,16 @@ import { AbusiveClients } from './abusive-clients.ts'
 import { HeightMonitor } from './height-monitor.ts'
 import { Load } from './load.ts'
 import { type Logs, logsOf } from './logs.ts'
+import { idleThenKill, narrowLinks } from './lone-faults.ts'
 import type { ChaosNetwork } from './network.ts'
-import { type Fault, type FaultKind, type Phase, phaseOf, type PlanInit } from './plan.ts'
+import {
+  type Fault,
+  type FaultKind,
+  isLoneFault,
+  type Phase,
+  phaseOf,
+  type PlanInit,
+} from './plan.ts'
 import { judge, type Verdict } from './verdict.ts'
 import type { Usage } from './victim.ts'
 
@@ -103,7 +112,10 @@ export class ChaosRun {
     try {
       await this.#goThrough(watch, load).catch((cause: unknown) => {
         const said = victims.map((victim, index) => `node${index}:\n${victim.lastProblems()}`)
-        throw new Error(`heights ${watch.heights.join(' ')}\n${said.join('\n')}`, { cause })
+        throw new Error(
+          `${messageOf(cause)}\nheights ${watch.heights.join(' ')}\n${said.join('\n')}`,
+          { cause },
+        )
       })
       for (const victim of victims) await victim.repairBlockFiles()
       await allConnected(victims.map(({ node }) => node))
@@ -153,7 +165,15 @@ export class ChaosRun {
       if (performance.now() >= endMs) return
       const phase = phaseOf(this.#options, number)
       const before = watch.highest
-      await Promise.all(phase.faults.map((fault) => this.#befall(fault)))
+      for (const { kind } of phase.faults) this.#faults.set(kind, (this.#faults.get(kind) ?? 0) + 1)
+      const overlapping = phase.faults.filter(({ kind }) => !isLoneFault(kind))
+      await Promise.all(overlapping.map((fault) => this.#befall(fault)))
+      for (const fault of phase.faults.filter(({ kind }) => isLoneFault(kind))) {
+        await this.#heal(watch, number)
+        this.#say(`phase ${number} begins ${fault.title}`)
+        const scene = { network: this.#network, watch, load, limitMs: this.#options.healMs }
+        await (fault.kind === 'narrow links' ? narrowLinks : idleThenKill)(fault, scene)
+      }
       const blocksMeanwhile = watch.highest - before
       const { healedMs, togetherMs } = await this.#heal(watch, number)
       this.#phases.push({ phase, blocksMeanwhile, healedMs, togetherMs })
@@ -168,7 +188,6 @@ export class ChaosRun {
   }
 
   async #befall(fault: Fault): Promise<void> {
-    this.#faults.set(fault.kind, (this.#faults.get(fault.kind) ?? 0) + 1)
     await sleep(fault.atMs)
     await this.#network.begin(fault)
     await sleep(fault.lastsMs)

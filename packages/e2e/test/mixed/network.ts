@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { ConsensusType } from '@bcos-ts/protocol'
 import {
   type LocalChain,
   parseHostList,
@@ -13,6 +14,8 @@ import {
 } from '@bcos-ts/provision'
 import type { Client } from '@bcos-ts/sdk'
 import { COMMAND, testPorts } from '../chain-kit.ts'
+import { connectByProxies, type FaultProxy } from '../chaos/fault-proxy.ts'
+import type { LinkFaults } from '../chaos/link-faults.ts'
 import { hasten, Journal, Member } from '../scenario/network.ts'
 
 const CATCH_UP_MS = 180_000
@@ -46,6 +49,10 @@ export interface MixedSetup {
    * @default free ones
    */
   readonly ports?: Ports
+  /** @default 'pbft' */
+  readonly consensus?: ConsensusType | undefined
+  /** With it, the nodes reach each other through proxies. */
+  readonly linkFaults?: LinkFaults | undefined
 }
 
 export class MixedNetwork {
@@ -53,6 +60,7 @@ export class MixedNetwork {
   readonly journal = new Journal()
   readonly folder: string
   readonly suite: CryptoSuite
+  #proxies: readonly FaultProxy[] = []
 
   private constructor(
     { folder, suite }: Pick<LocalChain, 'folder' | 'suite'>,
@@ -77,6 +85,7 @@ export class MixedNetwork {
       options: {
         ports: ports ?? (await testPorts(nodeCount)),
         hosts: parseHostList(`127.0.0.1:${nodeCount}`),
+        consensus: setup.consensus ?? 'pbft',
         supportedVersion,
         hasCppMembers: true,
         isGuomi,
@@ -101,6 +110,9 @@ export class MixedNetwork {
       change(join(member.conf, 'group.1.genesis'), (text) => without(text, strangers))
       if (isHasty) hasten(join(member.conf, 'group.1.ini'))
     }
+    // Two C++ nodes that dial each other at the same moment can lose both connections.
+    if (setup.linkFaults !== undefined)
+      network.#proxies = await connectByProxies(chain, setup.linkFaults, (from, to) => to < from)
     return network
   }
 
@@ -153,6 +165,7 @@ export class MixedNetwork {
 
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map(({ member }) => member.process.stop()))
+    for (const proxy of this.#proxies) proxy.close()
   }
 
   remove(): void {

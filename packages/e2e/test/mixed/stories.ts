@@ -1,10 +1,13 @@
+import { randomBytes } from 'node:crypto'
+import type { ConsensusType } from '@bcos-ts/protocol'
 import { until } from '@bcos-ts/provision'
 /** What nodes of two implementations go through together. Each story throws where it goes otherwise. */
 import { Client, Consensus, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import type { LinkFaults } from '../chaos/link-faults.ts'
 import { readChain4, readNodeIds, Translation } from '../scenario/recording.ts'
 import { StepReplay } from '../scenario/replay-steps.ts'
 import { Load } from './load.ts'
-import type { MixedNetwork, MixedNode } from './network.ts'
+import type { Kind, MixedNetwork, MixedNode } from './network.ts'
 import { expectInNoBlock, sendRefusedCalls } from './refusals.ts'
 
 const GO_ON_MS = 120_000
@@ -14,6 +17,9 @@ const BLOCKS_WITHOUT = 3
 const MS = 1000
 const MEGABYTE = 1_000_000
 const LARGE_MEGABYTES = [2, 7]
+const NARROW_BYTES = 2 * MEGABYTE
+/** How often a story tries to get a leader of one kind. */
+const LEADER_TRIES = 12
 const KILL_AFTER_MS = 700
 const NOBODY = '99'.padStart(40, '0')
 
@@ -233,6 +239,73 @@ export async function large(network: MixedNetwork, say: Say): Promise<Outcome> {
   await blocksCome(network, BLOCKS_UNDER_LOAD)
   await load.stop()
   return compare(network, { what: 'large transactions', from: 0, sent: sent + load.delivered.size })
+}
+
+/** A leader of each kind commits a large transaction on narrow links, and every node gets that block. */
+export async function narrow(
+  network: MixedNetwork,
+  { links, consensus }: { readonly links: LinkFaults; readonly consensus: ConsensusType },
+  say: Say,
+): Promise<Outcome> {
+  await network.start()
+  const account = generateAccount(network.suite)
+  const leaders = new Set<Kind>()
+  let sent = 0
+  for (const sender of firstOfEachKind(network).toReversed()) {
+    // PBFT leaders take turns, so only chance and the head start of the sender choose one.
+    for (let tries = 0; !leaders.has(sender.kind); tries++) {
+      if (tries === LEADER_TRIES) throw new Error(`no ${sender.kind} node has led a large block`)
+      if (consensus === 'raft') await electRaftLeader(network, sender.kind)
+      links.isNarrow = true
+      const data = new Uint8Array(randomBytes(NARROW_BYTES))
+      const begunMs = performance.now()
+      const { blockNumber } = await patientClient(sender).transact(account, { to: NOBODY, data })
+      const committed = secondsSince(begunMs)
+      await network.evenHeight()
+      links.isNarrow = false
+      const leader = await leaderOf(network, blockNumber)
+      say(
+        `2 MB through ${sender.title}: block ${blockNumber} of ${leader?.title} after ${committed} s, on all nodes after ${secondsSince(begunMs)} s`,
+      )
+      if (leader !== undefined) leaders.add(leader.kind)
+      sent += 1
+    }
+  }
+  return compare(network, { what: 'large blocks on narrow links', from: 0, sent })
+}
+
+async function leaderOf({ nodes }: MixedNetwork, number: number): Promise<MixedNode | undefined> {
+  const name = `0x${number.toString(16)}`
+  const { sealer, sealerList } = Object(
+    await nodes[0]?.member.ask('getBlockHeaderByNumber', 1, name, false),
+  )
+  return nodes.find(({ member }) => member.nodeId === sealerList[Number(sealer)])
+}
+
+/** Restarts Raft leaders until one is of this kind. */
+async function electRaftLeader(network: MixedNetwork, kind: Kind): Promise<void> {
+  for (let tries = 0; tries < LEADER_TRIES; tries++) {
+    const leader = await raftLeader(network)
+    if (leader.kind === kind) return
+    await leader.member.process.kill()
+    await raftLeader(network)
+    leader.member.process.start()
+    await network.evenHeight()
+  }
+}
+
+/** Waits until exactly one node names itself as the leader. A C++ follower may name none, even under a stable leader. */
+async function raftLeader(network: MixedNetwork): Promise<MixedNode> {
+  let leaders: readonly MixedNode[] = []
+  await until('one node leads', GO_ON_MS, async () => {
+    const { alive } = network
+    const answers = await Promise.all(
+      alive.map(({ member }) => member.ask('getConsensusStatus', 1)),
+    )
+    leaders = alive.filter(({ member }, at) => Object(answers[at])[0]?.leaderId === member.nodeId)
+    return leaders.length === 1
+  })
+  return leaders[0]!
 }
 
 /** Compression saves little of it, and with every other byte 0 its gas is within the limit of a chain. */
