@@ -39,13 +39,16 @@ export function healthOf(given: NodeService, groupId?: number): Health {
   const all = node.groups()
   const chosen = groupId === undefined ? all : all.filter(({ id }) => id === groupId)
   const waiting = node.waitingGroups().filter((id) => id === (groupId ?? id))
-  const groups = chosen.map((group): GroupHealth => ({
-    group: group.id,
-    block: group.chain.height(),
-    ...(waiting.includes(group.id)
-      ? { problem: WAITS }
-      : { problem: problemOf(node, group), stall: node.stallOf(group.id) }),
-  }))
+  const groups = chosen.map((group): GroupHealth => {
+    const block = group.chain.height()
+    if (waiting.includes(group.id)) return { group: group.id, block, problem: WAITS }
+    return {
+      group: group.id,
+      block,
+      problem: problemOf(node, group),
+      stall: node.stallOf(group.id),
+    }
+  })
   for (const id of waiting.filter((one) => node.group(one) === undefined))
     groups.push({ group: id, block: -1, problem: WAITS })
   const isThere = groupId === undefined || groups.length > 0

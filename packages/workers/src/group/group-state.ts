@@ -85,13 +85,15 @@ export function syncView(
  * The pool accepts every transaction and passes it on. A refusal follows as the outcome `dropped`. The transactions
  * themselves are only on the other thread; JSON-RPC returns them.
  */
-export function poolView(state: () => GroupState, pass: Pick<TxPool, 'submit' | 'import'>): TxPool {
+export function poolView(
+  state: () => GroupState,
+  pass: Pick<TxPool, 'submit' | 'import' | 'dueBytes'>,
+): TxPool {
   return {
     ...pass,
     has: () => false,
     get: () => undefined,
     size: () => state().pendingCount,
-    dueBytes: () => state().dueBytes,
     pending: () => [],
     fetch: () => [],
     removeMined: () => {},

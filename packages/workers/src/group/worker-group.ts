@@ -1,9 +1,11 @@
 import {
   assert,
+  type Clock,
   errorOf,
   isBcosError,
   LOG_LEVELS,
   messageOf,
+  monotonicClock,
   type Startable,
   stopAll,
   type Timers,
@@ -32,6 +34,8 @@ import { Submitters } from './submissions.ts'
 
 /** A group that has not stopped after this time ends like a killed process. Its data are intact. */
 const STOP_MS = 30_000
+/** A thread that has sent no state for so long is blocked. */
+const SILENT_MS = 1000
 
 /** A group for another thread, and how this thread reads its data. */
 export interface WorkerGroupInit extends SharedChainInit {
@@ -71,11 +75,18 @@ export class WorkerGroup implements Group {
   #told = ''
   #requests = 0
   #state: GroupState | undefined
+  readonly #clock: Clock
+  #stateAtMs = 0
   #difference: ExecutionDifference | undefined
   #isReplaced = false
   #isStarted = false
 
-  constructor(init: WorkerGroupInit, components: WorkerGroupComponents) {
+  constructor(
+    init: WorkerGroupInit,
+    components: WorkerGroupComponents,
+    clock: Clock = monotonicClock,
+  ) {
+    this.#clock = clock
     const { groupId, entry, data, node, isLimited } = init
     const { timers, network } = components
     const { logLevel } = nodeStateOf(components)
@@ -219,6 +230,9 @@ export class WorkerGroup implements Group {
   )
   /** @deprecated Use {@link entrance}. Only the size is known on this thread. */
   readonly pool: TxPool = poolView(() => this.#latest, {
+    // A blocked thread cannot report the transaction that blocks it, so its silence counts as one.
+    dueBytes: () =>
+      this.#latest.dueBytes || Number(this.#clock.nowMs() - this.#stateAtMs > SILENT_MS),
     submit: (transaction, onOutcome) => {
       const tell = ({ status }: ImportResult) =>
         status !== 0 && onOutcome?.({ type: 'dropped', status })
@@ -271,6 +285,7 @@ export class WorkerGroup implements Group {
   /** The thread sends its state a few times a second, and then learns what has changed here. */
   #onState(state: GroupState): void {
     this.#state = state
+    this.#stateAtMs = this.#clock.nowMs()
     const node = nodeStateOf(this.#components)
     const text = JSON.stringify(node)
     if (text !== this.#told) this.#thread.send('follow', node)
