@@ -11,7 +11,7 @@ import { missingSealers } from './health.ts'
 
 /** The watch counts its samples, so neither a change of the clock nor a suspended process looks like a wait. */
 const SAMPLE_MS = 1000
-const PATIENCE_SECONDS = 30
+const TIMEOUT_SECONDS = 30
 /** Large transactions get more time, enough for a full block to reach three peers at 10 Mbit/s. */
 const TRANSFER = { bytesPerSecond: 500_000, secondsMax: 30 }
 /** With fewer changes, the group is only replacing a leader that has failed. */
@@ -68,7 +68,7 @@ export class StallWatch implements Startable {
     const group = completeNode(this.#init.node).group(groupId)
     const wait = group && this.#waits.get(group)
     if (group === undefined || wait?.height !== group.chain.height()) return undefined
-    if (wait.seconds < patienceSecondsOf(group)) return undefined
+    if (wait.seconds < timeoutSecondsOf(group)) return undefined
     return { seconds: wait.seconds, cause: causeOf(this.#init.node, group, wait) }
   }
 
@@ -93,9 +93,9 @@ export class StallWatch implements Startable {
   }
 }
 
-function patienceSecondsOf({ pool }: CompleteGroup): number {
+function timeoutSecondsOf({ pool }: CompleteGroup): number {
   const transfer = Math.min(pool.dueBytes() / TRANSFER.bytesPerSecond, TRANSFER.secondsMax)
-  return PATIENCE_SECONDS + Math.floor(transfer)
+  return TIMEOUT_SECONDS + Math.floor(transfer)
 }
 
 /** Each cause can bring about those after it. */

@@ -5,7 +5,7 @@
  */
 import { unreachable } from '@bcos-ts/common'
 import type { Committee } from '../committee.ts'
-import { isSameCommittee } from '../committee.ts'
+import { isSameCommittee, NOT_A_SEALER } from '../committee.ts'
 import type { Head } from '../pbft/state.ts'
 import { common, persist, type RaftDraft, update } from './draft.ts'
 import {
@@ -46,7 +46,8 @@ export function startRaft(init: RaftInit): RaftState {
     quorum: raftQuorum(committee.sealers.length),
     head,
     term: restored?.term ?? 0,
-    votedFor: restored?.votedFor,
+    // The last block may have changed the sealers, so that the index now names another node. The vote is not repeated.
+    votedFor: restored?.votedFor === undefined ? undefined : NOT_A_SEALER,
     entry: isNext ? kept : undefined,
     role: 'follower',
     leader: undefined,
