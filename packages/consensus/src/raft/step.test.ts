@@ -1,113 +1,9 @@
-import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { proposalNamed } from '../../test/scenario.ts'
+import { HEAD, NEXT, Node, SEALERS, types, X, Y } from '../../test/raft-node.ts'
 import { committeeOf } from '../committee.ts'
-import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
-import { assertRaftStep } from './invariants.ts'
-import { NO_HASH, VoteFlag, type VoteRequest } from './messages.ts'
-import type { DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
-import { raftQuorum, raftStep, startRaft } from './step.ts'
+import { NO_HASH, VoteFlag } from './messages.ts'
+import { raftQuorum } from './step.ts'
 import { LOYALTY_MS, raftDeadlineMs } from './timing.ts'
-
-const suite = createSimulatedSuite()
-const SEALERS = ['0a', '0b', '0c', '0d', '0e'].map((two) => two.repeat(64))
-const HEAD = { number: 4, hash: '44'.repeat(32) }
-const NEXT = { number: 5, hash: '55'.repeat(32) }
-
-const proposalOf = (name: string): CompleteProposal => {
-  const { block } = proposalNamed(name)
-  const timestamp = BigInt(name.charCodeAt(0))
-  return completeProposal({ ...block, header: { ...block.header, number: 5, timestamp } }, suite)
-}
-const X = proposalOf('X')
-const Y = proposalOf('Y')
-
-/** One node among five, index 1, fed by hand. */
-class Node {
-  state: RaftState
-  nowMs = 0
-  effects: RaftEffect[] = []
-
-  constructor(restored?: DurableRaft, self = 1) {
-    const committee = committeeOf(
-      { sealers: SEALERS, workingSealers: SEALERS },
-      SEALERS[self] ?? '',
-    )
-    this.state = startRaft({ committee, head: HEAD, nowMs: 0, chance: 0, restored })
-  }
-
-  feed(event: Record<string, unknown> & { readonly type: RaftEvent['type'] }): RaftEffect[] {
-    const whole = { nowMs: this.nowMs, chance: 0, ...event } as RaftEvent
-    const transition = raftStep(this.state, whole)
-    assertRaftStep(this.state, transition)
-    this.state = transition.state
-    this.effects = [...transition.effects]
-    return this.effects
-  }
-
-  heartbeat(from: number, term: number, proposal?: CompleteProposal, head = HEAD): RaftEffect[] {
-    const message = {
-      type: 'heartbeat',
-      index: from,
-      term,
-      height: head.number,
-      blockHash: head.hash,
-      leader: from,
-      block: new Uint8Array(0),
-      blockNumber: 0,
-    }
-    return this.feed({ type: 'heartbeat', from, message, proposal })
-  }
-
-  request(from: number, change: Partial<VoteRequest>): number | undefined {
-    const message = {
-      type: 'voteRequest',
-      index: from,
-      term: 1,
-      height: HEAD.number,
-      blockHash: HEAD.hash,
-      candidate: from,
-      lastLeaderTerm: 0,
-      lastBlockNumber: HEAD.number,
-      acceptedTerm: 0,
-      isTrial: false,
-      ...change,
-    }
-    const answer = this.feed({ type: 'voteRequest', from, message }).find(
-      (effect) => effect.type === 'answer',
-    )
-    return answer?.message.type === 'voteResponse' ? answer.message.flag : undefined
-  }
-
-  yes(from: number, flag: number, term = this.state.term): RaftEffect[] {
-    const message = {
-      type: 'voteResponse',
-      index: from,
-      term,
-      height: HEAD.number,
-      blockHash: HEAD.hash,
-      flag,
-      lastLeaderTerm: 0,
-    }
-    return this.feed({ type: 'voteResponse', from, message })
-  }
-
-  acceptance(from: number, acceptedHash: string, term = this.state.term): RaftEffect[] {
-    const place = { index: from, term, height: HEAD.number, blockHash: HEAD.hash }
-    const message = { type: 'heartbeatResponse', ...place, acceptedHash }
-    return this.feed({ type: 'heartbeatResponse', from, message })
-  }
-
-  lead(): void {
-    this.nowMs = raftDeadlineMs(this.state)
-    this.feed({ type: 'timer' })
-    for (const from of [2, 3]) this.yes(from, VoteFlag.firstVote)
-    for (const from of [2, 3]) this.yes(from, VoteFlag.granted)
-    if (this.state.role !== 'leader') throw new Error(`it is ${this.state.role}`)
-  }
-}
-
-const types = (effects: readonly RaftEffect[]): string[] => effects.map(({ type }) => type)
 
 describe('how many decide', () => {
   it('are more than half', () => {
@@ -267,9 +163,9 @@ describe('a leader', () => {
   it('whom no majority answers leaves', () => {
     const node = new Node()
     node.lead()
-    for (let i = 0; i < 4; i++) {
+    for (let i = 0; i < 12; i++) {
       node.nowMs += 250
-      if (i < 3) node.acceptance(2, NO_HASH)
+      if (i < 11) node.acceptance(2, NO_HASH)
       node.feed({ type: 'timer' })
     }
     expect(node.state.role).toBe('follower')

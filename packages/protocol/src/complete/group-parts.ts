@@ -13,6 +13,7 @@ import { type Complete, type Completer, completer, missing } from './with-defaul
 
 const POOL = [
   'prefetch',
+  'dueBytes',
   'nextNonce',
   'checkProposal',
   'dropForWork',
@@ -29,13 +30,14 @@ export type CompletePool = Complete<TxPool, (typeof POOL)[number]>
 const acceptsAll = (): undefined => undefined
 const dropsNothing = (): void => {}
 
-/** An older pool checks no proposal, drops nothing for its work, and has no Ethereum transactions. */
+/** An older pool checks no proposal, drops nothing for its work, holds nothing back, and has no Ethereum transactions. */
 export const completePool: Completer<
   Partial<TxPool>,
   CompletePool,
   (typeof POOL)[number]
-> = /* @__PURE__ */ completer(POOL, () => ({
+> = /* @__PURE__ */ completer(POOL, (pool: Partial<TxPool>) => ({
   prefetch: () => {},
+  dueBytes: () => pool.size?.() ?? 0,
   nextNonce: () => 0n,
   checkProposal: acceptsAll,
   dropForWork: dropsNothing,
@@ -56,7 +58,7 @@ export function dropsForWork(pool: Pick<CompletePool, 'dropForWork'>): boolean {
   return pool.dropForWork !== dropsNothing
 }
 
-const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld'] as const
+const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld', 'yieldTo'] as const
 
 /** A synchroniser inside the node. */
 export type CompleteSync = Complete<Synchronizer, (typeof SYNC)[number]>
@@ -71,6 +73,7 @@ export const completeSync: Completer<
   difference: () => undefined,
   prioritize: (transactions: readonly string[]) => sync.hasten(transactions),
   whenHeld: async () => false,
+  yieldTo: (write: Promise<void>) => write,
 }))
 
 const CHAIN = ['firstBlock', 'addOlder'] as const

@@ -26,11 +26,12 @@ export function describeMessage(message: ModelMessage, isRaft = false): string {
   if (message.kind === 'request') return `request blocks from ${message.first}`
   if (message.kind === 'blocks') return `${message.blocks.length} blocks`
   const { packetType, payload } = message
-  if (!isConsensusFrame(message)) return describeSync(payload)
+  const isRaftFrame = (message.protocolId & 0xffff) === P2pModule.raft
+  if (!isConsensusFrame(message) && !isRaftFrame) return describeSync(payload)
   if (packetType === PbftPacketType.requestTransactions) return 'request transactions'
   if (packetType === PbftPacketType.transactions) return 'transactions'
   try {
-    return isRaft ? describeRaft(payload) : describePacket(payload)
+    return isRaft || isRaftFrame ? describeRaft(payload) : describePacket(payload)
   } catch (error) {
     if (!isBcosError(error)) throw error
     return `garbage of ${payload.length} bytes`
@@ -54,6 +55,14 @@ function describeSync(payload: Uint8Array): string {
     if (!isBcosError(error)) throw error
     return `sync garbage of ${payload.length} bytes`
   }
+}
+
+/** The first byte of a packet of blocks. */
+const BLOCKS_TYPE = 3
+
+/** Whether a frame has blocks that its receiver downloads. */
+export function hasBlocks({ protocolId, payload }: FrameMessage): boolean {
+  return (protocolId & 0xffff) === P2pModule.sync && payload[0] === BLOCKS_TYPE
 }
 
 /** Whether a frame belongs to consensus, of any group. */

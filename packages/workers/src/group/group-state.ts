@@ -18,6 +18,7 @@ import type {
 export interface GroupState {
   readonly engine: Pick<ConsensusEngine, 'type' | 'name'>
   readonly pendingCount: number
+  readonly dueBytes: number
   readonly consensus: ConsensusStatus
   readonly sync: SyncStatus
   readonly isFarBehind: boolean
@@ -30,6 +31,7 @@ export function stateOf(group: GroupService): GroupState {
   return {
     engine: { type: consensus.type, name: consensus.name },
     pendingCount: pool.size(),
+    dueBytes: completeGroup(group).pool.dueBytes(),
     consensus: consensus.status(),
     sync: {
       ...status,
@@ -83,7 +85,10 @@ export function syncView(
  * The pool accepts every transaction and passes it on. A refusal follows as the outcome `dropped`. The transactions
  * themselves are only on the other thread; JSON-RPC returns them.
  */
-export function poolView(state: () => GroupState, pass: Pick<TxPool, 'submit' | 'import'>): TxPool {
+export function poolView(
+  state: () => GroupState,
+  pass: Pick<TxPool, 'submit' | 'import' | 'dueBytes'>,
+): TxPool {
   return {
     ...pass,
     has: () => false,

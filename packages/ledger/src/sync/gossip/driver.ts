@@ -22,11 +22,13 @@ import {
   recoverSendersNow,
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
-import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import { type CompletePool, TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { P2pNetwork } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
+import { DeferredMentions } from './deferred-mentions.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
 import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
 import { Holders } from './holders.ts'
@@ -76,6 +78,8 @@ const RECOVERY_COST = 4
  * lead for long.
  */
 const REMIND_MS = 5000
+/** A later bundle may be due before the one for which the timer was set. */
+const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
 /** Refusals that are not permanent. */
@@ -95,9 +99,14 @@ export interface GossipHost
   readonly signatures?: SignatureBatches | undefined
   readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
   readonly random: RandomSource
+  readonly network: Pick<P2pNetwork, 'isReceiving'>
 }
 
 type Happening = EventWithout<GossipEvent, 'moment'>
+
+function bytesOf(transactions: readonly Transaction[]): number {
+  return transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
+}
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
@@ -108,6 +117,7 @@ export class GossipDriver {
   readonly #outbox: TransactionOutbox
   readonly #claims: SignerClaims
   readonly #holders: Holders
+  readonly #mentions: DeferredMentions
   readonly #screening: Screening
   /** Transactions that were mined, or refused permanently. */
   readonly #settled = new RecentHashes()
@@ -149,6 +159,13 @@ export class GossipDriver {
       dice: () => this.#moment().dice,
       request: (to, hashes) => this.#carryOut({ type: 'request', to, hashes }),
     })
+    const wait = new TransferWait(host.network, host.clock)
+    this.#mentions = new DeferredMentions({
+      timers: host.timers,
+      isWaiting: () => wait.waitsForAny(this.#state.view.members),
+      handle: (from, hashes) =>
+        this.#submit({ type: 'mentioned', from, unknown: this.#unknownAmong(hashes) }),
+    })
     this.#inbox = new TransactionInbox(host.timers, {
       terms: () => this.#sliceTerms(),
       delayMs: (queued) => (queued < SLICE && this.#hasBacklog() ? BACKLOG_GATHER_MS : 0),
@@ -174,6 +191,7 @@ export class GossipDriver {
     this.#screening.stop()
     this.#inbox.stop()
     this.#holders.stop()
+    this.#mentions.stop()
     this.#gathered = []
   }
 
@@ -223,8 +241,7 @@ export class GossipDriver {
   onMentioned(from: NodeId, hashes: readonly HashText[]): void {
     if (!isMember(this.#state.view)) return
     this.#holders.note(from, hashes)
-    const unknown = [...new Set(hashes.filter((hash) => !this.#isKnown(hash)))]
-    this.#submit({ type: 'mentioned', from, unknown })
+    this.#mentions.add(from, this.#unknownAmong(hashes))
   }
 
   onRequested(from: NodeId, hashes: readonly HashText[]): void {
@@ -275,8 +292,10 @@ export class GossipDriver {
     return (this.#host.pool.size?.() ?? 0) >= BACKLOG
   }
 
-  #isKnown(hash: HashText): boolean {
-    return this.#host.pool.has(hash) || this.#inbox.has(hash) || this.#settled.has(hash)
+  #unknownAmong(hashes: readonly HashText[]): HashText[] {
+    const isKnown = (hash: HashText): boolean =>
+      this.#host.pool.has(hash) || this.#inbox.has(hash) || this.#settled.has(hash)
+    return [...new Set(hashes.filter((hash) => !isKnown(hash)))]
   }
 
   /**
@@ -378,7 +397,8 @@ export class GossipDriver {
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
       else if (!PASSING.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
     }
-    this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree })
+    const bytes = bytesOf(transactions)
+    this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
   }
 
   #remind(): void {
@@ -421,7 +441,8 @@ export class GossipDriver {
     this.#cancelGathering = undefined
     const gathered = this.#gathered
     this.#gathered = []
-    this.#submit({ type: 'submitted', hashes: gathered.map(({ hashText }) => hashText) })
+    const hashes = gathered.map(({ hashText }) => hashText)
+    this.#submit({ type: 'submitted', hashes, bytes: bytesOf(gathered) })
     // Signers that are unknown now stay unknown.
     for (const transaction of gathered) transaction.dropSigner()
   }
@@ -446,7 +467,8 @@ export class GossipDriver {
     const dueMs = nextDueMs(this.#state)
     if (dueMs === undefined) return
     const { clock, timers } = this.#host
-    this.#cancelTick ??= timers.after(Math.max(1, dueMs - clock.nowMs()), () => {
+    const delayMs = Math.min(Math.max(1, dueMs - clock.nowMs()), TICK_MAX_MS)
+    this.#cancelTick ??= timers.after(delayMs, () => {
       this.#cancelTick = undefined
       this.#submit({ type: 'tick' })
     })
