@@ -19,6 +19,7 @@ import {
   type Site,
 } from '@bcos-ts/testing/simulator'
 import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
+import { OrdererMessage } from '../../src/ordering/messages.ts'
 
 export { typeOf } from '../../src/ordering/messages.ts'
 
@@ -27,6 +28,9 @@ const KEYS = Array.from({ length: 9 }, (_, i) => suite.keyPair(new Uint8Array(32
 export const keyOf = (member: number): Uint8Array => KEYS[member]!.publicKey
 export const memberOf = (key: Uint8Array): number =>
   KEYS.findIndex(({ publicKey }) => equalBytes(publicKey, key))
+
+/** The heartbeat of release 0.3.0. After it, a member takes the untagged messages of its sender. */
+export const OLD_HEARTBEAT: Uint8Array = Uint8Array.of(OrdererMessage.request, 0xc1, 1)
 
 /** Tests take its functions apart. */
 export type Init = {

@@ -209,7 +209,7 @@ export class SiteRun {
     const { world, network } = group.cluster
     const untilMs = world.nowMs() + SETTLE_MS
     const isLevel = (): boolean => group.counts().every((count) => count === group.log.length)
-    const isBusy = (from: number) => this.#members.some((to) => network.isSending(from, to))
+    const isBusy = (from: number) => this.#members.some((to) => network.isArriving(from, to))
     for (let calm = 0; calm < 8; calm = isLevel() && !this.#members.some(isBusy) ? calm + 1 : 0) {
       if (world.nowMs() > untilMs) this.#fail(`the members stay at ${group.counts()}`)
       await group.pass(this.#prng.between(400, 600))

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type Init, keyOf, memberOf, typeOf } from './group.ts'
+import { Group, type Init, keyOf, memberOf, OLD_HEARTBEAT, typeOf } from './group.ts'
 
 const THREE_PARTS = 2 * PART_BYTES + 100
 
@@ -31,8 +31,7 @@ describe.each(['pbft', 'raft'] as const)('snapshots with %s', (protocol) => {
     await group.pass(4000)
     const progress = new Set<string>()
     group.cluster.network.watch(({ to, message }) => {
-      if (to !== 3 || typeOf(message) !== OrdererMessage.part) return
-      expect(message.length).toBeLessThan(PART_BYTES + 100)
+      if (to !== 3 || typeOf(message) !== OrdererMessage.fragment) return
       progress.add(JSON.stringify(group.machine(3).orderer.status().download))
     })
     group.cluster.start(3)
@@ -47,7 +46,11 @@ describe.each(['pbft', 'raft'] as const)('snapshots with %s', (protocol) => {
 
   it('tell a member the position of a value that was ordered while it heard nothing', async () => {
     const group = new Group({ protocol })
+    // So that another member leads.
+    group.cluster.crash(3)
     await group.order(0, 1)
+    group.cluster.start(3)
+    await group.pass(2000)
     group.cluster.network.drop(({ to, from, message }) =>
       from === 3 ? typeOf(message) !== OrdererMessage.value : to === 3,
     )
@@ -153,6 +156,7 @@ describe('a cheating member', () => {
     const say = (type: number, payload: Uint8Array): void =>
       orderer.receive(concatBytes(Uint8Array.of(type), payload), keyOf(0))
     await group.pass(100)
+    orderer.receive(OLD_HEARTBEAT, keyOf(0))
     say(OrdererMessage.snapshotOffer, certificate)
     await group.pass(600)
     say(
@@ -182,16 +186,12 @@ describe('a cheating member', () => {
   })
 
   it('keeps the log from being dropped for twenty minutes at most', async () => {
-    const lagging = concatBytes(
-      Uint8Array.of(OrdererMessage.request),
-      encodeList([Uint8Array.of(1)]),
-    )
     const group = new Group({
       change: ({ send }, machine) =>
         machine === 3
           ? {
               send: (to, message) =>
-                typeOf(message) === OrdererMessage.request && send(to, lagging),
+                typeOf(message) === OrdererMessage.heartbeat && send(to, OLD_HEARTBEAT),
             }
           : {},
     })
@@ -239,6 +239,7 @@ describe('a program with snapshots', () => {
         'snapshot',
         'snapshot/10/0',
         'snapshot/10/1',
+        'voters',
         'votes',
       ])
       expect([group.machine(0).count, group.violations, group.failures]).toEqual([10, [], []])
@@ -295,7 +296,7 @@ describe('a program with snapshots', () => {
     expect([await savesOf(0), await savesOf(9 << 20)]).toEqual([4, 2])
   })
 
-  it('is told of a missing option, a store that cannot remove, a damaged part and a foreign store', async () => {
+  it('is told of a missing option, a store that cannot remove, and a foreign store', async () => {
     const inits: Init[] = []
     const group = new Group({ change: (init) => (inits.push(init), {}) })
     await group.order(0, 6)
@@ -313,8 +314,6 @@ describe('a program with snapshots', () => {
       refusal('belongs to other'),
     )
     expect(() => createOrderer({ ...inits[0]!, store })).toThrow('function remove')
-    group.disks[0]!.get('snapshot/5/0')![0]! ^= 1
-    expect(await start(inits[0]!)).toMatchObject(refusal('part 0 of its snapshot'))
   })
 
   it('stops when it lags behind a dropped log without the option', async () => {

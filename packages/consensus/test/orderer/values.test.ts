@@ -19,6 +19,7 @@ import {
   PacketId,
 } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
+import { OLD_HEARTBEAT, typeOf } from './group.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))
@@ -158,7 +159,7 @@ describe('an orderer', () => {
     const late = startGroup(() => ({ send: () => {} }))
     const offer = async (bytes: Uint8Array) => {
       const message = concatBytes(Uint8Array.of(OrdererMessage.batch), bytes)
-      late.cluster.node(0)?.orderer.receive(message, 1)
+      for (const one of [OLD_HEARTBEAT, message]) late.cluster.node(0)?.orderer.receive(one, 1)
       await late.cluster.world.pass(100)
       return late.logs()[0]
     }
@@ -166,21 +167,23 @@ describe('an orderer', () => {
     for (const bad of [unproven, changed, other.disks[0]!.get('batch/1')!]) {
       expect(await offer(bad)).toEqual([])
     }
+    // The sender of another history is ignored while it stays connected.
+    await late.cluster.world.pass(3000)
     expect(await offer(record)).toEqual(['value'])
   })
 
   it('counts no vote without a binding, which would spoil the proof of its batch', async () => {
     const unbind = (message: Uint8Array): Uint8Array => {
-      const envelope = message[0] === 0 ? decodeEnvelope(message.subarray(1)) : undefined
+      const envelope = typeOf(message) === 0 ? decodeEnvelope(message.subarray(9)) : undefined
       if (envelope?.packetId !== PacketId.commit) return message
       const body = { ...decodeBody(envelope.data), timestamp: boundTimestamp(1, undefined) }
       const signature2 = suite.sign(suite.hash(encodeSignedFields(body)), KEYS[0]!)
       const data = encodeBody({ ...body, signature2 })
-      return concatBytes(Uint8Array.of(0), encodeEnvelope({ ...envelope, data }))
+      return concatBytes(message.subarray(0, 9), encodeEnvelope({ ...envelope, data }))
     }
     const { cluster, order, logs } = startGroup((init) =>
       init.self === 0
-        ? { send: (to, bytes) => bytes[0] !== OrdererMessage.batch && init.send(to, unbind(bytes)) }
+        ? { send: (to, bytes) => typeOf(bytes) !== OrdererMessage.range && init.send(to, unbind(bytes)) }
         : {},
     )
     cluster.crash(3)
