@@ -68,7 +68,7 @@ export class CatchUp {
     const { transport, links, download } = this.#init
     const name = transport.nameOf(id)
     if (name === undefined) return
-    transport.send(name, this.#heartbeatFor(id))
+    links.postEncoded(id, this.#heartbeatFor(id))
     const isSilent = !links.isConnected(id) && !download.isSource(id)
     if (isSilent && transport.readsTags(id) !== true) this.#request(name, NO_BATCH)
   }

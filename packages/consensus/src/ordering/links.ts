@@ -70,7 +70,7 @@ export class Links {
     const tagged = others.filter((id) => !this.isEarlierRelease(id))
     if (tagged.length < others.length) {
       const message = this.#transport.encode(type, false, payload)
-      for (const id of others) if (!tagged.includes(id)) this.#send(id, message)
+      for (const id of others) if (!tagged.includes(id)) this.postEncoded(id, message)
     }
     if (tagged.length === 0) return
     const messages =
@@ -78,7 +78,15 @@ export class Links {
         ? this.#splitter.split({ type, payload }, tagged)
         : [this.#transport.encode(type, true, payload)]
     // A stream takes a message although it returns `false`, so a refusal does not end the fragments.
-    for (const id of tagged) for (const message of messages) this.#send(id, message)
+    for (const id of tagged) for (const message of messages) this.postEncoded(id, message)
+  }
+
+  /** Sends a message in the form that it has. */
+  postEncoded(id: NodeId, message: Uint8Array): void {
+    const name = this.#transport.nameOf(id)
+    if (name === undefined) return
+    if (this.#transport.send(name, message)) this.#congested.delete(id)
+    else this.#congested.add(id)
   }
 
   /** Whether the transport takes data that can wait. After a refusal, a short message finds that out. */
@@ -203,14 +211,7 @@ export class Links {
   #sendAgain(id: NodeId, request: Uint8Array): void {
     for (const fragment of this.#splitter.requested(request, id)) {
       if (!this.hasRoomFor(id)) return
-      this.#send(id, fragment)
+      this.postEncoded(id, fragment)
     }
-  }
-
-  #send(id: NodeId, message: Uint8Array): void {
-    const name = this.#transport.nameOf(id)
-    if (name === undefined) return
-    if (this.#transport.send(name, message)) this.#congested.delete(id)
-    else this.#congested.add(id)
   }
 }

@@ -183,7 +183,10 @@ describe('an orderer', () => {
     }
     const { cluster, order, logs } = startGroup((init) =>
       init.self === 0
-        ? { send: (to, bytes) => typeOf(bytes) !== OrdererMessage.range && init.send(to, unbind(bytes)) }
+        ? {
+            send: (to, bytes) =>
+              typeOf(bytes) !== OrdererMessage.range && init.send(to, unbind(bytes)),
+          }
         : {},
     )
     cluster.crash(3)
