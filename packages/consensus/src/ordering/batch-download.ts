@@ -26,6 +26,7 @@ export interface BatchDownloadInit {
 
 interface Asked {
   readonly source: NodeId
+  readonly first: number
   readonly atBeat: number
   readonly isLost: () => boolean
 }
@@ -35,7 +36,7 @@ export class BatchDownload {
   readonly #init: BatchDownloadInit
   /** The last batch that each member claims to have. */
   readonly #heads = new Map<NodeId, number>()
-  /** The bytes for each heartbeat in the last answer of a member, or 0 for none. The last entry is the newest. */
+  /** The batches for each heartbeat in the last answer of a member, or 0 for none. The last entry is the newest. */
   readonly #speeds = new Map<NodeId, number>()
   readonly #stores = new SerialQueue()
   #ranges = 0
@@ -72,12 +73,12 @@ export class BatchDownload {
     this.#ask(log.next)
   }
 
-  /** The records of consecutive batches. A late answer counts too. */
+  /** The records of consecutive batches. A late answer counts too. Throws a typed error for malformed bytes. */
   onRange(records: readonly Uint8Array[], from: NodeId): void {
     const asked = this.#asked
     if (asked?.source === from) {
-      const bytes = records.reduce((sum, { length }) => sum + length, 0)
-      this.#rate(from, bytes / (1 + this.#beat - asked.atBeat))
+      const isAnswer = records.every((one, i) => decodeList(one).number(0) === asked.first + i)
+      this.#rate(from, isAnswer ? records.length / (1 + this.#beat - asked.atBeat) : 0)
     } else if (this.#ranges >= RANGES_MAX) {
       return
     }
@@ -130,7 +131,7 @@ export class BatchDownload {
     const { links, isHeld, requestBatch } = this.#init
     const source = this.#asked === undefined && !isHeld() ? this.#bestSource(first) : undefined
     if (source === undefined) return
-    this.#asked = { source, atBeat: this.#beat, isLost: links.watchAnswer(source) }
+    this.#asked = { source, first, atBeat: this.#beat, isLost: links.watchAnswer(source) }
     if (links.isEarlierRelease(source)) requestBatch(source, first)
     else links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
   }

@@ -73,8 +73,9 @@ export class Links {
       for (const id of others) if (!tagged.includes(id)) this.postEncoded(id, message)
     }
     if (tagged.length === 0) return
+    // The receiver of a change may not know this member yet, and keeps no fragments of a stranger.
     const messages =
-      payload.length > FRAGMENT_BYTES
+      payload.length > FRAGMENT_BYTES && type !== OrdererMessage.change
         ? this.#splitter.split({ type, payload }, tagged)
         : [this.#transport.encode(type, true, payload)]
     // A stream takes a message although it returns `false`, so a refusal does not end the fragments.

@@ -60,7 +60,7 @@ export class LostVotes {
     const { head, state } = this.#log
     const others = [...state.members.keys()].filter((id) => id !== self)
     const heads = others.flatMap((id) => this.#heads.get(id) ?? [])
-    const highest = Math.max(...heads)
+    const highest = Math.max(...this.#heads.values())
     if (heads.length === others.length) return head >= highest
     return heads.length > state.members.size - protocol.quorum(state.members.size) && head > highest
   }

@@ -30,7 +30,7 @@ export class Router {
       if (bytes.length > 0) this.#route(bytes, from)
     } catch (error) {
       if (isBcosError(error)) return
-      this.#context.warnOnce('hash or the store has thrown, so a message is lost', messageOf(error))
+      this.#context.warnOnce('A message could not be handled, and counts as lost', messageOf(error))
     }
   }
 

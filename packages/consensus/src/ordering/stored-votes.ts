@@ -31,7 +31,7 @@ export class StoredVotes implements VoteStore {
   readonly #writes = new SerialQueue()
   #head = 0
   #isChanged = false
-  #restored: Uint8Array | undefined
+  #record: Uint8Array | undefined
 
   constructor(init: StoredVotesInit) {
     this.#init = init
@@ -53,7 +53,7 @@ export class StoredVotes implements VoteStore {
   check(): void {
     const { context, log } = this.#init
     const { store, protocol, keyring, self } = context
-    const record = (this.#restored = store.get(protocol.votesKey))
+    const record = (this.#record = store.get(protocol.votesKey))
     if (record === undefined && this.hasVoted(self))
       throw new StoreDamagedError(protocol.votesKey, 'missing')
     const head =
@@ -64,9 +64,7 @@ export class StoredVotes implements VoteStore {
   }
 
   restore(): Uint8Array[] {
-    const record = this.#restored
-    this.#restored = undefined
-    return record === undefined ? [] : [record]
+    return this.#record === undefined ? [] : [this.#record]
   }
 
   async persist(record: Uint8Array): Promise<void> {
@@ -75,6 +73,7 @@ export class StoredVotes implements VoteStore {
     this.isWriting = true
     await store.put(protocol.votesKey, record)
     this.isWriting = false
+    this.#record = record
     if (!protocol.namesHead(record) && log.head > this.#head) {
       this.#head = log.head
       this.#isChanged = true
