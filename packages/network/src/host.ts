@@ -202,7 +202,7 @@ export class P2pHost implements P2pNetwork {
   }
 
   isReceiving(nodeId: NodeId): boolean {
-    return this.#table.get(nodeId)?.isReceiving === true
+    return this.#table.isReceiving(nodeId)
   }
 
   /** The bytes that wait to be sent to a node; 0 if it is not connected. */

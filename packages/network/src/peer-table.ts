@@ -43,6 +43,12 @@ export class PeerTable {
     return this.#peers.get(nodeId)?.primary
   }
 
+  /** Whether a message is arriving on one of the sessions of this peer. */
+  isReceiving(nodeId: NodeId): boolean {
+    const peer = this.#peers.get(nodeId)
+    return peer !== undefined && (peer.primary.isReceiving || peer.spare?.isReceiving === true)
+  }
+
   /** One session for each peer. */
   *sessions(): Generator<Session> {
     for (const { primary } of this.#peers.values()) yield primary
@@ -103,6 +109,15 @@ export class PeerTable {
     const loser = isDialledBySmaller ? spare : primary
     peer.primary = isDialledBySmaller ? primary : spare
     peer.spare = loser
-    this.#timers.after(SETTLE_MS, () => loser.close(DUPLICATE))
+    this.#closeWhenQuiet(loser)
+  }
+
+  /** A large message in transit can need many seconds on a narrow link. */
+  #closeWhenQuiet(session: Session): void {
+    this.#timers.after(SETTLE_MS, () => {
+      const isBusy = session.isOpen && (session.pendingBytes > 0 || session.isReceiving)
+      if (isBusy) this.#closeWhenQuiet(session)
+      else session.close(DUPLICATE)
+    })
   }
 }

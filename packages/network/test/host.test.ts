@@ -404,3 +404,25 @@ it('tells a peer whose message is still arriving from one that has stopped', asy
   expect(await isReceivingAfter(frame.subarray(200, 250), 100)).toBe(true)
   expect(await isReceivingAfter(frame.subarray(250), 100)).toBe(false)
 })
+
+it('keeps the second connection of a pair open until its long message has arrived', async () => {
+  const net = new TestNetwork()
+  const peer = memoryTransport({ hub: net.hub, endpoint: endpointOf(7), self: identityOf(7) })
+  const connections: Connection[] = []
+  await peer.listen((connection) => void connections.push(connection))
+  const a = net.node({ number: 0, peers: [endpointOf(7)] })
+  const got = collect(a)
+  await a.start()
+  await net.time.pass(1000)
+  const [dialled] = await Promise.all([peer.dial(endpointOf(0)), net.time.pass(5)])
+  connections.push(dialled)
+  for (const connection of connections) connection.open({ onData: () => {}, onClose: () => {} })
+  const frame = encodeFrame({ ...message('x'.repeat(14)), seq: 1 }, { isCompressing: false })
+  for (const byte of frame) {
+    for (const connection of connections) connection.write(Uint8Array.of(byte))
+    await net.time.pass(500)
+  }
+  expect(got).toHaveLength(2)
+  await net.time.pass(5000)
+  expect(a.isConnected(idOf(7))).toBe(true)
+})

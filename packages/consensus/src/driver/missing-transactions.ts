@@ -13,6 +13,8 @@ import { countWellSigned, lookInPool } from './transactions.ts'
 
 /** A sealer that sends nothing for this time after a request will not answer it. */
 const ANSWER_MS = 3000
+/** The number of requested transactions that can outlast their height. */
+const KEPT_REQUESTS_MAX = 20_000
 
 export interface MissingTransactionsInit {
   readonly network: Pick<P2pNetwork, 'isConnected' | 'isReceiving'>
@@ -23,7 +25,7 @@ export interface MissingTransactionsInit {
 }
 
 /**
- * Transactions of one height that this node has requested from other sealers (protocol/pbft §6). An answer is used for
+ * Transactions that this node has requested from other sealers (protocol/pbft §6). An answer is used for
  * every proposal that contains its transactions, even when it arrives in a later view.
  */
 export class MissingTransactions {
@@ -131,11 +133,19 @@ export class MissingTransactions {
     return proposal && { type: 'filled', proposal, nowMs }
   }
 
+  /** Begins a new height. An answer that is arriving stays welcome, because a later block may have its transactions. */
   clear(): void {
     this.#lock = undefined
     this.#awaited.clear()
-    this.#requested.clear()
-    this.#answerDueMs.clear()
     this.#received.clear()
+    const mayKeep = this.#requested.size <= KEPT_REQUESTS_MAX
+    for (const sealer of this.#answerDueMs.keys()) {
+      if (mayKeep && this.#init.network.isReceiving?.(sealer) === true)
+        this.#answerDueMs.set(sealer, 0)
+      else this.#answerDueMs.delete(sealer)
+    }
+    for (const [hash, sealer] of this.#requested) {
+      if (!this.#answerDueMs.has(sealer)) this.#requested.delete(hash)
+    }
   }
 }

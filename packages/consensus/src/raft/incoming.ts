@@ -26,7 +26,7 @@ export function readRaftPacket(
   payload: Uint8Array,
   from: number,
 ): RaftEvent | undefined {
-  const { moment } = context
+  const { moment, host, state } = context
   const message = decodeRaftMessage(payload)
   if (message.index !== from) return undefined
   switch (message.type) {
@@ -34,8 +34,18 @@ export function readRaftPacket(
       return { type: 'voteRequest', from, message, ...moment }
     case 'voteResponse':
       return { type: 'voteResponse', from, message, ...moment }
-    case 'heartbeat':
-      return { type: 'heartbeat', from, message, proposal: proposalIn(message, context), ...moment }
+    case 'heartbeat': {
+      // A heartbeat may have overtaken the block on a second connection, so the answer must not count as a sign of loss.
+      const isEarly = host.network.isReceiving?.(state.committee.sealers[from] ?? '') === true
+      const proposal = proposalIn(message, context)
+      return {
+        type: 'heartbeat',
+        from,
+        message: isEarly ? { ...message, beat: 0 } : message,
+        proposal,
+        ...moment,
+      }
+    }
     case 'heartbeatResponse':
       return { type: 'heartbeatResponse', from, message, ...moment }
   }

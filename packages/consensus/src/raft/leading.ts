@@ -114,7 +114,7 @@ export function onHeartbeatResponse(
 ): void {
   const { state, nowMs } = draft
   if (state.role !== 'leader' || response.term !== state.term) return
-  const member = withAnswer(state, { from, response }, nowMs)
+  const member = withAnswer(state.members.get(from) ?? {}, response, nowMs)
   update(draft, { members: new Map(state.members).set(from, member) })
   renewOffice(draft)
   const isAcceptance = response.acceptedHash === state.entry?.proposal.hash

@@ -3,17 +3,19 @@
  * the block was lost, because the time of a transfer is unknown: a large block needs minutes on a narrow link.
  * @module
  */
-import type { HeartbeatResponse } from './messages.ts'
+import { type HeartbeatResponse, NO_HASH } from './messages.ts'
 import type { Entry, Member, RaftState, Transfers } from './state.ts'
 
 /** A follower gets a block before it has committed the earlier ones, as long as those are fewer and smaller than this. */
 const WINDOW = { blocks: 256, bytes: 1_048_576 }
+/** A follower that has missed a block still gets later ones up to this size, so that it can join the stream again. */
+const SMALL_BYTES = 65_536
 /** The answers without the block after which it is sent again: those of a second. Their number doubles each time. */
 const MISSES_FIRST = 4
 /** Their largest number is that of four seconds, and one more for so many bytes of the block. */
 const MISSES_MAX = { answers: 16, bytesForAnAnswer: 32_768 }
 
-const NOTHING_SENT: Transfers = { number: 0, sizes: [], beat: 0, misses: 0, missesMax: 0 }
+const NOTHING_SENT: Transfers = { number: 0, blocks: [], misses: 0, missesMax: 0 }
 
 function sizeOf({ proposal }: Entry): number {
   return proposal.block.transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
@@ -21,30 +23,30 @@ function sizeOf({ proposal }: Entry): number {
 
 /** The member after an answer. */
 export function withAnswer(
-  { head, members }: RaftState,
-  { from, response }: { readonly from: number; readonly response: HeartbeatResponse },
+  { sent = NOTHING_SENT, height: before }: Partial<Member>,
+  { height, blockHash, acceptedHash, beat = Infinity }: HeartbeatResponse,
   heardAtMs: number,
 ): Member {
-  const { height, blockHash } = response
-  const { sent = NOTHING_SENT } = members.get(from) ?? {}
+  const blocks = sent.blocks.slice(Math.max(0, sent.blocks.length - (sent.number - height)))
   // A connection keeps its order, so the answer to a later heartbeat comes after the block. C++ nodes and earlier
   // releases do not say which heartbeat they answer.
-  const isMiss = height === head.number && (response.beat ?? Infinity) >= sent.beat
-  const sizes = sent.sizes.slice(Math.max(0, sent.sizes.length - (sent.number - height)))
-  const misses = sent.misses + (isMiss ? 1 : 0)
-  return { height, blockHash, heardAtMs, sent: { ...sent, sizes, misses } }
+  const isMiss = acceptedHash === NO_HASH && beat >= (blocks[0]?.beat ?? Infinity)
+  const misses = isMiss ? (height === before ? sent.misses : 0) + 1 : 0
+  return { height, blockHash, heardAtMs, sent: { ...sent, blocks, misses } }
 }
 
 /** Whether this follower should get the leader's block now. */
 export function needsEntry({ head, entry, accepted, members }: RaftState, index: number): boolean {
   const member = members.get(index)
   if (entry === undefined || member === undefined || accepted.has(index)) return false
-  const { number, sizes, misses, missesMax } = member.sent ?? NOTHING_SENT
-  if (number > head.number) return misses >= missesMax
-  if (member.height === head.number) return true
-  const bytes = sizes.reduce((sum, size) => sum + size, 0)
-  const isStreaming = number === head.number && member.height < number
-  return isStreaming && sizes.length < WINDOW.blocks && bytes < WINDOW.bytes
+  const { number, blocks, misses, missesMax } = member.sent ?? NOTHING_SENT
+  const isLevel = member.height === head.number
+  if (number > head.number) return isLevel && misses >= missesMax
+  if (isLevel) return true
+  const bytes = blocks.reduce((sum, block) => sum + block.bytes, 0)
+  const hasRoom = blocks.length < WINDOW.blocks && bytes < WINDOW.bytes
+  const isStreaming = number === head.number && member.height < number && hasRoom
+  return isStreaming && (misses === 0 || sizeOf(entry) <= SMALL_BYTES)
 }
 
 /** The members after the heartbeat `beat` has taken the block to these followers. */
@@ -59,11 +61,12 @@ export function withEntrySent(
     if (!to.includes(index)) continue
     const { sent = NOTHING_SENT } = member
     const isAgain = sent.number > head.number
-    const sizes = isAgain ? sent.sizes : [...sent.sizes, size]
+    const blocks = [...(isAgain ? [] : sent.blocks), { bytes: size, beat }]
+    const misses = member.height === head.number ? 0 : sent.misses
     const missesMax = isAgain ? Math.min(2 * sent.missesMax, limit) : MISSES_FIRST
     next.set(index, {
       ...member,
-      sent: { number: head.number + 1, sizes, beat, misses: 0, missesMax },
+      sent: { number: head.number + 1, blocks, misses, missesMax },
     })
   }
   return next

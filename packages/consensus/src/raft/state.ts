@@ -30,11 +30,9 @@ export type RaftRole = 'follower' | 'trial' | 'candidate' | 'leader'
 export interface Transfers {
   /** The number of the last one. */
   readonly number: number
-  /** The bytes of those that the follower has not committed yet. */
-  readonly sizes: readonly number[]
-  /** The heartbeat that had the last one. */
-  readonly beat: number
-  /** Answers to that heartbeat or a later one, and how many of them without an acceptance count as a loss. */
+  /** Those that the follower has not committed yet, oldest first, each with the heartbeat that had it last. */
+  readonly blocks: readonly { readonly bytes: number; readonly beat: number }[]
+  /** The answers that lack the oldest of them although they came after it, and how many such answers count as a loss. */
   readonly misses: number
   readonly missesMax: number
 }

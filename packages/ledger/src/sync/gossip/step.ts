@@ -22,7 +22,7 @@ const MENTION_DELAY_MS = 50
  * an announcement that overtook it would have them sent twice. Many are mined by then and need none.
  */
 const CONNECTED_DELAY_MS = 1000
-/** That delay grows by the time that the transactions need on a narrow link, at this rate. */
+/** In the tree, both delays grow by the time that the transactions need on a narrow link, at this rate. */
 const NARROW_BYTES_PER_MS = 100
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
@@ -159,10 +159,9 @@ function mentionLater(
   if (!isMember(state.view) || hashes.length === 0) return state
   const { consensusNodes, connected, self } = state.view
   const reachesAll = consensusNodes.every((id) => id === self || connected.has(id))
+  const arrivalMs = nowMs + (isByTree ? bytes / NARROW_BYTES_PER_MS : 0)
   const dueMs =
-    isByTree && reachesAll
-      ? sharedDueMs(state, nowMs + bytes / NARROW_BYTES_PER_MS)
-      : nowMs + MENTION_DELAY_MS
+    isByTree && reachesAll ? sharedDueMs(state, arrivalMs) : arrivalMs + MENTION_DELAY_MS
   const fresh = rounds(hashes).map((round) => ({ hashes: round, holders, dueMs }))
   // Announcements are optional. The oldest are dropped when there are too many.
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
