@@ -79,6 +79,11 @@ export class SnapshotStore {
     this.#obsolete = obsolete
   }
 
+  has(batch: number): boolean {
+    const isKept = this.#obsolete.some(({ prefix }) => prefix === prefixOf(batch))
+    return batch === this.#newest?.header.number || isKept
+  }
+
   part(batch: number, index: number): Uint8Array | undefined {
     return this.#context.store.get(`${prefixOf(batch)}${index}`)
   }

@@ -140,16 +140,20 @@ export class Snapshots {
     this.#download?.onHeartbeat()
   }
 
-  /** Keeps what a member needs, and offers it a snapshot if this one has dropped its next batch. */
+  /**
+   * Keeps what a member needs. It is offered the newest snapshot if this one has dropped its next batch, or the snapshot
+   * that it fetches.
+   */
   onRequest(from: NodeId, { next, downloading }: Request): void {
     const newest = this.#store.newest?.header.number ?? 0
     const needsSnapshot = next < this.#store.firstBatch
-    const snapshot = needsSnapshot ? downloading || newest : undefined
+    const offered = this.#store.has(downloading) ? downloading : newest
+    const snapshot = needsSnapshot ? offered : undefined
     this.#retention.note(from, {
-      firstBatch: snapshot === undefined ? next : snapshot + 1,
+      firstBatch: needsSnapshot ? (downloading || newest) + 1 : next,
       snapshot,
     })
-    if (needsSnapshot) this.#sendOffer(from)
+    if (needsSnapshot && offered !== downloading) this.#sendOffer(from)
   }
 
   /** A member that still votes for the newest snapshot has missed some votes. */
