@@ -6,7 +6,7 @@ import type { Logger } from '@bcos-ts/common'
 
 /** The queries of many database libraries have `then`, and are no instances of `Promise`. */
 export function isThenable(result: unknown): result is PromiseLike<unknown> {
-  return typeof (result as PromiseLike<unknown> | undefined)?.then === 'function'
+  return result !== undefined && typeof Object(result).then === 'function'
 }
 
 /** An unhandled rejection would end the process. */

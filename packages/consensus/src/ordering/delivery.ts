@@ -141,11 +141,9 @@ export class Delivery {
     for (const [at, { values }] of batch.submissions.entries()) {
       const own = callers[at]!
       for (let i = 0; i < values.length; i++) {
-        if (isNew) {
-          const pending = application.deliver(values[i]!, position)
-          if (pending !== undefined) await pending
-          this.position = position + 1
-        }
+        const pending = isNew ? application.deliver(values[i]!, position) : undefined
+        if (pending !== undefined) await pending
+        if (isNew) this.position = position + 1
         own[i]?.settle?.(position)
         position++
       }

@@ -126,7 +126,10 @@ export class Assembler {
     if (--message.missing > 0) return undefined
     this.#partial.remove(id)
     this.#complete = [...this.#complete.slice(1 - COMPLETE_MAX), id]
-    return { type: view.getUint8(8), payload: concatBytes(...(fragments as Uint8Array[])) }
+    return {
+      type: view.getUint8(8),
+      payload: concatBytes(...fragments.filter((one) => one !== undefined)),
+    }
   }
 
   /** A request for each message that has not grown for a whole heartbeat. */

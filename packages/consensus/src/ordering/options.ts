@@ -29,7 +29,8 @@ export function checkOptions(init: Init): void {
     throw new InvalidOrdererError('its store lacks get and put; pass await openRecordStore(folder)')
   if (logger !== undefined && !hasFunctions(logger, 'child'))
     throw new InvalidOrdererError('its logger is no Logger of @bcos-ts/common')
-  if (Number.isNaN(Number(init.batchMs ?? 0))) throw new InvalidOrdererError('batchMs is no number')
+  if (Number.isNaN(Math.abs(init.batchMs ?? 0)))
+    throw new InvalidOrdererError('batchMs is no number')
   checkSnapshots(init)
 }
 

@@ -45,6 +45,8 @@ export interface GroupOptions {
   /** The number of machines. Only the founders start by themselves. */
   readonly size?: number
   readonly every?: number
+  /** Whether the members lack the option `snapshots`. */
+  readonly isPlain?: boolean
   /** The size of a snapshot beside the state. */
   readonly padding?: number
   /** The machine after the last one runs a second copy of this member, with its own disk. */
@@ -153,6 +155,8 @@ export class Machine {
   /** How many values and snapshots the application has received since its start. */
   delivered = 0
   loaded = 0
+  /** Until then, the member drops all messages. */
+  hasStarted = false
   #state: Uint8Array = new Uint8Array(32)
 
   constructor(group: Group, environment: NodeEnvironment<Uint8Array>) {
@@ -200,8 +204,13 @@ export class Machine {
       onFailure: (error) => group.failures.push(error),
     }
     const create = group.options.create?.(index) ?? createOrderer
-    this.orderer = create({ ...init, ...group.options.change?.(init, index) })
-    this.start = () => this.orderer.start().catch((error: Error) => void group.failures.push(error))
+    const { snapshots, ...options } = { ...init, ...group.options.change?.(init, index) }
+    this.orderer = create({ ...options, ...(snapshots && !group.options.isPlain && { snapshots }) })
+    this.start = () =>
+      this.orderer.start().then(
+        () => void (this.hasStarted = true),
+        (error: Error) => void group.failures.push(error),
+      )
     network.onMessage((message, from) => this.orderer.receive(message, keyOf(memberAt(from))))
   }
 

@@ -3,7 +3,7 @@
  * fault or a load, and then checks the time to the next value and how often values were sent.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { every as repeat, sleep } from '@bcos-ts/common'
 import {
   CopyCounter,
   drawIdleMs,
@@ -37,8 +37,8 @@ function slowed({ deliver, snapshots, timers }: Init, pace: Pace): Partial<Init>
     deliver: (...value): unknown => after(pace.deliverMs, () => deliver(...value)),
     snapshots: {
       ...snapshots!,
-      save: () => after(pace.saveMs, () => snapshots!.save()) as Promise<Uint8Array>,
-      load: (data) => after(pace.loadMs, () => snapshots!.load(data)) as Promise<void>,
+      save: async () => after(pace.saveMs, () => snapshots!.save()),
+      load: async (data) => after(pace.loadMs, () => snapshots!.load(data)),
     },
   }
 }
@@ -73,15 +73,14 @@ export class SiteRun {
     const share = prng.pick([1, 0.4])
     const slow = this.#members.filter(() => prng.chance(share))
     const change = (init: Init, machine: number): Partial<Init> =>
-      isPlain
-        ? { snapshots: undefined as never }
-        : slowed(init, slow.includes(machine) ? pace : QUICK)
-    this.group = new Group({ protocol, seed, founders, site, every, change, ...options })
+      slowed(init, slow.includes(machine) ? pace : QUICK)
+    this.group = new Group({ protocol, seed, founders, site, every, isPlain, change, ...options })
     const disks = site.disks.map(({ latencyMs }) => latencyMs.max)
     this.#story = [JSON.stringify({ ...site, disks, ...pace, slow, every, isPlain })]
     const { network } = this.group.cluster
     network.watch(({ from, to, message }) => {
-      if (network.isConnected(from, to)) this.#copies.note(to, message)
+      if (network.isConnected(from, to) && this.group.machine(to).hasStarted)
+        this.#copies.note(to, message)
     })
   }
 
@@ -109,7 +108,9 @@ export class SiteRun {
     const crashed = this.#some(1 + this.#prng.below(this.#members.length))
     const spare = this.#members.length - this.#quorum
     const returning = crashed.slice(this.#prng.pick([spare, spare, 0]))
-    this.#tell(`idle for ${Math.round(idleMs)} ms, crash of ${crashed}, return of ${returning}`)
+    this.#tell(
+      `idle for ${Math.round(idleMs)} ms, crash of ${crashed.join()}, return of ${returning.join()}`,
+    )
     for (const member of crashed) cluster.crash(member)
     await this.group.pass(this.#prng.between(0, 8000))
     for (const member of returning) cluster.start(member)
@@ -149,21 +150,18 @@ export class SiteRun {
     const writeMs = this.#site.disks[away]!.latencyMs.max
     const { deliverMs, saveMs } = this.#pace
     const pauseMs = 40 + 4 * (writeMs + deliverMs + saveMs / 5)
-    let cancel = (): void => {}
-    const load = (): void => {
-      group.machine(author).orderer.submit(this.#valueOf(SHORT))
-      cancel = group.cluster.world.after(pauseMs, load)
-    }
-    load()
+    const stopLoad = repeat(group.cluster.world, pauseMs, () =>
+      group.machine(author).orderer.submit(this.#valueOf(SHORT)),
+    )
     const catchUpMs = progressBoundMs(this.#site, count * bytes) + 2 * count * writeMs
     await this.#order([[away, SHORT]], 2 * (catchUpMs + this.#applicationMs(group.log.length)))
-    cancel()
+    stopLoad()
   }
 
   async #stallDisks(): Promise<void> {
     const stalled = this.#some(1 + this.#prng.below(this.#members.length))
     const stallMs = this.#prng.between(1000, 8000)
-    this.#tell(`disks of ${stalled} stall for ${Math.round(stallMs)} ms`)
+    this.#tell(`disks of ${stalled.join()} stall for ${Math.round(stallMs)} ms`)
     for (const member of stalled) this.group.cluster.disk(member).stall(stallMs)
     this.group.machine(0).orderer.submit(this.#valueOf(SHORT))
     await this.group.pass(stallMs)
@@ -211,7 +209,7 @@ export class SiteRun {
     const isLevel = (): boolean => group.counts().every((count) => count === group.log.length)
     const isBusy = (from: number) => this.#members.some((to) => network.isArriving(from, to))
     for (let calm = 0; calm < 8; calm = isLevel() && !this.#members.some(isBusy) ? calm + 1 : 0) {
-      if (world.nowMs() > untilMs) this.#fail(`the members stay at ${group.counts()}`)
+      if (world.nowMs() > untilMs) this.#fail(`the members stay at ${group.counts().join()}`)
       await group.pass(this.#prng.between(400, 600))
     }
     const problem = group.violations[0] ?? group.failures[0] ?? this.#copies.takeExcess(copiesMax)

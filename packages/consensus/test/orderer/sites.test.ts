@@ -4,9 +4,11 @@ import { seedsOf } from './group.ts'
 import { SiteRun } from './site-run.ts'
 
 describe.each(['pbft', 'raft'] as const)('an orderer with %s at a real site', (protocol) => {
-  const title = 'orders in time, and sends a value at most twice, seed %i'
   const run = (seed: number): Promise<void> => new SiteRun(protocol, seed).run()
 
-  it.each(seedsOf(process.env['ORDERER_SEEDS'] ?? '1-3'))(title, run)
-  it.each(seedsOf('4-40'))(title, { tags: 'long' }, run)
+  it.each(seedsOf(process.env['ORDERER_SEEDS'] ?? '1-3'))(
+    'orders in time, with few copies, seed %i',
+    run,
+  )
+  it.each(seedsOf('4-40'))('orders in time, with few copies, seed %i', { tags: 'long' }, run)
 })
