@@ -58,7 +58,7 @@ export class SiteRun {
     const founders = prng.pick(protocol === 'pbft' ? [4, 4, 4, 5] : [3, 3, 4, 5])
     const site = (this.#site = drawSite(founders, prng))
     const isPlain = prng.chance(0.15)
-    const paces = [
+    const paces: [Partial<Pace>, ...Partial<Pace>[]] = [
       {},
       {},
       {},
@@ -96,7 +96,7 @@ export class SiteRun {
     await this.#expectProgress([[0, SHORT]])
     for (let i = 0; i < EPISODES; i++) {
       await this.#settle()
-      await this.#prng.pick([...episodes, ...episodes.slice(0, 3)])()
+      await this.#one([...episodes, ...episodes.slice(0, 3)])()
     }
     await this.#settle()
   }
@@ -115,7 +115,7 @@ export class SiteRun {
     await this.group.pass(this.#prng.between(0, 8000))
     for (const member of returning) cluster.start(member)
     const bytes = this.#prng.pick([SHORT, SHORT, VALUE_BYTES_MAX])
-    await this.#expectProgress([[this.#prng.pick(cluster.up()), bytes]], this.group.log.length)
+    await this.#expectProgress([[this.#one(cluster.up()), bytes]], this.group.log.length)
     cluster.startAll()
   }
 
@@ -136,7 +136,7 @@ export class SiteRun {
   async #returnUnderLoad(): Promise<void> {
     const { group } = this
     const [away = 0, author = 0] = this.#some(2)
-    const [count, bytes] = this.#prng.pick([
+    const [count, bytes] = this.#one([
       [4, VALUE_BYTES_MAX],
       [12, 100_000],
       [30, SHORT],
@@ -165,7 +165,7 @@ export class SiteRun {
     for (const member of stalled) this.group.cluster.disk(member).stall(stallMs)
     this.group.machine(0).orderer.submit(this.#valueOf(SHORT))
     await this.group.pass(stallMs)
-    await this.#expectProgress([[this.#prng.pick(this.#members), SHORT]], 1)
+    await this.#expectProgress([[this.#one(this.#members), SHORT]], 1)
   }
 
   async #loseMessages(): Promise<void> {
@@ -174,10 +174,10 @@ export class SiteRun {
     const delayMs = { min: 1, max: 300 }
     this.#tell(`links lose ${lossProbability} of the messages`)
     cluster.network.setFaults({ delayMs, lossProbability, duplicateProbability: 0.05 })
-    await this.#order([[this.#prng.pick(this.#members), 300_000]], SETTLE_MS)
+    await this.#order([[this.#one(this.#members), 300_000]], SETTLE_MS)
     cluster.restoreNetwork()
     await this.#settle({ copiesMax: Infinity })
-    await this.#expectProgress([[this.#prng.pick(this.#members), SHORT]])
+    await this.#expectProgress([[this.#one(this.#members), SHORT]])
   }
 
   /** `backlog` is the number of earlier values that the application of an author may still have to get. */
@@ -219,6 +219,10 @@ export class SiteRun {
   /** PBFT repeats a short batch with its votes, so only the copies of longer values count. */
   #valueOf(bytes: number): Uint8Array {
     return bytes === SHORT ? new Uint8Array(SHORT) : this.#copies.value(bytes)
+  }
+
+  #one<T>(items: readonly T[]): T {
+    return items[this.#prng.below(items.length)]!
   }
 
   #some(count: number): number[] {
