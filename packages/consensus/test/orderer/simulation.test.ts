@@ -54,8 +54,10 @@ function act(group: Group, round: number, confirmed: Map<string, number>): void 
     const next = PLAN.find(
       ({ member, change }) => members.includes(member) !== (change === 'addMember'),
     )
+    // A newcomer knows only the founders. If the cheater has stopped, member 4 must vote without hearing member 5.
+    const force = round > 100
     if (next !== undefined && round % 4 === 0)
-      orderer[next.change](keyOf(next.member)).catch(() => {})
+      orderer[next.change](keyOf(next.member), { force }).catch(() => {})
     if (index !== CHEATER || group.options.twinOf === undefined) continue
     orderer.addMember(keyOf(8)).catch(() => {})
     orderer.removeMember(keyOf(1)).catch(() => {})
