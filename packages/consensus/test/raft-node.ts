@@ -54,6 +54,7 @@ export class Node {
       leader: from,
       block: new Uint8Array(0),
       blockNumber: 0,
+      beat: 1,
     }
     return this.feed({ type: 'heartbeat', from, message, proposal })
   }

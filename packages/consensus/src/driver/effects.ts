@@ -129,8 +129,8 @@ export class Effects {
   }
 
   /**
-   * New proposals and large proposals are sent as transaction hashes. Empty proposals and small repeated proposals are
-   * sent as ordinary packets, which need no second request.
+   * New proposals and large proposals are sent as transaction hashes. Empty proposals, and small ones that a later view
+   * repeats, are sent as ordinary packets, which need no second request.
    */
   #propose(effect: Effect<'propose'>, state: PbftState): undefined {
     const { signer, outgoing, host } = this.#init
@@ -163,11 +163,12 @@ export class Effects {
   /** Nodes of this implementation read hashes whatever their own option says. */
   #isByHashes({ proposal, isAgain, to }: Effect<'propose'>, { committee }: PbftState): boolean {
     const { options, host, isBcosTsPeer } = this.#init
+    const isRepeatedToOurs = to !== undefined && isBcosTsPeer(committee.sealers[to] ?? '')
+    if (isRepeatedToOurs) return true
     if (options.isPrepareByHashes) return !isAgain || isLarge(proposal.block)
     const reads = (id: NodeId): boolean =>
       id === host.self || !host.network.isConnected(id) || isBcosTsPeer(id)
-    const receivers = to === undefined ? committee.workingIds : committee.sealers.slice(to, to + 1)
-    return isLarge(proposal.block) && receivers.every(reads)
+    return isLarge(proposal.block) && committee.workingIds.every(reads)
   }
 
   /**

@@ -8,11 +8,16 @@ import { VoteFlag, type VoteRequest, type VoteResponse } from './messages.ts'
 import type { RaftState } from './state.ts'
 import { electionDeadlineMs, HEARTBEAT_MS, LOYALTY_MS, majorityTimeoutMs } from './timing.ts'
 
-/** A higher term makes this node a follower and ends its obligations of lower terms. */
+/**
+ * A higher term makes this node a follower and ends its obligations of lower terms. It does not delay the own trial:
+ * candidates that cannot win would otherwise keep out a node that can.
+ */
 export function adoptTerm(draft: RaftDraft, term: number): void {
-  if (term <= draft.state.term) return
+  const { term: before, deadlineMs } = draft.state
+  if (term <= before) return
   enterTerm(draft, term, undefined)
   follow(draft, undefined)
+  update(draft, { deadlineMs: Math.min(deadlineMs, draft.state.deadlineMs) })
 }
 
 export function follow(draft: RaftDraft, leader: number | undefined): void {
@@ -43,13 +48,13 @@ export function tryOut(draft: RaftDraft): void {
 }
 
 /** Enters the next term and votes for itself. */
-function stand(draft: RaftDraft): void {
+function stand(draft: RaftDraft, voters: readonly number[] = []): void {
   const { committee, term } = draft.state
   enterTerm(draft, term + 1, committee.self)
   update(draft, {
     role: 'candidate',
     isRefused: false,
-    supporters: new Set([committee.self]),
+    supporters: new Set([committee.self, ...voters]),
     accepted: new Set(),
     deadlineMs: draft.nowMs + majorityTimeoutMs(draft.state),
   })
@@ -150,8 +155,11 @@ function awaitCandidate(draft: RaftDraft): void {
 
 export function onVoteResponse(draft: RaftDraft, from: number, response: VoteResponse): void {
   const { state } = draft
-  if (response.term > state.term) return adoptTerm(draft, response.term)
   const isTrial = state.role === 'trial'
+  // A C++ node takes a trial for a request, and may enter the next term to vote for this node.
+  if (isTrial && response.flag === VoteFlag.granted && response.term === state.term + 1)
+    return stand(draft, [from])
+  if (response.term > state.term) return adoptTerm(draft, response.term)
   const isYes = isTrial
     ? response.flag === VoteFlag.firstVote || response.flag === VoteFlag.granted
     : response.flag === VoteFlag.granted && response.term === state.term

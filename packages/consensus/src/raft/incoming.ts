@@ -36,7 +36,9 @@ export function readRaftPacket(
       return { type: 'voteResponse', from, message, ...moment }
     case 'heartbeat': {
       // A heartbeat may have overtaken the block on a second connection, so the answer must not count as a sign of loss.
-      const isEarly = host.network.isReceiving?.(state.committee.sealers[from] ?? '') === true
+      const isEarly =
+        message.beat !== undefined &&
+        host.network.isReceiving?.(state.committee.sealers[from] ?? '') === true
       const proposal = proposalIn(message, context)
       return {
         type: 'heartbeat',

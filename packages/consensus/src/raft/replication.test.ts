@@ -81,6 +81,13 @@ describe('a follower', () => {
     expect(node.request(2, { term: 2, isTrial: true })).toBe(VoteFlag.leaderKnown)
   })
 
+  it('does not wait for a C++ leader, which fills the link with copies of its block', () => {
+    const node = new Node()
+    const place = { index: 0, term: 1, height: HEAD.number, blockHash: HEAD.hash, leader: 0 }
+    node.feed({ type: 'heartbeat', from: 0, message: { type: 'heartbeat', ...place } })
+    expect(node.feed({ type: 'receiving', from: [0] })).toEqual([])
+  })
+
   it('does not take the data of another node for its leader', () => {
     const node = new Node()
     node.heartbeat(0, 1)
@@ -88,6 +95,30 @@ describe('a follower', () => {
     node.feed({ type: 'receiving', from: [2] })
     node.feed({ type: 'timer' })
     expect(node.state.role).toBe('trial')
+  })
+
+  it('tries on time although candidates without its block raise the term again and again', () => {
+    const node = new Node({ term: 1, votedFor: 0, entry: { term: 1, proposal: X } })
+    for (let term = 2; node.nowMs < 1000; term++, node.nowMs += 250)
+      expect(node.request(2, { term })).toBe(VoteFlag.outdated)
+    node.feed({ type: 'timer' })
+    expect(node.state.role).toBe('trial')
+  })
+
+  it('counts the vote that a C++ node gives for its trial', () => {
+    const node = new Node()
+    node.nowMs = 1000
+    node.feed({ type: 'timer' })
+    for (const from of [2, 3]) node.yes(from, VoteFlag.granted, 1)
+    expect(node.state).toMatchObject({ role: 'leader', term: 1 })
+  })
+
+  it('persists its block before it leads a group of three with that vote', () => {
+    const node = new Node({ term: 1, votedFor: 0, entry: { term: 1, proposal: X } })
+    node.state = { ...node.state, quorum: 2 }
+    node.nowMs = 1000
+    node.feed({ type: 'timer' })
+    expect(types(node.yes(2, VoteFlag.granted, 2))).toEqual(['persist', 'persist', 'sendHeartbeat'])
   })
 
   it('does not count the time in which it waited for its disk', () => {

@@ -59,8 +59,8 @@ export interface RaftState extends DurableRaft {
   readonly deadlineMs: number
   /** When a leader or candidate repeats its message. */
   readonly heartbeatAtMs: number
-  /** The last heartbeat of this term that this node has sent or received. */
-  readonly beat?: number
+  /** The last heartbeat of this term that this node has sent or received; `undefined` if the leader counts none. */
+  readonly beat?: number | undefined
   /** Each new term adds one, and each block halves the number. Timeouts grow with it. */
   readonly failedTerms?: number
   /** Members that agreed to the trial or voted for this node. */

@@ -115,6 +115,8 @@ function onReceiving(draft: RaftDraft, from: readonly number[]): void {
   const { role, leader } = draft.state
   if (role === 'leader') return hearFollowers(draft, from)
   if (leader === undefined || !from.includes(leader)) return
+  // A C++ leader, or one of an earlier release, queues its block again with each heartbeat. It had better be replaced.
+  if (draft.state.beat === undefined) return
   follow(draft, leader)
   update(draft, { leaderAtMs: draft.nowMs })
   // The leader gets no other answer until its message is complete.
@@ -142,7 +144,7 @@ function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
   const { state, nowMs } = draft
   if (state.role === 'leader') return
   follow(draft, from)
-  update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term, beat: message.beat ?? 0 })
+  update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term, beat: message.beat })
   // A new leader names its block, so that a follower that has it from the former one needs no second copy.
   const held = state.entry?.proposal
   accept(draft, event.proposal ?? (held?.hash === message.entryHash ? held : undefined))

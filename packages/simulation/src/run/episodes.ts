@@ -135,7 +135,10 @@ export class Episodes {
     const { cluster, prng, clients, honest } = this.#init
     const [machine = 0] = prng.shuffled(honest.filter((one) => cluster.isUp(one)))
     cluster.trace(`n${machine} gets ${sizes.length} values with ${sum(sizes)} bytes`)
-    return sizes.map((bytes) => clients.sendValue(machine, this.#copies.value(bytes)))
+    // A small value is not counted: a later view repeats it, which saves a request.
+    const valueOf = (bytes: number): Uint8Array =>
+      bytes === SMALL_BYTES ? new Uint8Array(bytes) : this.#copies.value(bytes)
+    return sizes.map((bytes) => clients.sendValue(machine, valueOf(bytes)))
   }
 
   async #commitInTime(sizes: readonly number[], after: string): Promise<void> {
