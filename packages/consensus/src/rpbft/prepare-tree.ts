@@ -5,7 +5,7 @@ import { type Committee, isSealer, leaderOf } from '../committee.ts'
 import type { Passage, Spreading } from '../driver/extension.ts'
 import { decodePrepare, encodeEnvelope, encodePrepare } from '../pbft/codec.ts'
 import { type Envelope, PacketId, PbftPacketType, type SignedBody } from '../pbft/messages.ts'
-import { encodeHashedProposal, encodeWholeProposal, isLarge } from '../pbft/proposal.ts'
+import { encodeHashedProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
 import { decodeAnnouncement, encodeAnnouncement, type Announcement } from './announcement.ts'
 import type { RpbftHost, RpbftOptions } from './host.ts'
@@ -185,10 +185,9 @@ export class PrepareTree implements Spreading {
     const proposal = state?.round?.proposal
     if (body?.view !== view || proposal?.hash !== hash || proposal.block === undefined) return
     // Several sealers may be asked at once, and the requester may have the transactions.
-    const block =
-      isLarge(proposal.block) && this.#host.isBcosTsPeer(to)
-        ? encodeHashedProposal(proposal)
-        : encodeWholeProposal(proposal.block, this.#host.suite)
+    const block = this.#host.isBcosTsPeer(to)
+      ? encodeHashedProposal(proposal)
+      : encodeWholeProposal(proposal.block, this.#host.suite)
     const data = encodePrepare({ ...body, block })
     const packet = { packetId: PacketId.prepare, ttl: 1, isEmptyBlock: false, data }
     const forward = this.#options.isTtlOptimized ? [] : undefined

@@ -277,11 +277,13 @@ function isTimeToAsk(state: BlockSyncState, known: ChainPoint, moment: Moment): 
   const { nowMs, sending = [], isConsensusWriting = false } = moment
   // The block is already in the chain.
   if (queue.has(head.number + 1) || !view.consensusNodes.includes(view.self)) return true
+  // Consensus may be writing the next block.
+  if (isConsensusWriting) return false
   for (const [peer, { arrivedWith = 0 }] of peers) {
     if (arrivedWith > head.number && !isAvoided(state, peer, nowMs)) return true
   }
-  // Consensus may be receiving or writing the next block.
-  if (sending.length > 0 || isConsensusWriting) return false
+  // Consensus may be receiving the next block.
+  if (sending.length > 0) return false
   return known.number > head.number + 1 || nowMs - (behindSinceMs ?? nowMs) >= CONSENSUS_GRACE_MS
 }
 
