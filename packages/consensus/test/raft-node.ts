@@ -36,6 +36,7 @@ export class Node {
   }
 
   feed(event: Record<string, unknown> & { readonly type: RaftEvent['type'] }): RaftEffect[] {
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a test gives only the fields that matter
     const whole = { nowMs: this.nowMs, chance: 0, ...event } as RaftEvent
     const transition = raftStep(this.state, whole)
     assertRaftStep(this.state, transition)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { HEAD, NEXT, Node, SEALERS, types, X, Y } from '../../test/raft-node.ts'
+import { NEXT, Node, SEALERS, types, X, Y } from '../../test/raft-node.ts'
 import { committeeOf } from '../committee.ts'
 import { NO_HASH, VoteFlag } from './messages.ts'
 import { raftQuorum } from './step.ts'

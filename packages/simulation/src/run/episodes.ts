@@ -61,8 +61,10 @@ export class Episodes {
     const { prng, clients } = this.#init
     await this.#catchUp([])
     clients.isPaused = prng.chance(0.5)
-    const episode = prng.pick([this.#restart, this.#restart, this.#transfer, this.#stallDisks])
-    await episode.call(this)
+    const kind = prng.pick(['restart', 'restart', 'transfer', 'stall'])
+    if (kind === 'restart') await this.#restart()
+    else if (kind === 'transfer') await this.#transfer()
+    else await this.#stallDisks()
     clients.isPaused = false
   }
 

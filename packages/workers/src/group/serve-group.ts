@@ -174,7 +174,7 @@ class GroupServer implements GroupThread {
     if (!change.isConnected) this.#peers.drop(change.nodeId)
     this.#network.connection(change, peers)
   }
-  readonly receiving: GroupThread['receiving'] = (peers) => this.#network.setReceiving(peers)
+  readonly receiving = (peers: readonly string[]): void => this.#network.setReceiving(peers)
   readonly receive: GroupThread['receive'] = (message, from) =>
     this.#peers.add(from, () => this.#handle(message, from))
   readonly import: GroupThread['import'] = (raw, from) =>
