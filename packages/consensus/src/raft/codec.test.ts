@@ -86,3 +86,17 @@ describe('the answer of a follower without a block', () => {
     expect(decodeRaftMessage(bytes)).toEqual(answer)
   })
 })
+
+it('puts the number of a heartbeat and the hash of its block behind the items of 2.x', () => {
+  const head = { index: 1, term: 1, height: 1, blockHash: '11'.repeat(32) }
+  const block = new Uint8Array(0)
+  const heartbeat = { type: 'heartbeat', ...head, leader: 1, block, blockNumber: 0 } as const
+  const answer = { type: 'heartbeatResponse', ...head, acceptedHash: '22'.repeat(32) } as const
+  const entryHash = '33'.repeat(32)
+  expect(toHex(encodeRaftMessage({ ...heartbeat, beat: 7, entryHash }))).toMatch(
+    /01808007a0(33){32}$/,
+  )
+  expect(toHex(encodeRaftMessage({ ...answer, beat: 7 }))).toMatch(/a0(22){32}07$/)
+  for (const message of [heartbeat, { ...heartbeat, beat: 7, entryHash }, { ...answer, beat: 0 }])
+    expect(decodeRaftMessage(encodeRaftMessage(message))).toEqual(message)
+})
