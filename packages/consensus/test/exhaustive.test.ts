@@ -3,6 +3,10 @@ import { explore } from './exhaustive/explore.ts'
 import { findByModel } from './exhaustive/find-by-model.ts'
 import { KeyTable } from './exhaustive/key-table.ts'
 import { MUTANTS } from './exhaustive/mutants.ts'
+import { pbftSpace } from './exhaustive/pbft-space.ts'
+import { RAFT_MUTANTS } from './exhaustive/raft/mutants.ts'
+import { RaftSpace } from './exhaustive/raft/raft-space.ts'
+import { describeSizes, RAFT_SIZES, SHIPPING_RAFT } from './exhaustive/raft/sizes.ts'
 import { computedTime, SHIPPING, SIZES } from './exhaustive/sizes.ts'
 
 /** By heights and views. Whoever changes what votes can be cast changes these. */
@@ -18,7 +22,11 @@ describe('the shipping step in a symbolic group of four, one of which lies', () 
       `heights ${heights}, views ${views}, sealer ${liar} lies: no state breaks an invariant`,
       options,
       () => {
-        const report = explore({ ...bounds, sizes, rules: SHIPPING, clock: computedTime })
+        const report = explore({
+          ...bounds,
+          space: pbftSpace(sizes, SHIPPING),
+          clock: computedTime,
+        })
         expect([report.violation, report.trace]).toEqual([undefined, []])
         expect(report.isComplete).toBe(true)
         expect(report.states).toBe(STATES[`${heights} ${views}`])
@@ -53,4 +61,29 @@ describe('the model check finds planted mistakes', () => {
   it.each(MUTANTS.filter(({ name }) => QUICK.has(name)))('$name', (mutant) => {
     expect(findByModel(mutant)?.net).toBe('model')
   })
+})
+
+/** The searches of Raft end by their sizes alone. */
+const RAFT_BOUNDS = { timeMaxMs: Infinity, progressEvery: 16, clock: computedTime }
+/** In the order of the sizes. Whoever changes what Raft nodes can say changes these. */
+const RAFT_STATES: readonly number[] = [962, 423, 8371, 3818, 8348, 13_735]
+
+describe('the shipping step of Raft in a symbolic group', () => {
+  for (const [index, sizes] of RAFT_SIZES.test.entries()) {
+    const options = { tags: index < 2 ? [] : ['essential'] }
+    it(`${describeSizes(sizes)}: no state breaks an invariant`, options, () => {
+      const report = explore({ ...RAFT_BOUNDS, space: new RaftSpace(sizes, SHIPPING_RAFT) })
+      expect([report.violation, report.trace]).toEqual([undefined, []])
+      expect(report.states).toBe(RAFT_STATES[index])
+    })
+  }
+})
+
+describe('the model check finds mistakes planted in Raft', () => {
+  for (const { name, sizes, breaks, ...mistake } of RAFT_MUTANTS) {
+    it(`${name}: ${breaks}`, { tags: sizes.terms === 1 ? [] : ['essential'] }, () => {
+      const space = new RaftSpace(sizes, { ...SHIPPING_RAFT, ...mistake, isAsserting: false })
+      expect(explore({ ...RAFT_BOUNDS, space }).violation?.split(':')[0]).toBe(breaks)
+    })
+  }
 })

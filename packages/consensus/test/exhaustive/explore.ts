@@ -5,14 +5,18 @@
 import { memoryUsage } from 'node:process'
 import type { Clock } from '@bcos-ts/common'
 import { KeyTable } from './key-table.ts'
-import type { Sizes } from './options.ts'
-import { isLive } from './progress.ts'
-import { type Rules, Violation } from './sealer.ts'
-import { type Cluster, World } from './world.ts'
+import { Violation } from './sealer.ts'
+
+/** The states of a group, as integers below 2^53. Each method throws {@link Violation} when a rule is broken. */
+export interface Space {
+  first(): number
+  next(state: number, visit: (next: number, who: number | string, how: string) => void): void
+  checkProgress(state: number): void
+  counts(): Pick<Report, 'sealers' | 'sets' | 'steps' | 'asked'>
+}
 
 export interface Search {
-  readonly sizes: Sizes
-  readonly rules: Rules
+  readonly space: Space
   /** Where the search ends without having seen everything. */
   readonly timeMaxMs: number
   /** Of so many states one is asked whether the group can go on from it; 0: none. */
@@ -33,7 +37,7 @@ export interface Report {
   readonly sets: number
   /** Events that the shipping step has computed. */
   readonly steps: number
-  /** States in which the liar fell silent and the group went on. */
+  /** States in which the faults ended and the group went on. */
   readonly asked: number
   readonly tookMs: number
   readonly memoryMb: number
@@ -45,8 +49,6 @@ export interface Report {
 }
 
 const REPORT_EVERY = 50_000
-/** How many of the states that a cluster stands for are asked for progress. */
-const CHOICES_MAX = 4
 /** Looking at the clock is slow. */
 const CLOCK_EVERY = 16
 
@@ -56,26 +58,25 @@ export function explore(search: Search): Report {
 
 class Exploration {
   readonly #search: Search
-  readonly #world: World
+  readonly #space: Space
   readonly #startedMs: number
   /** In the order in which they were met, which is that of the depth. */
   readonly #met = new KeyTable()
   /** From which state each was first reached. */
   readonly #from: number[] = []
-  readonly #asked = new Set<string>()
   #transitions = 0
   #depth = 0
 
   constructor(search: Search) {
     this.#search = search
-    this.#world = new World(search.sizes, search.rules)
+    this.#space = search.space
     this.#startedMs = search.clock.nowMs()
   }
 
   run(): Report {
     let at = 0
     try {
-      this.#meet(this.#world.first(), 0)
+      this.#meet(this.#space.first(), 0)
       for (let levelEnd = 1; at < this.#met.size; at++) {
         if (at === levelEnd) {
           this.#depth++
@@ -94,28 +95,18 @@ class Exploration {
   #visit(at: number): void {
     const { progressEvery } = this.#search
     const cluster = this.#met.keyAt(at)
-    this.#world.next(cluster, (to) => {
+    this.#space.next(cluster, (to) => {
       this.#transitions++
       this.#meet(to, at)
     })
-    if (progressEvery > 0 && at % progressEvery === 0) this.#askForProgress(cluster)
+    if (progressEvery > 0 && at % progressEvery === 0) this.#space.checkProgress(cluster)
   }
 
-  #meet(cluster: Cluster, from: number): void {
+  #meet(cluster: number, from: number): void {
     const before = this.#met.size
     if (this.#met.numberOf(cluster) < before) return
     this.#from.push(from)
     if (this.#met.size % REPORT_EVERY === 0) this.#search.onProgress?.(this.#report(false))
-  }
-
-  #askForProgress(cluster: Cluster): void {
-    for (const choice of this.#world.choices(cluster, CHOICES_MAX)) {
-      const key = choice.join()
-      if (this.#asked.has(key)) continue
-      this.#asked.add(key)
-      if (isLive(this.#world, choice)) continue
-      throw new Violation('progress: the liar is silent, everything arrives, and no block comes')
-    }
   }
 
   #isOver(): boolean {
@@ -124,15 +115,11 @@ class Exploration {
   }
 
   #report(isComplete: boolean): Report {
-    const { automaton, sets } = this.#world
     return {
       states: this.#met.size,
       transitions: this.#transitions,
       depth: this.#depth,
-      sealers: automaton.size,
-      sets,
-      steps: automaton.steps,
-      asked: this.#asked.size,
+      ...this.#space.counts(),
       tookMs: this.#search.clock.nowMs() - this.#startedMs,
       memoryMb: Math.round(memoryUsage().rss / 1e6),
       isComplete,
@@ -149,9 +136,8 @@ class Exploration {
     }
     return path.slice(1).map((to, i) => {
       let label = '?'
-      const { honest } = this.#world
-      this.#world.next(this.#met.keyAt(path[i] ?? 0), (next, place, how) => {
-        if (next === this.#met.keyAt(to) && label === '?') label = `${honest[place]} ${how}`
+      this.#space.next(this.#met.keyAt(path[i] ?? 0), (next, who, how) => {
+        if (next === this.#met.keyAt(to) && label === '?') label = `${who} ${how}`
       })
       return label
     })

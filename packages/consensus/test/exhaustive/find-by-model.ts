@@ -1,6 +1,7 @@
 import { explore } from './explore.ts'
 import type { Mutant } from './mutants.ts'
 import type { Sizes } from './options.ts'
+import { pbftSpace } from './pbft-space.ts'
 import { computedTime, rulesOf } from './sizes.ts'
 
 /** Computing that the model check has for a mutant. */
@@ -25,8 +26,7 @@ export function findByModel(mutant: Mutant, timeMaxMs: number = MODEL_MS): Findi
   const startedMs = computedTime.nowMs()
   for (const sizes of WHERE) {
     const { violation } = explore({
-      sizes,
-      rules: rulesOf(mutant),
+      space: pbftSpace(sizes, rulesOf(mutant)),
       timeMaxMs: timeMaxMs / WHERE.length,
       progressEvery: 2,
       clock: computedTime,

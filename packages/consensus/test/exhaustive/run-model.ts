@@ -2,11 +2,15 @@
  * Visits what the symbolic group can be in:
  *
  *     pnpm --filter @bcos-ts/consensus model test         what `npm test` visits
- *     pnpm --filter @bcos-ts/consensus model              a minute
- *     pnpm --filter @bcos-ts/consensus model nightly      an hour
+ *     pnpm --filter @bcos-ts/consensus model              some minutes
+ *     pnpm --filter @bcos-ts/consensus model nightly      hours
+ *     pnpm --filter @bcos-ts/consensus model small raft   one engine: `pbft` or `raft`
  */
 import { argv, exit, stdout } from 'node:process'
-import { explore, type Report } from './explore.ts'
+import { explore, type Report, type Search } from './explore.ts'
+import { pbftSpace } from './pbft-space.ts'
+import { RaftSpace } from './raft/raft-space.ts'
+import { describeSizes, RAFT_SIZES, SHIPPING_RAFT } from './raft/sizes.ts'
 import { computedTime, SHIPPING, SIZES } from './sizes.ts'
 
 const write = (line: string): void => void stdout.write(`${line}\n`)
@@ -21,31 +25,43 @@ function describe(report: Report): string {
   )
 }
 
-function check(name: keyof typeof SIZES): boolean {
-  const { runs, ...bounds } = SIZES[name]
-  for (const sizes of runs) {
-    const { heights, views, blocks, liar, hasRestarts } = sizes
-    write(
-      `heights ${heights}, views ${views}, blocks ${blocks}, sealer ${liar} lies` +
-        (hasRestarts ? ', power fails' : ''),
-    )
-    const onProgress = (report: Report): void => write(`  … ${describe(report)}`)
-    const search = { ...bounds, sizes, rules: SHIPPING, clock: computedTime, onProgress }
-    const report = explore(search)
-    const isAll = report.isComplete
-      ? 'complete'
-      : `cut off by time, complete up to depth ${report.depth}`
-    write(`  ${isAll}: ${describe(report)}`)
-    if (report.violation === undefined) continue
-    for (const line of report.trace) write(`    ${line}`)
-    write(`  ${report.violation}`)
-    return false
-  }
-  return true
+function check(title: string, search: Omit<Search, 'clock'>): boolean {
+  write(title)
+  const onProgress = (report: Report): void => write(`  … ${describe(report)}`)
+  const report = explore({ ...search, clock: computedTime, onProgress })
+  const isAll = report.isComplete ? 'complete' : `cut off, complete up to depth ${report.depth}`
+  write(`  ${isAll}: ${describe(report)}`)
+  if (report.violation === undefined) return true
+  for (const line of report.trace) write(`    ${line}`)
+  write(`  ${report.violation}`)
+  return false
 }
 
-const [name = 'small'] = argv.slice(2)
+function checkPbft(name: keyof typeof SIZES): boolean {
+  const { runs, ...bounds } = SIZES[name]
+  return runs.every((sizes) => {
+    const { heights, views, blocks, liar, hasRestarts } = sizes
+    const title =
+      `PBFT: heights ${heights}, views ${views}, blocks ${blocks}, sealer ${liar} lies` +
+      (hasRestarts ? ', power fails' : '')
+    return check(title, { ...bounds, space: pbftSpace(sizes, SHIPPING) })
+  })
+}
+
+function checkRaft(name: keyof typeof SIZES): boolean {
+  const { timeMaxMs, progressEvery } = SIZES[name]
+  return RAFT_SIZES[name].every((sizes) => {
+    const space = new RaftSpace(sizes, SHIPPING_RAFT)
+    return check(`Raft: ${describeSizes(sizes)}`, { timeMaxMs, progressEvery, space })
+  })
+}
+
+const [name = 'small', engine] = argv.slice(2)
 if (name !== 'test' && name !== 'small' && name !== 'nightly') {
   throw new RangeError(`no size ${name}: test, small or nightly`)
 }
-exit(check(name) ? 0 : 1)
+if (engine !== undefined && engine !== 'pbft' && engine !== 'raft') {
+  throw new RangeError(`no engine ${engine}: pbft or raft`)
+}
+const isClean = (engine === 'raft' || checkPbft(name)) && (engine === 'pbft' || checkRaft(name))
+exit(isClean ? 0 : 1)
