@@ -73,7 +73,7 @@ export function freeEvents(node: RaftNode, terms: number): RaftEvent[][] {
     { type: 'timer', ...NOW },
     { type: 'timer', ...NOW, nowMs: DEADLINE_MS },
     { type: 'resumed', afterMs: DEADLINE_MS, ...NOW },
-    ...others.map((from) => ({ type: 'receiving' as const, from: [from], ...NOW })),
+    { type: 'receiving', from: others, ...NOW },
     ...Array.from({ length: terms + 1 }, (_, each) => loose(each)).flat(),
   ]
   // A leader seals only after answers of a majority.
@@ -89,7 +89,8 @@ function looseMessages({ state }: RaftNode, index: number, term: number): RaftMe
   const messages: RaftMessage[] = [
     { type: 'voteRequest', ...common, ...trial },
     { type: 'heartbeatResponse', ...common, acceptedHash: NO_HASH },
-    ...Object.values(VoteFlag).map((flag) => ({ type: 'voteResponse' as const, ...common, flag })),
   ]
+  for (const flag of Object.values(VoteFlag))
+    messages.push({ type: 'voteResponse', ...common, flag })
   return messages.filter((message) => !isBinding(message))
 }

@@ -132,22 +132,21 @@ export function happen(
 ): Outcome {
   const transition = group.step(before.state, event)
   if (group.isAsserting) assertRaftStep(before.state, transition)
-  let node = { ...before, state: transition.state }
-  let packets = sent
+  const node = { ...before, state: transition.state }
+  const packets = [...sent]
   let mismatch: string | undefined
   for (const effect of transition.effects) {
     if (effect.type !== 'persist' && effect.type !== 'commit') {
       checkWriteAhead(node, effect)
-      packets = [...packets, ...packetsOf(node, effect)]
+      packets.push(...packetsOf(node, effect))
       continue
     }
-    beforeWrite?.({ node, packets })
-    if (effect.type === 'persist') node = { ...node, record: effect.record }
+    beforeWrite?.({ node: { ...node }, packets: [...packets] })
+    if (effect.type === 'persist') node.record = effect.record
     else if (node.chain.length < effect.proposal.header.number) {
       const { proposal, expected = executed(proposal.hash) } = effect
-      if (expected === executed(proposal.hash)) {
-        node = { ...node, chain: [...node.chain, proposal.hash] }
-      } else mismatch = expected
+      if (expected === executed(proposal.hash)) node.chain = [...node.chain, proposal.hash]
+      else mismatch = expected
     }
   }
   if (mismatch === undefined) return { node, packets }

@@ -32,7 +32,9 @@ const CHANGES: readonly RaftSizes[] = [
 const LARGE_CHANGES: readonly RaftSizes[] = [changing('abc', 'bcd'), changing('abc', 'abcd')]
 const TEST: readonly RaftSizes[] = [ONE_TERM, ...CHANGES, TWO_TERMS]
 /** In three terms, a node that has stepped down for a change of members can be elected again. */
-const inThreeTerms = (sizes: RaftSizes): RaftSizes => ({ ...sizes, terms: 3 })
+const inThreeTerms =
+  (candidacies: number) =>
+  (sizes: RaftSizes): RaftSizes => ({ ...sizes, terms: 3, candidacies })
 
 export const RAFT_SIZES: Readonly<Record<'test' | 'small' | 'nightly', readonly RaftSizes[]>> = {
   test: TEST,
@@ -40,14 +42,11 @@ export const RAFT_SIZES: Readonly<Record<'test' | 'small' | 'nightly', readonly 
     ONE_TERM,
     { ...TWO_TERMS, candidacies: 6 },
     { ...TWO_TERMS, heights: 2 },
-    ...[...CHANGES, ...LARGE_CHANGES].map(inThreeTerms),
+    ...[...CHANGES, ...LARGE_CHANGES].map(inThreeTerms(2)),
   ],
   nightly: [
     { ...TWO_TERMS, heights: 2, candidacies: 6 },
-    ...[TWO_TERMS, ...CHANGES, ...LARGE_CHANGES].map((sizes) => ({
-      ...inThreeTerms(sizes),
-      candidacies: 3,
-    })),
+    ...[TWO_TERMS, ...CHANGES, ...LARGE_CHANGES].map(inThreeTerms(3)),
     { ...TWO_TERMS, members: ['abcd'] },
   ],
 }
