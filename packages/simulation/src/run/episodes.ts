@@ -61,8 +61,10 @@ export class Episodes {
     const { prng, clients } = this.#init
     await this.#catchUp([])
     clients.isPaused = prng.chance(0.5)
-    const episode = prng.pick([this.#restart, this.#restart, this.#transfer, this.#stallDisks])
-    await episode.call(this)
+    const kind = prng.pick(['restart', 'restart', 'transfer', 'stall'])
+    if (kind === 'restart') await this.#restart()
+    else if (kind === 'transfer') await this.#transfer()
+    else await this.#stallDisks()
     clients.isPaused = false
   }
 
@@ -135,7 +137,10 @@ export class Episodes {
     const { cluster, prng, clients, honest } = this.#init
     const [machine = 0] = prng.shuffled(honest.filter((one) => cluster.isUp(one)))
     cluster.trace(`n${machine} gets ${sizes.length} values with ${sum(sizes)} bytes`)
-    return sizes.map((bytes) => clients.sendValue(machine, this.#copies.value(bytes)))
+    // A small value is not counted: a later view repeats it, which saves a request.
+    const valueOf = (bytes: number): Uint8Array =>
+      bytes === SMALL_BYTES ? new Uint8Array(bytes) : this.#copies.value(bytes)
+    return sizes.map((bytes) => clients.sendValue(machine, valueOf(bytes)))
   }
 
   async #commitInTime(sizes: readonly number[], after: string): Promise<void> {
