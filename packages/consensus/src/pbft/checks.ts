@@ -45,7 +45,6 @@ export function judgePlace(
   if (index === committee.self) return bad('own prepare')
   if (index !== leaderOf(committee, view, height - 1)) return bad('not from the leader')
   if (!isNextHeight || view > state.view) return judgeFuture(state, prepare)
-  if (state.isLeaderFailed) return bad('a view change is in progress')
   if (round !== undefined) return bad('second proposal of a view')
   return GOOD
 }
@@ -73,8 +72,9 @@ export function judgePrepare(state: PbftState, prepare: Prepare): Verdict {
     { height, view, index, hash: proposal.hash },
     -1,
   )
-  // Nobody votes on an empty proposal, so a lock does not matter.
-  if (place.type !== 'good' || isEmpty(proposal)) return place
+  if (place.type !== 'good') return place
+  // Nobody votes on an empty proposal, so a lock does not matter. A late block is welcome as long as the view lasts.
+  if (isEmpty(proposal)) return state.isLeaderFailed ? bad('a view change is in progress') : GOOD
   const { header } = proposal
   if (header.number !== height) return bad('block of another height')
   if (toHex(header.parentHash) !== head.hash) return bad('does not extend this chain')

@@ -291,6 +291,24 @@ describe('prepares of later views', () => {
   })
 })
 
+describe('a proposal that arrives after the timeout of its view', () => {
+  const late = (letter: string) => {
+    const proposal = proposalNamed(letter)
+    const prepare = { height: 5, view: 0, index: 0, signer: SEALERS[0] ?? '', proposal }
+    const timedOut = play([{ type: 'timer', nowMs: 3000, deferUpTo: -1 }])
+    expect(timedOut.toView).toBe(1)
+    return step(timedOut, { type: 'prepare', prepare, nowMs: 3001, deferUpTo: -1 })
+  }
+
+  it('is executed while the view lasts, so that its block need not be downloaded', () => {
+    expect(late('A').effects).toMatchObject([{ type: 'execute' }])
+  })
+
+  it('makes the node ask for no further view if it is empty', () => {
+    expect(late('empty').effects).toEqual([])
+  })
+})
+
 describe('blocks left to synchronisation', () => {
   it('are not agreed on', () => {
     const prepare = {

@@ -132,7 +132,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#rules = components.rules ?? DEFAULT_RULES
     this.#isRaft = init.trustsSealers === true
     this.#workReports = new WorkReports(components.pool, !this.#isRaft)
-    this.#cpp = new CppMembers(init.hasCppMembers, components, (id) => this.#isBcosTsPeer(id))
+    this.#cpp = new CppMembers(init.hasCppMembers, components, this.#isBcosTsPeer)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
@@ -319,10 +319,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#gossip.onView(view)
   }
 
-  #isBcosTsPeer(id: NodeId): boolean {
-    const { consensus } = this.#components
-    return consensus.isBcosTsPeer(id)
-  }
+  readonly #isBcosTsPeer = (id: NodeId): boolean => this.#components.consensus.isBcosTsPeer(id)
 
   /** Connected members that are known to run bcos-ts. */
   #bcosTsPeers(): readonly NodeId[] {

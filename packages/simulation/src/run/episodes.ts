@@ -39,6 +39,8 @@ const SMALL_BYTES = 64
 /** Room for the other fields of a transaction. */
 const FIELDS_BYTES = 256
 const COPIES_MAX = 2
+/** A later view repeats a locked block of this size whole, which saves a request. */
+const UNCOUNTED_BYTES_MAX = 65_536
 /** A node waits only so long for a slow peer that a dishonest one cannot stop it. Then it asks another. */
 const COUNTED_TRANSFER_MS = 20_000
 /** Time for a node that lags to notice it, and to get the blocks. */
@@ -137,9 +139,8 @@ export class Episodes {
     const { cluster, prng, clients, honest } = this.#init
     const [machine = 0] = prng.shuffled(honest.filter((one) => cluster.isUp(one)))
     cluster.trace(`n${machine} gets ${sizes.length} values with ${sum(sizes)} bytes`)
-    // A small value is not counted: a later view repeats it, which saves a request.
     const valueOf = (bytes: number): Uint8Array =>
-      bytes === SMALL_BYTES ? new Uint8Array(bytes) : this.#copies.value(bytes)
+      bytes <= UNCOUNTED_BYTES_MAX ? new Uint8Array(bytes) : this.#copies.value(bytes)
     return sizes.map((bytes) => clients.sendValue(machine, valueOf(bytes)))
   }
 

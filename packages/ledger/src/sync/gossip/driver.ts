@@ -30,6 +30,7 @@ import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
 import { DeferredMentions } from './deferred-mentions.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
+import { Gathering } from './gathering.ts'
 import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
 import { Holders } from './holders.ts'
 import { type Piece, type SliceTerms, TransactionInbox } from './inbox.ts'
@@ -116,6 +117,7 @@ export class GossipDriver {
   readonly #inbox: TransactionInbox
   readonly #outbox: TransactionOutbox
   readonly #claims: SignerClaims
+  readonly #gathering: Gathering
   readonly #holders: Holders
   readonly #mentions: DeferredMentions
   readonly #screening: Screening
@@ -123,9 +125,6 @@ export class GossipDriver {
   readonly #settled = new RecentHashes()
   readonly #early = new EarlyTransactions()
   #state: GossipState
-  /** Transactions of clients since the last packet. */
-  #gathered: Transaction[] = []
-  #cancelGathering: (() => void) | undefined
   #cancelTick: (() => void) | undefined
   /** Transactions in the pool at the last check. */
   #waiting: ReadonlySet<HashText> = new Set()
@@ -151,8 +150,13 @@ export class GossipDriver {
         isNeeded: () =>
           host.pool.hasCppMembers() || (host.mayMeetCpp() && this.head.isMeetingMembers()),
       },
-      (transaction) => this.#gather(transaction),
+      (transaction) => this.#gathering.add(transaction),
     )
+    this.#gathering = new Gathering({
+      timers: host.timers,
+      delayMs: () => (this.#hasBacklog() ? BACKLOG_GATHER_MS : GATHER_MS),
+      send: (transactions) => this.#sendGathered(transactions),
+    })
     this.#holders = new Holders({
       timers: host.timers,
       view: () => this.#state.view,
@@ -186,13 +190,12 @@ export class GossipDriver {
   stop(): void {
     for (const unsubscribe of this.#subscriptions) unsubscribe()
     this.#subscriptions = []
-    this.#cancelGathering?.()
+    this.#gathering.stop()
     this.#cancelTick?.()
     this.#screening.stop()
     this.#inbox.stop()
     this.#holders.stop()
     this.#mentions.stop()
-    this.#gathered = []
   }
 
   onView(view: GroupView): void {
@@ -262,8 +265,7 @@ export class GossipDriver {
 
   /** Consensus needs these transactions immediately, on this node and on the others. */
   prioritize(hashes: readonly HashText[]): void {
-    const [oldest] = this.#gathered
-    if (oldest !== undefined && hashes.includes(oldest.hashText)) this.#sendGathered()
+    this.#gathering.prioritize(hashes)
     this.#inbox.readFirst(hashes)
   }
 
@@ -420,27 +422,7 @@ export class GossipDriver {
     return this.#host.pool.pending(limit).filter((one) => this.#screening.allows(one))
   }
 
-  #gather(transaction: Transaction): void {
-    this.#gathered.push(transaction)
-    this.#scheduleSending()
-  }
-
-  #gatherPool(): void {
-    this.#gathered = this.#gathered.concat(this.#pending())
-    this.#scheduleSending()
-  }
-
-  #scheduleSending(): void {
-    if (this.#cancelGathering !== undefined) return
-    const delayMs = this.#hasBacklog() ? BACKLOG_GATHER_MS : GATHER_MS
-    this.#cancelGathering = this.#host.timers.after(delayMs, () => this.#sendGathered())
-  }
-
-  #sendGathered(): void {
-    this.#cancelGathering?.()
-    this.#cancelGathering = undefined
-    const gathered = this.#gathered
-    this.#gathered = []
+  #sendGathered(gathered: readonly Transaction[]): void {
     const hashes = gathered.map(({ hashText }) => hashText)
     this.#submit({ type: 'submitted', hashes, bytes: bytesOf(gathered) })
     // Signers that are unknown now stay unknown.
@@ -499,7 +481,7 @@ export class GossipDriver {
         )
       }
       case 'submitPool':
-        return this.#gatherPool()
+        return this.#gathering.addAll(this.#pending())
       case 'accept':
         return undefined
       default:

@@ -61,6 +61,16 @@ describe('a step of gossip', () => {
     expect(nextDueMs(state())).toBeUndefined()
   })
 
+  it('delays the announcement of large transactions only if they are on their way', () => {
+    const large = { type: 'submitted', hashes: ['aa'], bytes: 2_000_000, moment } as const
+    const sent = machine(viewOf(self, nodes))
+    sent.feed(large)
+    expect(nextDueMs(sent.state())).toBe(22_000)
+    const alone = machine(viewOf(self, nodes, { connected: new Set() }))
+    expect(alone.feed(large)).toEqual([])
+    expect(nextDueMs(alone.state())).toBe(1050)
+  })
+
   it('gives the tree more time when it reaches all sealers, and mentions many packets together', () => {
     const { feed } = machine(viewOf(self, nodes))
     feed({ type: 'submitted', hashes: ['aa'], moment })

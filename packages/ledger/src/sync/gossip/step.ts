@@ -260,10 +260,8 @@ function onSubmitted(
     to.length === 0
       ? []
       : rounds(hashes).map((round) => ({ type: 'send', to, hashes: round, startIndex }))
-  return {
-    state: mentionLater(state, { hashes, holders: to, isByTree: options.isByTree, bytes }, moment),
-    effects,
-  }
+  const isByTree = options.isByTree && to.length > 0
+  return { state: mentionLater(state, { hashes, holders: to, isByTree, bytes }, moment), effects }
 }
 
 /** All bundles prefer the same few sealers, and each of those gets its hashes together. */
