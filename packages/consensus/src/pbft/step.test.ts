@@ -295,7 +295,7 @@ describe('a proposal that arrives after the timeout of its view', () => {
   const late = (letter: string) => {
     const proposal = proposalNamed(letter)
     const prepare = { height: 5, view: 0, index: 0, signer: SEALERS[0] ?? '', proposal }
-    const timedOut = play([{ type: 'timer', nowMs: 3000, deferUpTo: -1 }])
+    const timedOut = play([{ type: 'timer', nowMs: 3000 }])
     expect(timedOut.toView).toBe(1)
     return step(timedOut, { type: 'prepare', prepare, nowMs: 3001, deferUpTo: -1 })
   }
