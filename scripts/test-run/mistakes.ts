@@ -102,8 +102,8 @@ export const MISTAKES: readonly Mistake[] = [
   {
     name: 'service: the journal is not synced to disk',
     file: 'packages/service/src/store/journal.ts',
-    correct: 'batch.write({ sync: true })',
-    wrong: 'batch.write({ sync: false })',
+    correct: 'await batch.write({ sync: true })\n    } catch',
+    wrong: 'await batch.write({ sync: false })\n    } catch',
     foundBy: 'packages/cli/test/power-failure.test.ts',
   },
 ]

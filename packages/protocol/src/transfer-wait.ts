@@ -1,4 +1,5 @@
 import type { Clock } from '@bcos-ts/common'
+import { type CompleteNetwork, completeNetwork } from './complete/group-parts.ts'
 import type { P2pNetwork } from './ports/network.ts'
 import type { NodeId } from './primitives.ts'
 
@@ -21,18 +22,18 @@ interface Account {
  * and for a quarter of a longer time.
  */
 export class TransferWait {
-  readonly #network: Pick<P2pNetwork, 'isReceiving'>
+  readonly #network: Pick<CompleteNetwork, 'isReceiving'>
   readonly #clock: Clock
   readonly #accounts = new Map<NodeId, Account>()
 
   constructor(network: Pick<P2pNetwork, 'isReceiving'>, clock: Clock) {
-    this.#network = network
+    this.#network = completeNetwork(network)
     this.#clock = clock
   }
 
   /** Ask only while a request is due, and ask again within seconds. The time between two answers `true` is charged. */
   waitsFor(peer: NodeId): boolean {
-    const isReceiving = this.#network.isReceiving?.(peer) === true
+    const isReceiving = this.#network.isReceiving(peer)
     const account = this.#accounts.get(peer)
     if (account === undefined && !isReceiving) return false
     const atMs = this.#clock.nowMs()

@@ -21,6 +21,14 @@ describe.each(['pbft', 'rpbft', 'raft'])('%s at a site', (engine) => {
   )
 })
 
+it.each([
+  ['a proposal arrives just after the timeout', 'pbft', 823],
+  ['the status of a crashed sealer arrives late, and the clocks differ', 'pbft', 10_215],
+  ['a node has no first receiver for a large transaction', 'rpbft', 914],
+])('keeps the bounds when %s', { tags: 'long' }, (_, engine, seed) =>
+  checkSite(siteRun(engine, seed)),
+)
+
 const withoutProof: typeof step = (state, event) => {
   const next = step(state, event)
   const effects = next.effects.map((effect) =>

@@ -1,6 +1,6 @@
 import {
   type CompleteGroup,
-  type CompleteNode,
+  type MonitoredNode,
   completeNode,
 } from '@bcos-ts/protocol/internal/parts'
 import type { NodeService, Stall } from '@bcos-ts/protocol/ports'
@@ -55,7 +55,7 @@ export function healthOf(given: NodeService, groupId?: number): Health {
   return { isReady: isThere && groups.every(({ problem }) => problem === undefined), groups }
 }
 
-function problemOf(node: CompleteNode, group: CompleteGroup): string | undefined {
+function problemOf(node: MonitoredNode, group: CompleteGroup): string | undefined {
   const { chain, sync } = group
   if (sync.difference() !== undefined) return 'execution on this node differs from its group'
   if (group.role() === 'free') return 'this node is not a member of the group'
@@ -68,7 +68,7 @@ function problemOf(node: CompleteNode, group: CompleteGroup): string | undefined
 }
 
 /** Why a group makes no blocks, as far as one of its members can see. */
-export function whyStopped(node: CompleteNode, group: CompleteGroup): string | undefined {
+export function whyStopped(node: MonitoredNode, group: CompleteGroup): string | undefined {
   const reason = group.sync.status().stopReason ?? missingSealers(node, group)
   if (reason !== undefined) return reason
   const { isSealer, view, toView } = group.consensus.status()

@@ -5,7 +5,7 @@
  */
 import { every, isBcosError, type Startable, type Timers } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
-import { type CompleteGroup, completeNode } from '@bcos-ts/protocol/internal/parts'
+import { type CompleteGroup, completePool, completeNode } from '@bcos-ts/protocol/internal/parts'
 import type { NodeService, Stall } from '@bcos-ts/protocol/ports'
 import { missingSealers } from './health.ts'
 
@@ -73,7 +73,7 @@ export class StallWatch implements Startable {
   }
 
   #sample(group: CompleteGroup): void {
-    if (group.pool.dueBytes() === 0) return void this.#waits.delete(group)
+    if (completePool(group.pool).dueBytes() === 0) return void this.#waits.delete(group)
     const height = group.chain.height()
     const { leader = '', toView, sealers } = group.consensus.status()
     const leadership = `${leader} ${toView}`
@@ -94,7 +94,10 @@ export class StallWatch implements Startable {
 }
 
 function timeoutSecondsOf({ pool }: CompleteGroup): number {
-  const transfer = Math.min(pool.dueBytes() / TRANSFER.bytesPerSecond, TRANSFER.secondsMax)
+  const transfer = Math.min(
+    completePool(pool).dueBytes() / TRANSFER.bytesPerSecond,
+    TRANSFER.secondsMax,
+  )
   return TIMEOUT_SECONDS + Math.floor(transfer)
 }
 

@@ -1,6 +1,8 @@
 import type { Clock, Logger, Timers } from '@bcos-ts/common'
 import type { NodeId, VersionRules } from '@bcos-ts/protocol'
 import {
+  type CompleteNetwork,
+  completeNetwork,
   type CompletePool,
   completePool,
   type CompleteSync,
@@ -87,17 +89,22 @@ export interface PbftHost {
   onFailure(error: Error): void
 }
 
-/** A host whose pool and synchroniser have all their methods. The drivers work with this one. */
+/** A host whose pool, network and synchroniser have all their methods. The drivers work with this one. */
 export interface CompleteHost extends PbftHost {
   readonly pool: Pick<CompletePool, keyof PbftHost['pool']>
+  readonly network: Pick<CompleteNetwork, keyof PbftHost['network']>
   readonly sync: Pick<CompleteSync, keyof PbftHost['sync']>
 }
 
 /** Completes the older parts of a host where it enters an engine. */
-export function completeHost<THost extends Pick<PbftHost, 'pool' | 'sync'>>(
+export function completeHost<THost extends Pick<PbftHost, 'pool' | 'network' | 'sync'>>(
   host: THost,
-): THost & Pick<CompleteHost, 'pool' | 'sync'> {
-  return forwarding(host, { pool: completePool(host.pool), sync: completeSync(host.sync) })
+): THost & Pick<CompleteHost, 'pool' | 'network' | 'sync'> {
+  return forwarding(host, {
+    pool: completePool(host.pool),
+    network: completeNetwork(host.network),
+    sync: completeSync(host.sync),
+  })
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

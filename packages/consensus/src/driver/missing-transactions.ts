@@ -1,8 +1,8 @@
 import type { Clock } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import { TransferWait } from '@bcos-ts/protocol/internal/parts'
-import type { CryptoSuite, P2pNetwork, TxPool } from '@bcos-ts/protocol/ports'
+import { type CompleteNetwork, TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
 import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/codec.ts'
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
@@ -17,7 +17,7 @@ const ANSWER_MS = 3000
 const KEPT_REQUESTS_MAX = 20_000
 
 export interface MissingTransactionsInit {
-  readonly network: Pick<P2pNetwork, 'isConnected' | 'isReceiving'>
+  readonly network: Pick<CompleteNetwork, 'isConnected' | 'isReceiving'>
   readonly clock: Clock
   readonly pool: Pick<TxPool, 'get' | 'import'>
   readonly suite: CryptoSuite
@@ -140,8 +140,7 @@ export class MissingTransactions {
     this.#received.clear()
     const mayKeep = this.#requested.size <= KEPT_REQUESTS_MAX
     for (const sealer of this.#answerDueMs.keys()) {
-      if (mayKeep && this.#init.network.isReceiving?.(sealer) === true)
-        this.#answerDueMs.set(sealer, 0)
+      if (mayKeep && this.#init.network.isReceiving(sealer)) this.#answerDueMs.set(sealer, 0)
       else this.#answerDueMs.delete(sealer)
     }
     for (const [hash, sealer] of this.#requested) {

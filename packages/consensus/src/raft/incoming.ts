@@ -5,6 +5,7 @@
 import { toHex } from '@bcos-ts/common'
 import { decodeBlock, type Transaction } from '@bcos-ts/protocol'
 import { viewChain } from '../driver/chain-view.ts'
+import type { CompleteHost } from '../driver/host.ts'
 import { completeProposal, type CompleteProposal, decodeProposal } from '../pbft/proposal.ts'
 import { decodeRaftMessage } from './codec.ts'
 import type { RaftHost } from './host.ts'
@@ -12,7 +13,7 @@ import type { Heartbeat } from './messages.ts'
 import type { Chance, RaftEvent, RaftState } from './state.ts'
 
 interface ReadingContext {
-  readonly host: RaftHost
+  readonly host: RaftHost & Pick<CompleteHost, 'network'>
   readonly state: RaftState
   readonly moment: Chance
 }
@@ -37,8 +38,7 @@ export function readRaftPacket(
     case 'heartbeat': {
       // A heartbeat may have overtaken the block on a second connection, so the answer must not count as a sign of loss.
       const isEarly =
-        message.beat !== undefined &&
-        host.network.isReceiving?.(state.committee.sealers[from] ?? '') === true
+        message.beat !== undefined && host.network.isReceiving(state.committee.sealers[from] ?? '')
       const proposal = proposalIn(message, context)
       return {
         type: 'heartbeat',

@@ -50,7 +50,7 @@ export interface RaftDriverInit {
 /** Passes events to {@link raftStep} and executes the effects that it returns, one event at a time. */
 export class RaftDriver implements ConsensusEngine {
   readonly type = 'raft'
-  readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'sync'>
+  readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'network' | 'sync'>
   readonly #sealer: RaftSealer
   readonly #keepalive: Keepalive
   readonly #step: typeof raftStep
@@ -227,7 +227,7 @@ export class RaftDriver implements ConsensusEngine {
     if (afterMs > LATE_MS) await this.#submit({ type: 'resumed', afterMs, ...moment })
     const sealers = this.#state?.committee.sealers ?? []
     const { network } = this.#host
-    const from = [...sealers.keys()].filter((i) => network.isReceiving?.(sealers[i]!) === true)
+    const from = [...sealers.keys()].filter((i) => network.isReceiving(sealers[i]!))
     if (from.length > 0) await this.#submit({ type: 'receiving', from, ...moment })
   }
 

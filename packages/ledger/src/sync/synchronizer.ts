@@ -389,9 +389,9 @@ class GroupSynchronizer implements CompleteSync {
   #dispatch(packet: SyncPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'status':
-        if (this.#rules.statusHasTime && this.#members.has(from)) {
+        // A status that outlasts its connection would give this node another median than the others.
+        if (this.#rules.statusHasTime && this.#members.has(from) && this.#connected.has(from))
           this.#components.peerClock?.observe(from, packet.status.timeMs)
-        }
         this.#noteStatus(from, packet.status)
         return this.#blocks.onStatus(from, packet.status)
       case 'blocks':

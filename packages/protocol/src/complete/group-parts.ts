@@ -5,6 +5,7 @@
 import type {
   BlockExecutor,
   BlockStore,
+  P2pNetwork,
   SyncedBlockCheck,
   Synchronizer,
   TxPool,
@@ -75,6 +76,16 @@ export const completeSync: Completer<
   whenHeld: async () => false,
   yieldTo: (write: Promise<void>) => write,
 }))
+
+/** A network inside the node. */
+export type CompleteNetwork = Complete<P2pNetwork, 'isReceiving'>
+
+/** An older network cannot tell a slow peer from a silent one. */
+export const completeNetwork: Completer<
+  Partial<P2pNetwork>,
+  CompleteNetwork,
+  'isReceiving'
+> = /* @__PURE__ */ completer(['isReceiving'], () => ({ isReceiving: (_peer: string) => false }))
 
 const CHAIN = ['firstBlock', 'addOlder'] as const
 

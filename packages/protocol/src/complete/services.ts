@@ -2,7 +2,13 @@
  * A group and a node as JSON-RPC and telemetry use them, and what stands in for a method that an older one lacks.
  * @module
  */
-import type { GroupService, NodeService, StateInspector } from '../ports/index.ts'
+import type {
+  GroupService,
+  NodeService,
+  StateInspector,
+  Synchronizer,
+  TxPool,
+} from '../ports/index.ts'
 import {
   type CompleteChain,
   completeChain,
@@ -40,11 +46,11 @@ const GROUP = [
   'timesOf',
 ] as const
 
-/** A group inside the node. */
+/** A group inside the node. Public types of `@bcos-ts/rpc` contain it, so later methods stay optional here too. */
 export interface CompleteGroup extends Complete<GroupService, (typeof GROUP)[number]> {
   readonly chain: CompleteChain
-  readonly pool: CompletePool
-  readonly sync: CompleteSync
+  readonly pool: TxPool & Omit<CompletePool, 'dueBytes'>
+  readonly sync: Synchronizer & Omit<CompleteSync, 'yieldTo'>
 }
 
 const completeMethods = /* @__PURE__ */ completer(
@@ -84,7 +90,7 @@ export function completeGroup(given: GroupService): CompleteGroup {
 }
 
 /** A node inside its own packages. */
-export interface CompleteNode extends Complete<NodeService, 'waitingGroups' | 'stallOf'> {
+export interface CompleteNode extends Complete<NodeService, 'waitingGroups'> {
   groups(): readonly CompleteGroup[]
   group(id: number): CompleteGroup | undefined
   onGroupChange(
@@ -92,8 +98,11 @@ export interface CompleteNode extends Complete<NodeService, 'waitingGroups' | 's
   ): () => void
 }
 
+/** A node as telemetry sees it. */
+export type MonitoredNode = Complete<CompleteNode, 'stallOf'>
+
 /** An older node has no groups that wait, and reports no stall. Its groups are completed too. */
-export function completeNode(node: NodeService): CompleteNode {
+export function completeNode(node: NodeService): MonitoredNode {
   return forwarding(node, {
     groups: () => node.groups().map(completeGroup),
     group: (id) => {
@@ -104,5 +113,5 @@ export function completeNode(node: NodeService): CompleteNode {
     stallOf: (groupId) => node.stallOf?.(groupId),
     onGroupChange: (listener) =>
       node.onGroupChange((event) => listener({ ...event, group: completeGroup(event.group) })),
-  } satisfies Partial<CompleteNode>)
+  } satisfies Partial<MonitoredNode>)
 }

@@ -27,6 +27,8 @@ export {
   dropsForWork,
   type CompleteSync,
   completeSync,
+  type CompleteNetwork,
+  completeNetwork,
   type CompleteChain,
   completeChain,
   type CompleteBlockCheck,
@@ -40,6 +42,7 @@ export {
   type CompleteGroup,
   completeGroup,
   type CompleteNode,
+  type MonitoredNode,
   completeNode,
 } from '../complete/services.ts'
 export {

@@ -4,6 +4,7 @@
  * @module
  */
 import { SEALED_BYTES_MAX, type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol'
+import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import {
   CopyCounter,
   drawIdleMs,
@@ -30,8 +31,7 @@ export interface EpisodesInit {
   readonly spare: number
   /** The time that dishonest members may add to a deadline; 0 without any. */
   readonly liarsMs: number
-  /** A sealer of rPBFT that has begun to rest downloads whole blocks, also with transactions that it has got. */
-  readonly countsDownloads: boolean
+  readonly engine: ConsensusEngine['type']
   readonly onFault: (kind: string) => void
 }
 
@@ -43,6 +43,8 @@ const COPIES_MAX = 2
 const UNCOUNTED_BYTES_MAX = 65_536
 /** A node waits only so long for a slow peer that a dishonest one cannot stop it. Then it asks another. */
 const COUNTED_TRANSFER_MS = 20_000
+/** With writes or round trips of this length, a view can time out in the middle of its votes. */
+const SLOW_STEP_MS = 1000
 /** Time for a node that lags to notice it, and to get the blocks. */
 const CATCH_UP_MS = 60_000
 
@@ -52,8 +54,9 @@ export class Episodes {
 
   constructor(init: EpisodesInit) {
     this.#init = init
+    const countsDownloads = !missesDecisions(init)
     init.cluster.network.watch(({ to, message: { message } }) => {
-      const isCounted = message.kind === 'p2p' && (init.countsDownloads || !hasBlocks(message))
+      const isCounted = message.kind === 'p2p' && (countsDownloads || !hasBlocks(message))
       if (isCounted) this.#copies.note(to, message.payload)
     })
   }
@@ -186,6 +189,16 @@ export class Episodes {
     const isOver = (): boolean => checker.violation !== undefined || isDone()
     return cluster.world.runUntil(isOver, cluster.world.nowMs() + withinMs)
   }
+}
+
+/**
+ * Whether sealers download whole blocks although they have the transactions. Those of rPBFT do when they begin to rest.
+ * Those of PBFT do when they have left a view before its last votes came, which takes very slow links or disks.
+ */
+function missesDecisions({ engine, site }: EpisodesInit): boolean {
+  const writesMs = site.disks.map(({ latencyMs }) => latencyMs.max)
+  const isSlow = Math.max(...writesMs, 4 * Math.max(...site.delayMs)) >= SLOW_STEP_MS
+  return engine === 'rpbft' || (engine === 'pbft' && isSlow)
 }
 
 function sum(numbers: readonly number[]): number {

@@ -98,7 +98,7 @@ class GroupRun {
       checker: this.#checkers[0]!,
       honest: [...this.#identities.keys()].filter(isHonest),
       spare: (engine.faultyMax ?? engine.liarsMax)(size) - names.length,
-      countsDownloads: engine.epochOf === undefined,
+      engine: engine.name,
       liarsMs: names.length === 0 ? 0 : STUCK_MAX_MS,
       onFault: (kind) => this.#countFault(kind),
     })

@@ -3,7 +3,7 @@
  * @module
  */
 import { TransactionStatus } from '@bcos-ts/protocol'
-import { completeGroup } from '@bcos-ts/protocol/internal/parts'
+import { completeGroup, completePool } from '@bcos-ts/protocol/internal/parts'
 import type {
   ConsensusEngine,
   ConsensusStatus,
@@ -18,7 +18,7 @@ import type {
 export interface GroupState {
   readonly engine: Pick<ConsensusEngine, 'type' | 'name'>
   readonly pendingCount: number
-  readonly dueBytes: number
+  readonly dueBytes?: number
   readonly consensus: ConsensusStatus
   readonly sync: SyncStatus
   readonly isFarBehind: boolean
@@ -31,7 +31,7 @@ export function stateOf(group: GroupService): GroupState {
   return {
     engine: { type: consensus.type, name: consensus.name },
     pendingCount: pool.size(),
-    dueBytes: completeGroup(group).pool.dueBytes(),
+    dueBytes: completePool(pool).dueBytes(),
     consensus: consensus.status(),
     sync: {
       ...status,

@@ -1,6 +1,7 @@
 import { every, type Logger, type Timers } from '@bcos-ts/common'
 import type { Thread } from '@bcos-ts/common/threads'
 import type { NodeId } from '@bcos-ts/protocol'
+import { type CompleteNetwork, completeNetwork } from '@bcos-ts/protocol/internal/parts'
 import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { type GroupThread, compacted } from './messages.ts'
 
@@ -29,7 +30,7 @@ interface Unread {
 
 /** Passes messages and connections of a node's network on to a group on another thread. */
 export class NetworkRelay {
-  readonly #network: Network
+  readonly #network: Pick<CompleteNetwork, keyof Network>
   readonly #thread: Receiver
   readonly #logger: Logger
   readonly #unread = new Map<NodeId, Unread>()
@@ -44,7 +45,7 @@ export class NetworkRelay {
     { logger, timers }: { readonly logger: Logger; readonly timers: Timers },
   ) {
     this.#logger = logger
-    this.#network = network
+    this.#network = completeNetwork(network)
     this.#thread = thread
     this.#peers = network.peers()
     this.#stops = [
@@ -75,7 +76,7 @@ export class NetworkRelay {
   #checkReceiving(): void {
     const receiving = this.#peers
       .map(({ nodeId }) => nodeId)
-      .filter((nodeId) => this.#network.isReceiving?.(nodeId) === true)
+      .filter((nodeId) => this.#network.isReceiving(nodeId))
     if (receiving.join() === this.#receiving.join()) return
     this.#receiving = receiving
     this.#thread.send('receiving', receiving)

@@ -233,7 +233,7 @@ export class WorkerGroup implements Group {
   readonly pool: TxPool = poolView(() => this.#latest, {
     // A blocked thread cannot report the transaction that blocks it, so its silence counts as one.
     dueBytes: () =>
-      this.#latest.dueBytes || Number(this.#clock.nowMs() - this.#stateAtMs > SILENT_MS),
+      (this.#latest.dueBytes ?? 0) || Number(this.#clock.nowMs() - this.#stateAtMs > SILENT_MS),
     submit: (transaction, onOutcome) => {
       const tell = ({ status }: ImportResult) =>
         status !== 0 && onOutcome?.({ type: 'dropped', status })

@@ -102,6 +102,7 @@ describe('requests', () => {
     const machine = new Machine()
     const waits: number[] = []
     let request = only(requests(machine.claim('b', 1)))
+    for (const peer of PEERS) machine.claim(peer, 1)
     for (let i = 0; i < 5; i++) {
       const { deadlineMs } = only(machine.state.shards)
       waits.push(deadlineMs - machine.nowMs)
@@ -113,6 +114,14 @@ describe('requests', () => {
     machine.applied('b')
     machine.claim('b', 2)
     machine.pass(1500)
+    expect(only(machine.state.shards).deadlineMs - machine.nowMs).toBe(6600)
+  })
+
+  it('get no more time for a block that only one of the sealers claims', () => {
+    const machine = new Machine()
+    machine.claim('b', 1)
+    const next = requests(machine.pass(6600))
+    if (next.length === 0) machine.pass(30_001)
     expect(only(machine.state.shards).deadlineMs - machine.nowMs).toBe(6600)
   })
 
