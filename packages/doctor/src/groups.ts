@@ -266,6 +266,7 @@ const SET_CLOCK = say('clockRemedy')
 const STALLS = {
   behind: ['stallBehind', 'heightRemedy'],
   quorum: ['stallQuorum', 'sealersRemedy'],
+  votes: ['stallVotes', 'stallVotesRemedy'],
   link: ['stallLink', 'stallLinkRemedy'],
   elections: ['stallElections', 'stallElectionsRemedy'],
   leader: ['stallLeader', 'stallLeaderRemedy'],

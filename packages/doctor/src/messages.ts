@@ -98,7 +98,8 @@ const TEXTS = {
   notReported: 'the node does not report it',
   genesisForeign: '{count} members have another genesis',
   resultDiffers: 'block {block} has another result here than in the group',
-  soleSealerRemedy: 'See "The only sealer" in docs/operating/data.md.',
+  soleSealerRemedy:
+    'See "The only sealer", or with several sealers "A fork in Raft", in docs/operating/data.md.',
   heightEqual: 'block {block}, as far as {count} members',
   heightSyncing: 'block {block} of {best}, synchronising',
   waitRemedy: 'Wait: it catches up.',
@@ -128,6 +129,10 @@ const TEXTS = {
     'no block for {seconds} s while transactions wait: data queue up on a link to a sealer',
   stallLinkRemedy:
     'Check the bandwidth between the sealers, and whether all of them read their connections.',
+  stallVotes:
+    'no block for {seconds} s while transactions wait: this node does not vote yet, because it has lost votes or blocks',
+  stallVotesRemedy:
+    'Start all other sealers. This node votes again when they have committed a block without it.',
   stallElections: 'no block for {seconds} s while transactions wait: the sealers keep no leader',
   stallElectionsRemedy:
     'Run bcos-ts doctor on the other sealers. Slow links, slow disks and wrong clocks make leaders fail.',

@@ -1,10 +1,10 @@
 // @module-tag system
-import { writeFileSync } from 'node:fs'
+import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chainContracts } from '@bcos-ts/node'
 import { healthOf } from '@bcos-ts/telemetry'
 import { expect, it, onTestFinished } from 'vitest'
-import { Cluster, suites } from './cluster.ts'
+import { Cluster, type ClusterNode, suites } from './cluster.ts'
 import { TROUBLE, trouble, troubleCall } from './trouble-contract.mjs'
 
 const THREAD = new URL('./trouble-thread.mjs', import.meta.url)
@@ -52,4 +52,61 @@ it('a group whose own thread is blocked reports a stall until its block comes', 
   await expect.poll(health).toMatchObject({ groups: [{ stall: { cause: 'leader' } }] })
   writeFileSync(gate, '')
   await expect.poll(health).toMatchObject({ isReady: true, groups: [{ block: 1 }] })
+})
+
+/** Three Raft nodes that have block 1. */
+async function raftGroup() {
+  const cluster = new Cluster({
+    groups: { 1: [0, 1, 2] },
+    size: 3,
+    speed: 10,
+    alterGenesis: (text) => text.replace('consensus_type=pbft', 'consensus_type=raft'),
+  })
+  onTestFinished(() => cluster.stop())
+  await cluster.start()
+  cluster.nodes[0]!.submit(1, TRANSFER, new Uint8Array(4))
+  await cluster.allReach(1, 1)
+  return { cluster, a: cluster.nodes[0]!, b: cluster.nodes[1]!, c: cluster.nodes[2]! }
+}
+
+const groupHealth = (node: ClusterNode) => () => healthOf(node.running.service).groups[0]
+
+it('a sealer that has lost its votes names that as the cause, until the others make a block', async () => {
+  const { cluster, a, b, c } = await raftGroup()
+  await Promise.all([b.stop(), c.stop()])
+  rmSync(join(b.folder, 'data/group1/raft'), { recursive: true })
+  await b.start()
+  b.submit(1, TRANSFER, new Uint8Array(5))
+  await expect.poll(groupHealth(b)).toMatchObject({ block: 1, stall: { cause: 'votes' } })
+  await c.start()
+  await cluster.allReach(1, 2)
+  await c.stop()
+  a.submit(1, TRANSFER, new Uint8Array(6))
+  await cluster.allReach(1, 3, [a, b])
+})
+
+it('both sides report a fork in Raft, until the sealer of the other branch has new data', async () => {
+  const { cluster, a, b, c } = await raftGroup()
+  const [data, copy] = [join(b.folder, 'data/group1'), join(b.folder, 'old-copy')]
+  await Promise.all([b.stop(), c.stop()])
+  cpSync(data, copy, { recursive: true })
+  await b.start()
+  a.submit(1, TRANSFER, new Uint8Array(5))
+  await cluster.allReach(1, 2, [a, b])
+  await Promise.all([a.stop(), b.stop()])
+  rmSync(data, { recursive: true })
+  cpSync(copy, data, { recursive: true })
+  await Promise.all([b.start(), c.start()])
+  for (const height of [2, 3]) {
+    c.submit(1, TRANSFER, new Uint8Array(10 + height))
+    await cluster.allReach(1, height, [b, c])
+  }
+  await a.start()
+  const problem = expect.stringMatching(/has forked: sealer \w+ has another block 2 /)
+  for (const node of [a, b, c]) await expect.poll(groupHealth(node)).toMatchObject({ problem })
+  await a.stop()
+  rmSync(join(a.folder, 'data/group1'), { recursive: true })
+  await a.start()
+  await cluster.allReach(1, 3)
+  for (const node of [a, b, c]) await expect.poll(groupHealth(node)).toEqual({ group: 1, block: 3 })
 })

@@ -27,6 +27,7 @@ const WAITS = 'the group has failed or cannot write, and waits; the log says why
 const CAUSES: Readonly<Record<Stall['cause'], string>> = {
   behind: 'other nodes have later blocks',
   quorum: 'too few sealers are connected',
+  votes: 'this node does not vote yet, because it has lost votes or blocks',
   link: 'data queue up on a link to a sealer',
   elections: 'the sealers keep no leader',
   leader: 'the leader makes no block',

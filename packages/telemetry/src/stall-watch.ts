@@ -106,6 +106,7 @@ function causeOf(node: NodeService, group: CompleteGroup, wait: Wait): Stall['ca
   const { chain, sync, consensus } = group
   if (sync.status().knownHighestNumber > wait.height) return 'behind'
   if (missingSealers(node, group) !== undefined) return 'quorum'
+  if (consensus.status().votesAfterBlock !== undefined) return 'votes'
   if (wait.queuedSeconds > wait.seconds / 2) return 'link'
   if (!chain.membership().workingSealers.includes(node.nodeId)) return 'sealers'
   const isElecting = consensus.status().isLeaderFailed || wait.leaderChanges >= LEADER_CHANGES_MIN

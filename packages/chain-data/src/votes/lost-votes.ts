@@ -45,7 +45,8 @@ export function heightBeforeVoting(init: LostVotesInit): number {
   logger.warn('This node does not vote yet: it may have voted on blocks that it does not have', {
     height: chain.height(),
     votesAfterBlock: height,
-    remedy: 'if no member has them, see "Blocks that nobody has" in docs/operating/data.md',
+    remedy:
+      'start all other sealers; only after a restore of all members, see "Blocks that nobody has" in docs/operating/data.md',
   })
   return height
 }
@@ -156,6 +157,7 @@ export function startsAt(
   return engineOf(engine, {
     type: engine.type,
     start: startWhenDue,
+    status: () => (isStarted ? engine.status() : { ...engine.status(), votesAfterBlock: height }),
     stop: () => {
       isStopped = true
       return engine.stop()

@@ -30,6 +30,8 @@ export interface EngineParts {
   readonly pool: ValuePool
   readonly links: Links
   readonly votes: VoteStore
+  /** Whether the application lags so far that this member proposes nothing. */
+  readonly isHeld: () => boolean
   readonly commit: (batch: ProvenBatch) => Promise<void>
   readonly onFailure: (error: Error) => void
 }
@@ -67,6 +69,7 @@ export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts):
     network: parts.links,
     sync: IN_SYNC,
     votes: parts.votes,
+    isOverloaded: parts.isHeld,
     onFailure: parts.onFailure,
   }
   return protocol.createEngine(host, { minBlockGenerationMs: init.batchMs ?? BATCH_MS })

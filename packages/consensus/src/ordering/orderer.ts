@@ -209,6 +209,10 @@ class Member implements Replica<MemberName> {
     for (const part of [links, historyCheck, guard, snapshots, download, catchUp, outbox])
       part.onHeartbeat()
     votes.flush()
+    if (this.#parts.delivery.isBehind)
+      this.#context.warnOnce(
+        '32 MiB wait for deliver or save, so this member proposes nothing until they return',
+      )
   }
 
   /** Why this member cannot order values now, as far as it can tell. */

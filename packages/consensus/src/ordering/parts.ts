@@ -102,6 +102,7 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
     ...shared,
     pool,
     votes,
+    isHeld,
     onFailure,
     commit: (batch) =>
       attempt('storing a batch', () => delivery.room().then(() => log.append(batch))),

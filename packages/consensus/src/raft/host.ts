@@ -4,6 +4,8 @@ import type { PbftHost } from '../driver/host.ts'
 /** What Raft needs from the node. Messages are not signed. */
 export interface RaftHost extends Omit<PbftHost, 'keys'> {
   readonly random: RandomSource
+  /** Whether this node can take no further block for now. If that lasts, it leaves the lead to another node. */
+  readonly isOverloaded?: () => boolean
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

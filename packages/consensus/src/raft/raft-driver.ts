@@ -36,6 +36,8 @@ import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
 const PACKET_TYPE = 0
 /** A check of the links that comes later than this shows that the node was busy or suspended. */
 const LATE_MS = 100
+/** A shorter overload is not worth an election. */
+const OVERLOAD_MAX_MS = 3000
 
 type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
@@ -69,6 +71,7 @@ export class RaftDriver implements ConsensusEngine {
   #sealAtMs = Infinity
   /** Time of the next check for messages that are still arriving. */
   #checkAtMs = 0
+  #overloadedSinceMs: number | undefined
 
   constructor(init: RaftDriverInit) {
     this.#host = completeHost(init.host)
@@ -208,7 +211,10 @@ export class RaftDriver implements ConsensusEngine {
 
   async #onTick(): Promise<void> {
     if (this.#sync.isHalted()) return
-    if (this.#clock.nowMs() >= this.#checkAtMs) await this.#checkLinks()
+    if (this.#clock.nowMs() >= this.#checkAtMs) {
+      await this.#checkLinks()
+      await this.#checkLoad()
+    }
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
     if (this.#state === undefined) return
@@ -229,6 +235,15 @@ export class RaftDriver implements ConsensusEngine {
     const { network } = this.#host
     const from = [...sealers.keys()].filter((i) => network.isReceiving(sealers[i]!))
     if (from.length > 0) await this.#submit({ type: 'receiving', from, ...moment })
+  }
+
+  async #checkLoad(): Promise<void> {
+    const nowMs = this.#clock.nowMs()
+    const hasOthers = (this.#state?.committee.sealers.length ?? 0) > 1
+    const isOverloaded = hasOthers && this.#host.isOverloaded?.() === true
+    this.#overloadedSinceMs = isOverloaded ? (this.#overloadedSinceMs ?? nowMs) : undefined
+    if (nowMs - (this.#overloadedSinceMs ?? nowMs) >= OVERLOAD_MAX_MS)
+      await this.#submit({ type: 'overloaded', ...this.#moment() })
   }
 
   async #onMessage(state: RaftState, { message, from }: Incoming): Promise<void> {

@@ -115,6 +115,8 @@ export type RaftEvent =
   | (Chance & { readonly type: 'receiving'; readonly from: readonly number[] })
   /** This node could not read messages for this time, because of its disk or other work. */
   | (Chance & { readonly type: 'resumed'; readonly afterMs: number })
+  /** This node can seal no block for now. The event is repeated while that lasts. */
+  | (Chance & { readonly type: 'overloaded' })
   /** This node has sealed a block. */
   | (Chance & {
       readonly type: 'sealed'

@@ -90,6 +90,8 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
       return onReceiving(draft, event.from)
     case 'resumed':
       return onResumed(draft, event.afterMs)
+    case 'overloaded':
+      return follow(draft, draft.state.role === 'follower' ? draft.state.leader : undefined)
     case 'sealed':
       return onSealed(draft, event.term, event.proposal)
     case 'mismatched':

@@ -21,6 +21,19 @@ describe.each(['pbft', 'raft'] as const)('a slow application with %s', (protocol
     expect(await group.outcome(second, 60_000)).toEqual([2, 2])
   })
 
+  it.each([0, 1, 2, 3])(
+    'does not stop the others if it hangs on member %i',
+    { tags: 'long' },
+    async (hung) => {
+      const change = (init: Init, machine: number) =>
+        machine === hung ? slowDeliver(init, 3_600_000) : {}
+      const group = new Group({ protocol, change })
+      const { orderer } = group.machine((hung + 1) % 4)
+      for (let position = 0; position < 40; position++)
+        expect(await group.outcome(orderer.order(new Uint8Array(1 << 20)), 20_000)).toBe(position)
+    },
+  )
+
   it('signs snapshots with members of another speed', async () => {
     const change = (init: Init, machine: number) => slowDeliver(init, 500 * (machine + 1))
     const group = new Group({ protocol, every: 1, change })

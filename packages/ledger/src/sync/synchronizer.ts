@@ -130,13 +130,13 @@ class GroupSynchronizer implements CompleteSync {
     this.#count = syncCounters(components.metrics ?? noMetrics, init.groupId)
     this.#protocolId = protocolIdOf(init.groupId, P2pModule.sync)
     this.#rules = components.rules ?? DEFAULT_RULES
-    this.#isRaft = init.trustsSealers === true
-    this.#workReports = new WorkReports(components.pool, !this.#isRaft)
+    const isRaft = (this.#isRaft = init.trustsSealers === true)
+    this.#workReports = new WorkReports(components.pool, !isRaft)
     this.#cpp = new CppMembers(init.hasCppMembers, components, this.#isBcosTsPeer)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
-    const shared = { ...components, clock, wallClock: components.clock, random, logger }
+    const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
     this.#blocks = new BlockSyncDriver(
       network.self,

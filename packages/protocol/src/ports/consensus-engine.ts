@@ -18,6 +18,8 @@ export interface ConsensusStatus {
   readonly sealers: readonly NodeId[]
   /** Raft: the leader, if known. */
   readonly leader?: NodeId | undefined
+  /** Set while this node does not vote, because it may have voted on blocks up to this one. */
+  readonly votesAfterBlock?: number | undefined
   /** Known views of the sealers. */
   readonly views: readonly { readonly nodeId: NodeId; readonly view: number }[]
   /** For each sealer whose votes this node expects: the seconds since its last one. */

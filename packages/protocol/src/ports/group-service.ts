@@ -132,7 +132,7 @@ export interface Stall {
   /** How long they have waited. */
   readonly seconds: number
   /** The likely cause, as far as this node can see. Later releases can add others. */
-  readonly cause: 'behind' | 'quorum' | 'link' | 'elections' | 'leader' | 'sealers'
+  readonly cause: 'behind' | 'quorum' | 'votes' | 'link' | 'elections' | 'leader' | 'sealers'
 }
 
 /** A group of this node has started or stopped. */

@@ -7,7 +7,7 @@ export interface SyncStatus {
   readonly isSyncing: boolean
   /** The group has further blocks, and this node has failed to add the next one, or has added none for seconds. */
   readonly isStalled?: boolean
-  /** Why a group with one sealer cannot continue: its chain has forked, or the sealer waits after a recovery. */
+  /** Why a group needs its operators: its chain has forked, or its only sealer waits after a recovery. */
   readonly stopReason?: string
   readonly knownHighestNumber: number
   readonly knownLatestHash: Uint8Array

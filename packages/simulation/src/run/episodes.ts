@@ -98,7 +98,7 @@ export class Episodes {
 
   /** Large values, while all connections last. Members that were down get them afterwards. */
   async #transfer(): Promise<void> {
-    const { cluster, site, prng, checker, honest, liarsMs, onFault } = this.#init
+    const { cluster, site, prng, checker, honest, engine, liarsMs, onFault } = this.#init
     onFault('large values')
     for (const machine of prng.shuffled(honest).slice(0, this.#drawAbsent())) cluster.crash(machine)
     await this.#commitInTime([SMALL_BYTES], 'a crash')
@@ -106,7 +106,8 @@ export class Episodes {
     const sizes = this.#drawSizes()
     await this.#commitInTime(sizes, 'large values were sent')
     await this.#catchUp(sizes)
-    const excess = this.#copies.takeExcess(COPIES_MAX)
+    // When the working sealers of rPBFT change during a transfer, the old and the new tree both bring the value.
+    const excess = this.#copies.takeExcess(COPIES_MAX + Number(engine === 'rpbft'))
     const isCounted = liarsMs === 0 && transferMs(site, sum(sizes)) <= COUNTED_TRANSFER_MS
     if (excess !== undefined && isCounted) checker.fail(0, `copies: ${excess}`)
   }

@@ -23,6 +23,7 @@ import { SoleSealerGuard, type SoleSealerNotes } from '../sole-sealer/guard.ts'
 import { markStatus } from '../status-mark.ts'
 import type { ImportRules } from './import-block.ts'
 import { SyncProgress } from './progress.ts'
+import { RaftForkWatch } from './raft-fork.ts'
 import {
   assertBlockSync,
   type BlockCandidate,
@@ -50,6 +51,7 @@ export interface BlockSyncHost {
     ForkSearchHost['chain']
   readonly network: Pick<P2pNetwork, 'isReceiving'>
   readonly soleSealer?: SoleSealerNotes | undefined
+  readonly isRaft: boolean
   /** Monotonic clock for deadlines. */
   readonly clock: Clock
   /** Clock for messages to peers. */
@@ -80,6 +82,7 @@ export class BlockSyncDriver {
   readonly #inbox: Happening[] = []
   readonly #progress = new SyncProgress()
   readonly #guard: SoleSealerGuard | undefined
+  readonly #forks: RaftForkWatch | undefined
   readonly #wait: TransferWait
   #consensusWrites = 0
   #state: BlockSyncState
@@ -105,6 +108,7 @@ export class BlockSyncDriver {
     this.#host = host
     this.#wait = new TransferWait(host.network, host.clock)
     this.#guard = host.soleSealer && new SoleSealerGuard(host.soleSealer, host)
+    this.#forks = host.isRaft ? new RaftForkWatch(host) : undefined
     this.#state = startBlockSync({
       options,
       genesisHash: toHex(chain.genesisHash()),
@@ -134,6 +138,7 @@ export class BlockSyncDriver {
   onView(view: GroupView): void {
     this.submit({ type: 'view', view })
     this.#guard?.check(this.#state)
+    this.#forks?.check(this.#state)
   }
 
   async yieldTo(write: Promise<void>): Promise<void> {
@@ -159,7 +164,10 @@ export class BlockSyncDriver {
         return this.onMalformed(from, messageOf(error))
       }
     }
-    for (const candidate of candidates) this.#guard?.onBlock(candidate, this.#state)
+    for (const candidate of candidates) {
+      this.#guard?.onBlock(candidate, this.#state)
+      this.#forks?.onBlock(candidate)
+    }
     return this.submit({ type: 'blocks', from, blocks: candidates })
   }
 
@@ -189,7 +197,7 @@ export class BlockSyncDriver {
   status(): SyncStatus {
     const { peers, genesisHash } = this.#state
     const known = this.#credibleBlock(this.#host.clock.nowMs())
-    const stopReason = this.#guard?.stopReason(this.#state)
+    const stopReason = this.#guard?.stopReason(this.#state) ?? this.#forks?.stopReason()
     return {
       isSyncing: this.isSyncing(),
       ...(stopReason !== undefined && { stopReason }),
@@ -240,6 +248,7 @@ export class BlockSyncDriver {
   #tick(): void {
     this.submit({ type: 'tick' })
     this.#guard?.check(this.#state)
+    this.#forks?.check(this.#state)
     if (this.#behind() <= 1) this.#inStepMs = this.#host.clock.nowMs()
   }
 

@@ -3,7 +3,7 @@
  * no group, so a signed block with an unknown parent may come from another group of the same sealer.
  * @module
  */
-import { type Clock, fromHex, toHex } from '@bcos-ts/common'
+import { type Clock, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'
 import type { BlockStore, SuccessorClaim } from '@bcos-ts/protocol/ports'
 import type { BlockCandidate, BlockSyncState, ChainPoint } from '../blocks/state.ts'
@@ -100,5 +100,15 @@ export class ForkSearch {
     this.#ranges.set(peer, range)
     this.#askedMs.set(peer, this.#host.clock.nowMs())
     this.#host.send([peer], { type: 'blocksRequest', from: middleOf(range), count: 1 })
+  }
+}
+
+/** A database or an archive may be unavailable. The search then begins again later. */
+export function unlessUnreadable<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return undefined
   }
 }

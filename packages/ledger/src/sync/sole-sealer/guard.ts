@@ -3,10 +3,10 @@
  * In a group with more sealers, the votes of the others prevent this.
  * @module
  */
-import { isBcosError, type Logger } from '@bcos-ts/common'
+import type { Logger } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { BlockCandidate, BlockSyncState } from '../blocks/state.ts'
-import { type Fork, ForkSearch, type ForkSearchHost } from './fork-search.ts'
+import { type Fork, ForkSearch, type ForkSearchHost, unlessUnreadable } from './fork-search.ts'
 import { hasAnswer, RollCall } from './roll-call.ts'
 
 /** How long an unfinished search for a fork can prolong the roll call. */
@@ -128,13 +128,3 @@ function witnessesIn(state: BlockSyncState): Iterable<NodeId> {
 
 const describe = ({ number, peer }: Fork): string =>
   `the chain has forked: the only sealer has made two blocks ${number}, and node ${peer.slice(0, 8)} has the other one`
-
-/** A database or an archive may be unavailable. The search then begins again later. */
-function unlessUnreadable<T>(read: () => T): T | undefined {
-  try {
-    return read()
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    return undefined
-  }
-}

@@ -88,7 +88,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   notReported: '节点没有报告',
   genesisForeign: '{count} 个成员的创世块不同',
   resultDiffers: '区块 {block} 在本节点的执行结果与群组不同',
-  soleSealerRemedy: '见 docs/zh/operating/data.md 的“唯一的共识节点”。',
+  soleSealerRemedy:
+    '见 docs/zh/operating/data.md 的“唯一的共识节点”；有多个共识节点时，见“Raft 的分叉”。',
   heightEqual: '区块 {block}，与 {count} 个成员同步',
   heightSyncing: '区块 {block}/{best}，正在同步',
   waitRemedy: '请稍候，节点正在追赶。',
@@ -115,6 +116,9 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   stallQuorum: '有交易在等待，但已有 {seconds} 秒没有新区块：已连接的共识节点太少',
   stallLink: '有交易在等待，但已有 {seconds} 秒没有新区块：发往某个共识节点的数据在链路上排队',
   stallLinkRemedy: '请检查共识节点之间的带宽，以及各节点是否都在读取连接。',
+  stallVotes: '有交易在等待，但已有 {seconds} 秒没有新区块：本节点丢失了投票记录或区块，暂不投票',
+  stallVotesRemedy:
+    '请启动其他所有共识节点。它们在没有本节点参与的情况下提交一个区块后，本节点即恢复投票。',
   stallElections: '有交易在等待，但已有 {seconds} 秒没有新区块：共识节点没有稳定的主节点',
   stallElectionsRemedy:
     '请在其他共识节点上运行 bcos-ts doctor。链路慢、磁盘慢或时钟错误都会使主节点失效。',
