@@ -186,7 +186,7 @@ function treeOf({ view }: GossipState): ConsensusTree {
   return { self, consensusNodes, reachable: connected }
 }
 
-function onView(state: GossipState, view: GroupView, { dice }: Moment): GossipTransition {
+function onView(state: GossipState, view: GroupView, { dice, nowMs }: Moment): GossipTransition {
   const before = state.view
   const effects: GossipEffect[] = []
   const wasHeard = isMember(before) && reachable(before).length > 0
@@ -201,7 +201,13 @@ function onView(state: GossipState, view: GroupView, { dice }: Moment): GossipTr
     dice,
   )
   if (hasLeft && heir !== undefined) effects.push({ type: 'handOver', to: heir })
-  const bundles = isMember(view) ? state.bundles : []
+  // Transactions that were on their way through a node that has gone may never arrive.
+  const isGone = (id: NodeId): boolean => before.connected.has(id) && !view.connected.has(id)
+  const bundles = (isMember(view) ? state.bundles : []).map((bundle) =>
+    bundle.holders.some(isGone)
+      ? { ...bundle, dueMs: Math.min(bundle.dueMs, nowMs + MENTION_DELAY_MS) }
+      : bundle,
+  )
   return { state: { ...state, view, bundles }, effects }
 }
 
