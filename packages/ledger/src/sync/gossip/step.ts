@@ -203,11 +203,11 @@ function onView(state: GossipState, view: GroupView, { dice, nowMs }: Moment): G
   if (hasLeft && heir !== undefined) effects.push({ type: 'handOver', to: heir })
   // Transactions that were on their way through a node that has gone may never arrive.
   const isGone = (id: NodeId): boolean => before.connected.has(id) && !view.connected.has(id)
-  const bundles = (isMember(view) ? state.bundles : []).map((bundle) =>
+  const reviewed = (bundle: Bundle): Bundle =>
     bundle.holders.some(isGone)
       ? { ...bundle, dueMs: Math.min(bundle.dueMs, nowMs + MENTION_DELAY_MS) }
-      : bundle,
-  )
+      : bundle
+  const bundles = isMember(view) ? state.bundles.map(reviewed) : []
   return { state: { ...state, view, bundles }, effects }
 }
 
