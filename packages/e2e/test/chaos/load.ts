@@ -91,9 +91,10 @@ export class Load {
     return this.#nextBlock - 1
   }
 
-  /** No more transactions; receipts are still collected. */
-  endSending(): void {
+  /** Resolves when the last transaction has its answer. Receipts are still collected. */
+  async endSending(): Promise<void> {
     this.#isSending = false
+    await this.#loops[0]
   }
 
   async stop(): Promise<void> {

@@ -119,7 +119,7 @@ export class ChaosRun {
       })
       for (const victim of victims) await victim.repairBlockFiles()
       await allConnected(victims.map(({ node }) => node))
-      load.endSending()
+      await load.endSending()
       const height = await this.#even(watch)
       await until('the application has all receipts', EVEN_MS, () => load.collectedHeight >= height)
       await load.stop()
