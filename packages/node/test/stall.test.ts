@@ -1,5 +1,5 @@
 // @module-tag system
-import { cpSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chainContracts } from '@bcos-ts/node'
 import { healthOf } from '@bcos-ts/telemetry'
@@ -70,6 +70,9 @@ async function raftGroup() {
 }
 
 const groupHealth = (node: ClusterNode) => () => healthOf(node.running.service).groups[0]
+/** A Raft node follows a leader only while it votes. */
+const leaderOf = (node: ClusterNode) => () =>
+  node.running.service.group(1)?.consensus.status().leader
 
 it('a sealer that has lost its votes names that as the cause, until the others make a block', async () => {
   const { cluster, a, b, c } = await raftGroup()
@@ -80,9 +83,82 @@ it('a sealer that has lost its votes names that as the cause, until the others m
   await expect.poll(groupHealth(b)).toMatchObject({ block: 1, stall: { cause: 'votes' } })
   await c.start()
   await cluster.allReach(1, 2)
+  await expect.poll(leaderOf(b)).toBeDefined()
   await c.stop()
   a.submit(1, TRANSFER, new Uint8Array(6))
   await cluster.allReach(1, 3, [a, b])
+})
+
+/** Only `a` and `b` have block 4, and `b` then loses it. `c` has seen `b` vote after the copy was made. */
+async function raftGroupAfterLoss(loss: 'all data' | 'an old copy') {
+  const { cluster, a, b, c } = await raftGroup()
+  const [data, copy] = [join(b.folder, 'data/group1'), join(b.folder, 'old-copy')]
+  await b.stop()
+  cpSync(data, copy, { recursive: true })
+  await a.stop()
+  await b.start()
+  for (const height of [2, 3]) {
+    b.submit(1, TRANSFER, new Uint8Array(10 + height))
+    await cluster.allReach(1, height, [b, c])
+  }
+  await c.stop()
+  await a.start()
+  b.submit(1, TRANSFER, new Uint8Array(5))
+  await cluster.allReach(1, 4, [a, b])
+  await Promise.all([a.stop(), b.stop()])
+  rmSync(data, { recursive: true })
+  if (loss === 'an old copy') cpSync(copy, data, { recursive: true })
+  await Promise.all([b.start(), c.start()])
+  b.submit(1, TRANSFER, new Uint8Array(6))
+  await expect.poll(groupHealth(b)).toMatchObject({ block: 3, stall: { cause: 'votes' } })
+  return { cluster, a, b, c }
+}
+
+it.each(['all data', 'an old copy'] as const)(
+  'a Raft sealer does not replace a block that only an absent sealer has (%s)',
+  async (loss) => {
+    const { cluster, a, b, c } = await raftGroupAfterLoss(loss)
+    await a.start()
+    await cluster.allReach(1, 5)
+    await expect.poll(leaderOf(b)).toBeDefined()
+    await a.stop()
+    c.submit(1, TRANSFER, new Uint8Array(7))
+    await cluster.allReach(1, 6, [b, c])
+  },
+)
+
+async function abandonLostVotes(node: ClusterNode, engine: string): Promise<void> {
+  const folder = join(node.folder, 'data/group1', engine)
+  await node.stop()
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(join(folder, 'abandon-lost-votes'), '')
+  await node.start()
+}
+
+it('a Raft group continues without a lost sealer when the operator gives up the lost votes', async () => {
+  const { cluster, b, c } = await raftGroupAfterLoss('all data')
+  await abandonLostVotes(b, 'raft')
+  await cluster.allReach(1, 4, [b, c])
+  await b.stop()
+  await b.start()
+  c.submit(1, TRANSFER, new Uint8Array(7))
+  await cluster.allReach(1, 5, [b, c])
+})
+
+it('a PBFT group in which two of four have lost their votes continues when one gives them up', async () => {
+  const cluster = new Cluster({ groups: { 1: [0, 1, 2, 3] }, size: 4, speed: 10 })
+  onTestFinished(() => cluster.stop())
+  await cluster.start()
+  const [a, b] = [cluster.nodes[0]!, cluster.nodes[1]!]
+  a.submit(1, TRANSFER, new Uint8Array(4))
+  await cluster.allReach(1, 1)
+  await Promise.all([a.stop(), b.stop()])
+  for (const node of [a, b]) rmSync(join(node.folder, 'data/group1/pbft'), { recursive: true })
+  await Promise.all([a.start(), b.start()])
+  b.submit(1, TRANSFER, new Uint8Array(5))
+  await expect.poll(groupHealth(b)).toMatchObject({ block: 1, stall: { cause: 'votes' } })
+  await abandonLostVotes(a, 'pbft')
+  await cluster.allReach(1, 2)
 })
 
 it('both sides report a fork in Raft, until the sealer of the other branch has new data', async () => {

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Logger } from '@bcos-ts/common'
-import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
+import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VoteStore } from '@bcos-ts/consensus'
 import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/wire'
 import type { CryptoSuite } from '@bcos-ts/crypto'
@@ -25,11 +25,29 @@ export interface LostVotesInit {
   readonly type: ConsensusType
   readonly suite: CryptoSuite
   readonly logger: Logger
+  /** The result of {@link claimAbandonment}. */
+  readonly abandonsLostVotes?: boolean
 }
 
 /** File that preserves the wait over restarts. */
 export const MARKER = 'votes.lost'
 const FORMAT = 1
+/** The operator creates this file when too many sealers have lost their votes for the others to make a block. */
+const ABANDONING_FILE = 'abandon-lost-votes'
+
+/** Whether the operator has given up the lost votes of this node. The decision counts for one start only. */
+export function claimAbandonment({
+  folder,
+  logger,
+}: Pick<LostVotesInit, 'folder' | 'logger'>): boolean {
+  const file = join(folder, ABANDONING_FILE)
+  if (!existsSync(file)) return false
+  removeFile(file)
+  logger.warn('This node gives up its lost votes, and votes without waiting for the others', {
+    file,
+  })
+  return true
+}
 
 /**
  * The height that the chain must reach before this node votes; 0 for no wait. Call it before the votes are started.
@@ -46,7 +64,7 @@ export function heightBeforeVoting(init: LostVotesInit): number {
     height: chain.height(),
     votesAfterBlock: height,
     remedy:
-      'start all other sealers; only after a restore of all members, see "Blocks that nobody has" in docs/operating/data.md',
+      'start all other sealers; if that does not help, see "Lost votes" in docs/operating/data.md',
   })
   return height
 }
@@ -57,6 +75,7 @@ function heightOfLostVotes(init: LostVotesInit): number {
   // The marker of an earlier loss stays until the next start, and must not hide a new one.
   const held = existsSync(marker) ? heightIn(marker, knownBlock) : 0
   const reason = votes.loss?.()
+  if (init.abandonsLostVotes === true) return 0
   if (knownBlock === undefined || reason === undefined) return held
   logger.error('Votes of this node are lost', { reason })
   if (!canGoOnWithout(init)) return held

@@ -9,7 +9,7 @@ import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { CorruptVotesError } from '../errors.ts'
 import { listOf, type Pieces } from '../wrapped.ts'
 
-const CHECK_BYTES = 8
+export const CHECK_BYTES = 8
 
 /** Detects damage, not forgery, at a fraction of the cost of a hash. One changed word always changes it. */
 export function quickCheck(bytes: Uint8Array): Uint8Array {

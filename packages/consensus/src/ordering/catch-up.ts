@@ -9,7 +9,6 @@ import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
 import type { Snapshots } from './snapshots.ts'
-import type { StoredVotes } from './stored-votes.ts'
 import type { Transport } from './transport.ts'
 
 /** A range has one batch, or as many as fit into these bytes. */
@@ -24,7 +23,6 @@ export interface CatchUpInit {
   readonly log: BatchLog
   readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
-  readonly votes: StoredVotes
   readonly snapshots: Snapshots
   readonly download: BatchDownload
   readonly transport: Transport
@@ -160,14 +158,12 @@ export class CatchUp {
   }
 
   #heartbeatFor(id: NodeId): Uint8Array {
-    const { context, log, historyCheck, votes, transport } = this.#init
+    const { context, log, historyCheck, transport } = this.#init
     const heartbeat = encodeHeartbeat({
       ...this.#ownRequest(),
       head: log.head,
       headHash: log.last.hash,
       seesOtherHistory: historyCheck.hasSeenDifference(id),
-      hasVoted: context.isDurable && votes.hasVoted(context.self),
-      knowsOfVotes: votes.hasVoted(id),
     })
     return transport.encode(OrdererMessage.heartbeat, true, heartbeat)
   }

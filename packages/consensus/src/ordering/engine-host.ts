@@ -36,6 +36,12 @@ export interface EngineParts {
   readonly onFailure: (error: Error) => void
 }
 
+export const LOST_VOTES =
+  'The others know of votes that the store of this member lacks, so it does not vote. It votes again when it has the log of all other members, or when they have committed a further batch'
+
+export const isAbstaining = (engine: ConsensusEngine): boolean =>
+  engine.status().votesAfterBlock !== undefined
+
 /** The PBFT or Raft of a node, with the log as its chain. */
 export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts): ConsensusEngine {
   const { context, log } = parts
@@ -69,6 +75,8 @@ export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts):
     network: parts.links,
     sync: IN_SYNC,
     votes: parts.votes,
+    // A member with a store in memory loses its votes at every restart.
+    abandonsLostVotes: !context.isDurable,
     isOverloaded: parts.isHeld,
     onFailure: parts.onFailure,
   }

@@ -6,7 +6,7 @@ import { equalBytes } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 
 export const HEARTBEAT_MS = 500
-/** A member that is silent for so many heartbeats counts as disconnected. */
+/** A member that misses this number of heartbeats counts as disconnected. */
 export const SILENT_BEATS_MAX = 4
 const ITEMS_MAX = 32
 
@@ -26,14 +26,11 @@ export interface Heartbeat extends Request {
   readonly headHash?: Uint8Array
   /** The sender has seen that the receiver has other batches than it has. */
   readonly seesOtherHistory?: boolean
-  /** The sender has a vote in a durable store. */
-  readonly hasVoted?: boolean
-  /** The receiver has once said `hasVoted`. */
-  readonly knowsOfVotes?: boolean
 }
 
 export function encodeHeartbeat(beat: Required<Heartbeat>): Uint8Array {
-  const flags = [beat.seesOtherHistory, beat.hasVoted, beat.knowsOfVotes].map(Number)
+  // The second and the third flag are unused.
+  const flags = [Number(beat.seesOtherHistory), 0, 0]
   const numbers = [beat.next, beat.changes, beat.downloading, beat.head, ...flags]
   return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash)])
 }
@@ -47,8 +44,6 @@ export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
     downloading: items.number(2),
     head: items.number(3),
     seesOtherHistory: items.number(4) === 1,
-    hasVoted: items.number(5) === 1,
-    knowsOfVotes: items.number(6) === 1,
     headHash: items.fixed(7, 32).slice(),
   }
 }

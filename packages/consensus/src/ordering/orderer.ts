@@ -11,6 +11,7 @@ import type { Submission } from './batch-log.ts'
 import { encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
 import { catchRejection, saysYes } from './callbacks.ts'
 import { type Context, contextOf } from './context.ts'
+import { isAbstaining, LOST_VOTES } from './engine-host.ts'
 import { HEARTBEAT_MS } from './heartbeat.ts'
 import type {
   MemberChangeOptions,
@@ -22,7 +23,6 @@ import type {
   ReplicaStatus,
 } from './init.ts'
 import { countVotes, hasBundles } from './log-state.ts'
-import { LOST_VOTES } from './lost-votes.ts'
 import { createParts, type Parts } from './parts.ts'
 import { Router } from './router.ts'
 import { DAMAGED_SNAPSHOT } from './snapshots.ts'
@@ -209,6 +209,7 @@ class Member implements Replica<MemberName> {
     for (const part of [links, historyCheck, guard, snapshots, download, catchUp, outbox])
       part.onHeartbeat()
     votes.flush()
+    if (isAbstaining(this.#parts.engine)) this.#context.warnOnce(LOST_VOTES)
     if (this.#parts.delivery.isBehind)
       this.#context.warnOnce(
         '32 MiB wait for deliver or save, so this member proposes nothing until they return',
@@ -217,8 +218,8 @@ class Member implements Replica<MemberName> {
 
   /** Why this member cannot order values now, as far as it can tell. */
   #obstacle(): string | undefined {
-    const { guard, delivery, lostVotes } = this.#parts
-    if (lostVotes.isAbstaining) return LOST_VOTES
+    const { guard, delivery, engine } = this.#parts
+    if (isAbstaining(engine)) return LOST_VOTES
     return delivery.lacksState ? DAMAGED_SNAPSHOT : guard.obstacle()
   }
 

@@ -16,7 +16,6 @@ import { HistoryCheck } from './history-check.ts'
 import type { MemberName, OrdererInit } from './init.ts'
 import { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
-import { LostVotes } from './lost-votes.ts'
 import { MemberHistory } from './member-history.ts'
 import { Outbox } from './outbox.ts'
 import { QuorumGuard } from './quorum-guard.ts'
@@ -48,7 +47,6 @@ export interface Parts {
   readonly historyCheck: HistoryCheck
   readonly links: Links
   readonly log: BatchLog
-  readonly lostVotes: LostVotes
   readonly outbox: Outbox
   readonly pool: ValuePool
   readonly snapshots: Snapshots
@@ -77,7 +75,7 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
   const pool = new ValuePool({ keyring: context.keyring, bundles, state, isValid, isHeld })
   const historyCheck = new HistoryCheck(context, log, links)
   const shared = { context, log, history, historyCheck, transport, links, delivery, background }
-  const votes: StoredVotes = new StoredVotes({ ...shared, onFirstVote: () => catchUp.tellAll() })
+  const votes = new StoredVotes(shared)
   const proposers = (): NodeId[] =>
     context.protocol.hasOneLeader
       ? [engine.status().leader ?? []].flat()
@@ -97,7 +95,7 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
     requestBatch: (from, batch) => catchUp.requestBatch(from, batch),
     onBatch: () => engine.onBlockCommitted(),
   })
-  const catchUp = new CatchUp({ ...shared, votes, snapshots, download, onChange })
+  const catchUp = new CatchUp({ ...shared, snapshots, download, onChange })
   const engine = createEngine(init, {
     ...shared,
     pool,
@@ -108,7 +106,6 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
       attempt('storing a batch', () => delivery.room().then(() => log.append(batch))),
   })
   const guard = new QuorumGuard(context, links, state)
-  const lostVotes = new LostVotes(context, log, votes)
-  const own = { application, catchUp, download, engine, guard, lostVotes, outbox, pool, snapshots }
+  const own = { application, catchUp, download, engine, guard, outbox, pool, snapshots }
   return { ...shared, ...own, votes }
 }

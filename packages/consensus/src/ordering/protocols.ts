@@ -25,12 +25,9 @@ import { provesCommit } from '../pbft/commit-proof.ts'
 import { PacketId, PbftPacketType } from '../pbft/messages.ts'
 import { createRaftEngine } from '../raft/engine.ts'
 import type { RaftHost, RaftOptions } from '../raft/host.ts'
-import { decodeRaftRecord } from '../raft/record.ts'
+import { decodeRaftRecord, hasEntry } from '../raft/record.ts'
 import { raftQuorum } from '../raft/step.ts'
 import type { Keyring } from './keyring.ts'
-
-/** A record of Raft without a batch has only a few numbers and a checksum. */
-const BATCHLESS_BYTES_MAX = 128
 
 /** The header of a batch, and what its engine has left as the proof of its commit. */
 export interface Commit {
@@ -112,7 +109,7 @@ const raft: Protocol = {
     const kept = decodeRaftRecord(record, suite)?.kept
     return kept && (kept.entry?.proposal.header.number ?? 1) - 1
   },
-  namesHead: ({ length }) => length > BATCHLESS_BYTES_MAX,
+  namesHead: hasEntry,
   hasOneLeader: true,
   cheaters: () => 0,
   quorum: raftQuorum,

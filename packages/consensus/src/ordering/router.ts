@@ -55,11 +55,10 @@ export class Router {
   }
 
   #fromPeer(message: Message, from: NodeId): void {
-    const { catchUp, download, history, historyCheck, links, lostVotes } = this.#parts
+    const { catchUp, download, history, historyCheck, links } = this.#parts
     const heartbeat = heartbeatIn(message)
     if (heartbeat !== undefined) {
       historyCheck.compare(heartbeat, from)
-      lostVotes.note(heartbeat, from)
       download.noteHead(from, heartbeat.head)
       return catchUp.answer(heartbeat, from)
     }
@@ -68,7 +67,7 @@ export class Router {
       if (!history.isRemoved(from)) this.#serve(message, from)
       return this.#take(message, from)
     }
-    if (lostVotes.mayHear(from)) links.dispatch(message, from)
+    links.dispatch(message, from)
   }
 
   #serve({ type, payload }: Message, from: NodeId): void {

@@ -18,6 +18,9 @@ const HASH_BYTES = 32
 /** This is sent in place of zero, on which a C++ leader commits a block that no follower has (protocol/raft §4). */
 const NOTHING_ACCEPTED: HashText = 'ff'.repeat(HASH_BYTES)
 
+/** The position of `sequences` in each message, after all other items that a C++ node does not send. */
+const SEQUENCES_AT = { voteRequest: 9, voteResponse: 6, heartbeat: 9, heartbeatResponse: 6 }
+
 /** The bytes that a node sends. */
 export function encodeForPeers(message: RaftMessage): Uint8Array {
   const hasNothing = message.type === 'heartbeatResponse' && message.acceptedHash === NO_HASH
@@ -26,9 +29,12 @@ export function encodeForPeers(message: RaftMessage): Uint8Array {
 
 /** The type, then the record as a byte string, without a list around them. */
 export function encodeRaftMessage(message: RaftMessage): Uint8Array {
-  const { index, term, height, blockHash } = message
+  const { index, term, height, blockHash, sequences } = message
   const common = [encodeLow32(index), encodeLow32(term), encodeLow32(height), hashItem(blockHash)]
-  const record = wrap(...common, ...ownItems(message))
+  const own = ownItems(message)
+  const hasSequences =
+    sequences !== undefined && common.length + own.length === SEQUENCES_AT[message.type]
+  const record = wrap(...common, ...own, ...(hasSequences ? [encodeBytes(sequences)] : []))
   return concatBytes(encodeInteger(RaftMessageType[message.type]), encodeBytes(record))
 }
 
@@ -61,7 +67,10 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
 export function decodeRaftMessage(bytes: Uint8Array): RaftMessage {
   try {
     const packet = decodeSequence(bytes)
-    return readRecord(packet.number(0, 1), unwrap(packet.bytes(1)))
+    const record = unwrap(packet.bytes(1))
+    const message = readRecord(packet.number(0, 1), record)
+    const at = SEQUENCES_AT[message.type]
+    return record.length > at ? { ...message, sequences: record.bytes(at) } : message
   } catch (error) {
     throw new InvalidPacketError('Raft message', messageOf(error), error)
   }

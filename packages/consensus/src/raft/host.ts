@@ -6,6 +6,11 @@ export interface RaftHost extends Omit<PbftHost, 'keys'> {
   readonly random: RandomSource
   /** Whether this node can take no further block for now. If that lasts, it leaves the lead to another node. */
   readonly isOverloaded?: () => boolean
+  /**
+   * The node votes even when the others know of votes that its store lacks. A confirmed block can then be replaced.
+   * Default false: the node first waits for the blocks of the others.
+   */
+  readonly abandonsLostVotes?: boolean
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

@@ -29,6 +29,8 @@ export interface Common {
   /** Hash of the sender's last committed block. */
   readonly height: number
   readonly blockHash: HashText
+  /** The sequence numbers of the votes of all sealers, as far as the sender knows them. C++ nodes do not read this item. */
+  readonly sequences?: Uint8Array
 }
 
 /** A candidate's bid for a term, with the progress by which others judge it. */

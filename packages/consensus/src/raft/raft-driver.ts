@@ -10,7 +10,7 @@ import {
   type SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
-import { isSealer } from '../committee.ts'
+import { isSealer, NOT_A_SEALER } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
 import { type CompleteHost, completeHost } from '../driver/host.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
@@ -20,15 +20,17 @@ import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
 import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
+import { Abstention, pollOf } from './abstention.ts'
 import { encodeForPeers } from './codec.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { Keepalive } from './keepalive.ts'
+import { KnownSequences } from './known-sequences.ts'
 import type { RaftMessage } from './messages.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
 import { RaftSealer } from './sealer.ts'
-import type { Chance, RaftEffect, RaftEvent, RaftState } from './state.ts'
+import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
 import { raftStatusOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
 import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
@@ -38,6 +40,8 @@ const PACKET_TYPE = 0
 const LATE_MS = 100
 /** A shorter overload is not worth an election. */
 const OVERLOAD_MAX_MS = 3000
+/** After a loss of votes, the sequence skips more numbers than the lost records can have had. */
+const SEQUENCE_GAP = 2 ** 32
 
 type Effect<T extends RaftEffect['type']> = Extract<RaftEffect, { readonly type: T }>
 
@@ -65,6 +69,8 @@ export class RaftDriver implements ConsensusEngine {
   readonly #synced: SyncedBlockCheck
   #state: RaftState | undefined
   #sequence = 0
+  #known = new KnownSequences()
+  #abstention: Abstention | undefined
   #subscriptions: readonly (() => void)[] = []
   #isHeadDue = false
   #isTickDue = false
@@ -110,9 +116,12 @@ export class RaftDriver implements ConsensusEngine {
     if (this.#state !== undefined) return
     const host = this.#host
     const record = newestRaftRecord(host.votes.restore(), host.suite)
-    const { head, committee } = viewChain(host)
     this.#sequence = record?.sequence ?? 0
-    this.#state = startRaft({ head, committee, restored: record?.kept, ...this.#moment() })
+    this.#known = new KnownSequences()
+    this.#known.merge(record?.sequences)
+    this.#known.raise(host.self, this.#sequence)
+    this.#abstention = undefined
+    this.#startFrom(record?.kept)
     this.#subscriptions = [
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
@@ -128,7 +137,9 @@ export class RaftDriver implements ConsensusEngine {
   }
 
   status(): ConsensusStatus {
-    return raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance)
+    const status = raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance)
+    const abstention = this.#abstention
+    return abstention === undefined ? status : { ...status, votesAfterBlock: abstention.lastBlock }
   }
 
   checkSyncedBlock(
@@ -151,6 +162,12 @@ export class RaftDriver implements ConsensusEngine {
   #moment(): Chance {
     const [a = 0, b = 0] = this.#host.random.bytes(2)
     return { nowMs: this.#clock.nowMs(), chance: ((a << 8) | b) / 2 ** 16 }
+  }
+
+  #startFrom(restored: DurableRaft | undefined): RaftState {
+    const { head, committee } = viewChain(this.#host)
+    this.#sealAtMs = Infinity
+    return (this.#state = startRaft({ head, committee, restored, ...this.#moment() }))
   }
 
   #end(): void {
@@ -206,11 +223,13 @@ export class RaftDriver implements ConsensusEngine {
       nodeIdx: committee.self,
     })
     this.#sealer.onNewHeight()
+    if (this.#abstention !== undefined) return void this.#startFrom(state)
     await this.#submit({ type: 'head', head, committee, ...this.#moment() })
   }
 
   async #onTick(): Promise<void> {
     if (this.#sync.isHalted()) return
+    if (this.#abstention !== undefined) return this.#abstain(this.#abstention)
     if (this.#clock.nowMs() >= this.#checkAtMs) {
       await this.#checkLinks()
       await this.#checkLoad()
@@ -252,7 +271,48 @@ export class RaftDriver implements ConsensusEngine {
     const index = committee.sealers.indexOf(from)
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
     const event = this.#read(state, message.payload, index)
-    if (event !== undefined) await this.#submit(event)
+    if (event === undefined || !('message' in event)) return
+    this.#known.merge(event.message.sequences)
+    if (this.#abstention === undefined && this.#known.of(this.#host.self) > this.#sequence)
+      this.#onLostVotes(state)
+    if (this.#abstention === undefined) return this.#submit(event)
+    this.#abstention.note(from, event.message)
+    this.#isTickDue = true
+  }
+
+  /** Another sealer knows of a record that the store of this node lacks. */
+  #onLostVotes(state: RaftState): void {
+    if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
+    this.#logger.error('This node does not vote yet: the others know of votes that it has lost', {
+      height: state.head.number,
+      remedy: 'start all other sealers',
+    })
+    this.#abstention = new Abstention()
+    this.#startFrom(state)
+  }
+
+  #skipLostRecords(): void {
+    this.#sequence = this.#known.of(this.#host.self) + SEQUENCE_GAP
+  }
+
+  async #abstain(abstention: Abstention): Promise<void> {
+    if (this.#state === undefined) return
+    // Starting again also postpones the election.
+    const state = this.#startFrom(this.#state)
+    if (abstention.isOver(state)) return this.#resumeVoting(state, abstention.term)
+    if (this.#clock.nowMs() < this.#checkAtMs) return
+    this.#checkAtMs = this.#clock.nowMs() + HEARTBEAT_MS
+    this.#send(this.#others(state), pollOf(state))
+  }
+
+  /** The node counts its vote in the reported term as cast. */
+  async #resumeVoting(state: RaftState, reportedTerm: number): Promise<void> {
+    const term = Math.max(state.term, reportedTerm)
+    const record = { term, votedFor: NOT_A_SEALER, entry: state.entry }
+    this.#abstention = undefined
+    this.#skipLostRecords()
+    this.#logger.info('This node resumes voting', { height: state.head.number })
+    await this.#persist({ type: 'persist', record }, this.#startFrom(record))
   }
 
   #read(state: RaftState, payload: Uint8Array, from: number): RaftEvent | undefined {
@@ -308,13 +368,16 @@ export class RaftDriver implements ConsensusEngine {
   }
 
   async #persist({ record: kept }: Effect<'persist'>, state: RaftState): Promise<undefined> {
-    this.#sequence++
-    const record = encodeRaftRecord({ sequence: this.#sequence, kept }, this.#host.suite)
+    const sequence = ++this.#sequence
+    const sequences = this.#known.encode(this.#others(state))
+    const record = encodeRaftRecord({ sequence, kept, sequences }, this.#host.suite)
     try {
       await this.#host.sync.yieldTo(this.#host.votes.persist(record))
     } catch (error) {
       throw new HostFailedError('persisting a vote', state.head.number + 1, error)
     }
+    // The others hear of a record only when no crash can take it back.
+    this.#known.raise(this.#host.self, sequence)
   }
 
   #others({ committee }: RaftState): NodeId[] {
@@ -351,7 +414,8 @@ export class RaftDriver implements ConsensusEngine {
     const { network } = this.#host
     const connected = to.filter((id) => network.isConnected(id))
     if (connected.length === 0) return
-    const payload = encodeForPeers(message)
+    const sequences = this.#known.encode(this.#state?.committee.sealers ?? [])
+    const payload = encodeForPeers({ ...message, sequences })
     network.multicast(connected, { protocolId: this.#protocolId, packetType: PACKET_TYPE, payload })
   }
 

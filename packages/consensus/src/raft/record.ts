@@ -3,9 +3,9 @@
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
-import { decodeBlock, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
+import { decodeBlock, decodeList, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import { newestOf, openRecord, sealRecord } from '../driver/sealed-record.ts'
+import { CHECK_BYTES, newestOf, openRecord, sealRecord } from '../driver/sealed-record.ts'
 import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import { stringOf } from '../wrapped.ts'
 import type { DurableRaft } from './state.ts'
@@ -16,10 +16,13 @@ export interface RaftRecord {
   /** Increases with every record. The highest readable one is valid. */
   readonly sequence: number
   readonly kept: DurableRaft
+  /** The sequence numbers of the other sealers. Releases up to 0.4.0 neither write nor read them. */
+  readonly sequences?: Uint8Array
 }
 
 /** The bytes end with a checksum, so that a torn record is detected. */
-export function encodeRaftRecord({ sequence, kept }: RaftRecord, suite: CryptoSuite): Uint8Array {
+export function encodeRaftRecord(record: RaftRecord, suite: CryptoSuite): Uint8Array {
+  const { sequence, kept, sequences } = record
   const { term, votedFor, entry } = kept
   return sealRecord(
     [
@@ -32,6 +35,7 @@ export function encodeRaftRecord({ sequence, kept }: RaftRecord, suite: CryptoSu
       ...(entry === undefined
         ? [encodeBytes(EMPTY_BYTES)]
         : stringOf(encodeWholeProposal(entry.proposal.block, suite))),
+      ...(sequences === undefined ? [] : [encodeBytes(sequences)]),
     ],
     suite.hash,
   )
@@ -51,7 +55,12 @@ export function decodeRaftRecord(bytes: Uint8Array, suite: CryptoSuite): RaftRec
           proposal: completeProposal(decodeBlock(block, suite).block, suite),
         }
   const kept = { term: list.number(2), votedFor: voted === 0 ? undefined : voted - 1, entry }
-  return { sequence: list.number(1), kept }
+  return { sequence: list.number(1), kept, ...(list.length > 6 && { sequences: list.bytes(6) }) }
+}
+
+/** Whether an intact record has an accepted block. The block is not decoded. */
+export function hasEntry(record: Uint8Array): boolean {
+  return decodeList(record.subarray(0, -CHECK_BYTES)).bytes(5).length > 0
 }
 
 /** The newest readable record. Throws `CONSENSUS_VOTES_CORRUPT` for damaged data. */

@@ -153,6 +153,51 @@ describe('a member of Raft that has lost its store', () => {
     expect([group.log[2], group.violations, group.failures]).toEqual(['v2', [], []])
   })
 
+  it('does not vote with an old copy of its store either', async () => {
+    const group = new Group({ protocol: 'raft', founders: 3 })
+    await group.order(0, 2)
+    let copy = new Map<string, Uint8Array>()
+    restart(group, 1, (disk) => (copy = new Map(disk)))
+    await group.pass(3000)
+    await group.order(0, 3)
+    group.cluster.crash(2)
+    await group.order(0, 1)
+    group.cluster.crash(0)
+    restart(group, 1, (disk) => {
+      disk.clear()
+      for (const [key, value] of copy) disk.set(key, value)
+    })
+    group.cluster.start(2)
+    const early = group.machine(1).orderer.order(utf8('early'), { timeoutMs: 15_000 })
+    expect(String(await group.outcome(early))).toContain('does not vote')
+    group.cluster.start(0)
+    await group.order(2, 1)
+    expect([group.log[5], group.violations, group.failures]).toEqual(['v5', [], []])
+  })
+
+  it('votes again in a group of five that lacks one member, after a further batch', async () => {
+    const group = new Group({ protocol: 'raft', founders: 5 })
+    await group.order(0, 3)
+    group.cluster.crash(4)
+    restart(group, 1, (disk) => disk.clear())
+    await group.pass(5000)
+    await group.order(0, 2)
+    await group.pass(2000)
+    group.cluster.crash(3)
+    await group.order(1, 1)
+    expect([group.log[5], group.violations, group.failures]).toEqual(['v5', [], []])
+  })
+
+  it('is not mistaken for a founder that starts late, which votes at once', async () => {
+    const group = new Group({ protocol: 'raft', founders: 3 })
+    group.cluster.crash(2)
+    await group.order(0, 2)
+    group.cluster.crash(0)
+    group.cluster.start(2)
+    await group.order(2, 1)
+    expect([group.log[2], group.violations, group.failures]).toEqual(['v2', [], []])
+  })
+
   it('votes at once if it has never had a store', async () => {
     const group = await afterLoss({ change: () => ({ store: undefined as never, deliver() {} }) })
     expect(await group.outcome(group.machine(1).orderer.order(utf8('a')))).toBe(0)

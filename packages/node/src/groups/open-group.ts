@@ -12,7 +12,7 @@ import {
   votesFolder,
   warnOfOpenPermissions,
 } from '@bcos-ts/chain-data'
-import { SoleSealerFiles } from '@bcos-ts/chain-data/internal'
+import { claimAbandonment, SoleSealerFiles } from '@bcos-ts/chain-data/internal'
 import { monotonicClock, type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
 import { assertDocumentKey, DocumentFolder, GroupDocuments } from '@bcos-ts/documents'
@@ -109,7 +109,8 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
     const executor = completeExecutor(times.timed(chain.executor))
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }
-    const votesFrom = heightBeforeVoting({ ...terms, votes, chain: store, knownBlock })
+    const voting = { votes, abandonsLostVotes: claimAbandonment(terms) }
+    const votesFrom = heightBeforeVoting({ ...terms, ...voting, chain: store, knownBlock })
     await votes.start()
     const calling = callsOf(init, parts, components)
     const calls = openCalls(calling, { ...components, ...chain, store, executor })
@@ -142,7 +143,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
         createIdleBlocks({ ...components, heartbeatMs, groupId, chain: store, pool }),
       ],
       consensus: (others) => {
-        const engine = createConsensus(base, { ...others, votes })
+        const engine = createConsensus(base, { ...others, ...voting })
         if (votesFrom === 0) return engine
         return startsAt(votesFrom, engine, { ...components, chain: store })
       },
@@ -375,6 +376,7 @@ function createConsensus(
     readonly committer: BlockCommitter
     readonly sync: Synchronizer
     readonly votes: VoteStore
+    readonly abandonsLostVotes: boolean
   },
 ): ConsensusEngine {
   const { groupId, consensusType: type, engine: name, rules } = init.genesis

@@ -22,6 +22,8 @@ import type { GroupSettings } from '../config/group-settings.ts'
 export interface EngineHost extends PbftHost {
   readonly chainId: number
   readonly random: RandomSource
+  /** The operator has given up the votes that this node has lost, so the engine must not wait because of them. */
+  readonly abandonsLostVotes?: boolean
 }
 
 /** A kind of consensus. */

@@ -1,0 +1,55 @@
+/**
+ * Lets the other sealers notice that a node has lost votes. Each record of votes has a higher sequence number than the
+ * one before it. Sealers tell each other the highest number that they know of each sealer, and store those numbers with
+ * their own votes.
+ * @module
+ */
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import type { NodeId } from '@bcos-ts/protocol'
+
+const KEY_BYTES = 8
+const SEQUENCE_BYTES = 6
+const ENTRY_BYTES = KEY_BYTES + SEQUENCE_BYTES
+/** A higher number would leave no room for later records. */
+const SEQUENCE_MAX = 2 ** 47
+
+const keyOf = (id: NodeId): string => id.slice(0, 2 * KEY_BYTES)
+
+/** The highest known sequence number of each sealer. An encoded entry is the start of a node id, then the number. */
+export class KnownSequences {
+  readonly #sequences = new Map<string, number>()
+
+  of(id: NodeId): number {
+    return this.#sequences.get(keyOf(id)) ?? 0
+  }
+
+  raise(id: NodeId, sequence: number): void {
+    this.#raise(keyOf(id), sequence)
+  }
+
+  /** Takes the higher numbers from what another node, or this node's record, has. */
+  merge(bytes: Uint8Array = EMPTY_BYTES): void {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+    for (let at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
+      const sequence = view.getUint16(at + KEY_BYTES) * 2 ** 32 + view.getUint32(at + KEY_BYTES + 2)
+      if (sequence <= SEQUENCE_MAX) this.#raise(toHex(bytes.subarray(at, at + KEY_BYTES)), sequence)
+    }
+  }
+
+  encode(sealers: readonly NodeId[]): Uint8Array {
+    const known = sealers.filter((id) => this.of(id) > 0)
+    const bytes = new Uint8Array(known.length * ENTRY_BYTES)
+    const view = new DataView(bytes.buffer)
+    for (const [index, id] of known.entries()) {
+      const at = index * ENTRY_BYTES
+      bytes.set(fromHex(keyOf(id)), at)
+      view.setUint16(at + KEY_BYTES, Math.floor(this.of(id) / 2 ** 32))
+      view.setUint32(at + KEY_BYTES + 2, this.of(id) % 2 ** 32)
+    }
+    return bytes
+  }
+
+  #raise(key: string, sequence: number): void {
+    if (sequence > (this.#sequences.get(key) ?? 0)) this.#sequences.set(key, sequence)
+  }
+}
