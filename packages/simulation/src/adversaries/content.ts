@@ -2,8 +2,10 @@
  * Leaders that follow the protocol, and cheat with the transactions or the time of their blocks.
  * @module
  */
+import { utf8 } from '@bcos-ts/common'
 import type { PbftHost, Proposal } from '@bcos-ts/consensus'
 import type { Transaction, TransactionFields } from '@bcos-ts/protocol'
+import type { KeyPair } from '@bcos-ts/protocol/ports'
 import { ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
 import type { AdversaryKind } from './adversary.ts'
 import type { Toolbox } from './toolbox.ts'
@@ -35,10 +37,15 @@ function smuggling(
   }
 }
 
-function forged(tools: Toolbox, change: Partial<TransactionFields>): Transaction {
+function forged(tools: Toolbox, change: Partial<TransactionFields>, keys?: KeyPair): Transaction {
   const nonce = NONCES.first + tools.prng.below(NONCES.count)
   const height = tools.node?.chain.height() ?? 0
-  return modelTransaction(nonce, tools.suite, { height, groupId: tools.init.groupId, change })
+  return modelTransaction(nonce, tools.suite, {
+    height,
+    groupId: tools.init.groupId,
+    change,
+    ...(keys && { keys }),
+  })
 }
 
 export const replayingLeader: AdversaryKind = {
@@ -103,12 +110,15 @@ export const endlessWork: AdversaryKind = {
   does: 'It passes such transactions to honest pools, adds them to its own blocks, repeats the refused proposals of honest leaders as if it were locked on them, and reports ordinary transactions as too much work.',
   companion: 'shipping',
   behave: (tools) => {
-    const { prng } = tools
+    const { prng, suite } = tools
+    // Nodes pause the sender of too much work, so the adversary must not share the account of the clients.
+    const keys = suite.keyPair(suite.hash(utf8(`account of adversary ${tools.self}`)))
+    const endless = (): Transaction => forged(tools, { gas: ENDLESS_GAS }, keys)
     let heard: Proposal | undefined
     return {
-      alterHost: (host) => smuggling(host, () => forged(tools, { gas: ENDLESS_GAS })),
+      alterHost: (host) => smuggling(host, endless),
       act: () => {
-        if (prng.chance(0.05)) tools.node?.submit(forged(tools, { gas: ENDLESS_GAS }))
+        if (prng.chance(0.05)) tools.node?.submit(endless())
         const [victim] = tools.node?.companion.pool.fetch(1, new Set()) ?? []
         if (victim === undefined) return
         tools.send(tools.sync({ type: 'tooMuchWork', hash: victim.hashText }), tools.others())

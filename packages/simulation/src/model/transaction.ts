@@ -14,18 +14,30 @@ export interface ModelTransactionOptions {
   readonly groupId?: number
   /** At least four bytes. */
   readonly dataBytes?: number
+  /** The sender. Default: the key that all clients share. */
+  readonly keys?: KeyPair
   /** Replaces fields, to make an invalid transaction. */
   readonly change?: Partial<TransactionFields>
+}
+
+function clientKeys(suite: CryptoSuite): KeyPair {
+  const keys = clients.get(suite) ?? suite.keyPair(new Uint8Array(32).fill(0x77))
+  clients.set(suite, keys)
+  return keys
 }
 
 /** A transaction of a client that assumes this height. */
 export function modelTransaction(
   nonce: number,
   suite: CryptoSuite,
-  { height = 0, groupId = 1, dataBytes = 4, change }: ModelTransactionOptions = {},
+  {
+    height = 0,
+    groupId = 1,
+    dataBytes = 4,
+    keys = clientKeys(suite),
+    change,
+  }: ModelTransactionOptions = {},
 ): Transaction {
-  const keys = clients.get(suite) ?? suite.keyPair(new Uint8Array(32).fill(0x77))
-  clients.set(suite, keys)
   const fields = {
     nonce: BigInt(nonce),
     gasPrice: 1n,

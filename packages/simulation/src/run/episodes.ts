@@ -149,14 +149,12 @@ export class Episodes {
   }
 
   async #commitInTime(sizes: readonly number[], after: string): Promise<void> {
-    const { cluster, site, checker, clients, liarsMs } = this.#init
+    const { cluster, site, checker, liarsMs } = this.#init
     // A node accepts transactions when it has started.
     await this.#pass(1)
     const values = this.#submit(sizes)
     const boundMs = progressBoundMs(site, sum(sizes)) + liarsMs
-    // Dishonest members send with the key of the clients, which a node may then pause.
-    const isMined = ({ hashText }: Transaction): boolean =>
-      checker.isMined(hashText, Infinity) || (liarsMs > 0 && clients.isDropped(hashText))
+    const isMined = ({ hashText }: Transaction): boolean => checker.isMined(hashText, Infinity)
     if (await this.#until(() => values.every(isMined), boundMs)) return
     const running = `${cluster.up().length} of ${cluster.size} nodes run`
     const seconds = (boundMs / 1000).toFixed(1)

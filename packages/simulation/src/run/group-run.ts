@@ -221,20 +221,7 @@ class GroupRun {
     if (site !== undefined && names.length === 0) await this.#expectBlock(boundMs)
     const isDone = await world.runUntil(isOver, fromMs + STUCK_MAX_MS + SETTLING_BOUNDS * boundMs)
     this.#longestStuckMs = Math.max(this.#longestStuckMs, world.nowMs() - fromMs)
-    if (!isDone && !this.#lacksTransactions()) this.#noteStall(goals)
-  }
-
-  /** Endless work comes with the key of the clients, which nodes then pause. The groups have no transaction for a block. */
-  #lacksTransactions(): boolean {
-    const isIdle = (checker: Checker, group: number): boolean =>
-      this.#honest(group).every((node) => node.chain.height() === checker.height()) &&
-      this.#clients
-        .owed(group)
-        .every(
-          ({ hashText }) =>
-            this.#clients.isDropped(hashText) || checker.isMined(hashText, Infinity),
-        )
-    return this.#roles.names.includes('endless-work') && this.#checkers.every(isIdle)
+    if (!isDone) this.#noteStall(goals)
   }
 
   /** Clients send all the time, so each group has a value to commit. */
