@@ -24,6 +24,12 @@ export interface BlockHeader {
   readonly sealerList: readonly NodeId[]
 }
 
+/**
+ * The field `sealer` of a header that names no leader (protocol/blocks §1). A C++ node under load can commit such a
+ * block.
+ */
+export const NO_SEALER: bigint = 2n ** 256n - 1n
+
 /** The signature of a sealer over the block hash. */
 export interface BlockSignature {
   readonly index: number

@@ -1,14 +1,11 @@
 import { equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { type Block, encodeHeader } from '@bcos-ts/protocol'
-import { byIndex, countSigners } from '@bcos-ts/protocol/internal/quorum'
+import { byIndex, countSigners, NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { type ChainSource, viewChain } from '../driver/chain-view.ts'
 import { decisionOn } from './decided.ts'
-
-/** A C++ node under load has committed a block without the index of its sealer. */
-const UNSET_SEALER = 2n ** 256n - 1n
 
 /** What the sealers, signatures and size of a downloaded block are checked against. */
 export interface SyncedBlockTerms {
@@ -44,7 +41,7 @@ export function refusesSyncedHeader(
     header.sealerList.length === workingIds.length &&
     header.sealerList.every((id, i) => id === workingIds[i])
   if (!isSameList) return 'the list of sealers is not the current one'
-  if (header.sealer !== UNSET_SEALER && !working.includes(Number(header.sealer)))
+  if (header.sealer !== NO_SEALER && !working.includes(Number(header.sealer)))
     return `sealer ${header.sealer} is not a working one`
   return transactions.length > txCountLimit
     ? `${transactions.length} transactions, above the limit of ${txCountLimit}`

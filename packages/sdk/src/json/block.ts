@@ -1,8 +1,6 @@
+import { NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
 import { JsonReader, readBytes, readText } from './read.ts'
 import { type MinedTransaction, readMinedTransaction } from './transaction.ts'
-
-/** The field `sealer` of a header that names no leader (protocol/blocks §1). */
-export const NO_SEALER: bigint = 2n ** 256n - 1n
 
 /** One sealer's signature of a block, as the node reports it and not verified. */
 export interface BlockSignatureView {

@@ -12,7 +12,8 @@ import {
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
-import { type BlockHeaderView, NO_SEALER } from '../json/block.ts'
+import { NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
+import type { BlockHeaderView } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'
 
 /** The header as it is in the chain, for `hashHeader` of `@bcos-ts/protocol`. */
