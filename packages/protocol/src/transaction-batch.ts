@@ -101,6 +101,11 @@ export interface PackedTransactions extends Required<Encodings> {
   readonly signers: Uint8Array | undefined
 }
 
+/** The total length of the encodings of these transactions. */
+export function encodedBytesOf(transactions: readonly Transaction[]): number {
+  return transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
+}
+
 /** For another thread of this node. Recovers missing senders, and takes the signers. */
 export function packTransactions(
   transactions: readonly Transaction[],
@@ -108,7 +113,7 @@ export function packTransactions(
 ): PackedTransactions {
   const count = transactions.length
   const rawsAt = (9 + DIGEST_BYTES) * count
-  const buffer = new ArrayBuffer(transactions.reduce((sum, { raw }) => sum + raw.length, rawsAt))
+  const buffer = new ArrayBuffer(rawsAt + encodedBytesOf(transactions))
   const lengths = new Uint32Array(buffer, 0, count)
   const senderPositions = new Uint32Array(buffer, 4 * count, count)
   const isWellFormed = new Uint8Array(buffer, 8 * count, count)

@@ -3,8 +3,9 @@
  * the block was lost, because the time of a transfer is unknown: a large block needs minutes on a narrow link.
  * @module
  */
+import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import { type HeartbeatResponse, NO_HASH } from './messages.ts'
-import type { Entry, Member, RaftState, Transfers } from './state.ts'
+import type { Member, RaftState, Transfers } from './state.ts'
 
 /** A follower gets a block before it has committed the earlier ones, as long as those are fewer and smaller than this. */
 const WINDOW = { blocks: 256, bytes: 1_048_576 }
@@ -16,10 +17,6 @@ const MISSES_FIRST = 4
 const MISSES_MAX = { answers: 16, bytesForAnAnswer: 32_768 }
 
 const NOTHING_SENT: Transfers = { number: 0, blocks: [], misses: 0, missesMax: 0 }
-
-function sizeOf({ proposal }: Entry): number {
-  return proposal.block.transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
-}
 
 /** The member after an answer. */
 export function withAnswer(
@@ -46,7 +43,10 @@ export function needsEntry({ head, entry, accepted, members }: RaftState, index:
   const bytes = blocks.reduce((sum, block) => sum + block.bytes, 0)
   const hasRoom = blocks.length < WINDOW.blocks && bytes < WINDOW.bytes
   const isStreaming = number === head.number && member.height < number && hasRoom
-  return isStreaming && (misses === 0 || sizeOf(entry) <= SMALL_BYTES)
+  return (
+    isStreaming &&
+    (misses === 0 || encodedBytesOf(entry.proposal.block.transactions) <= SMALL_BYTES)
+  )
 }
 
 /** The members after the heartbeat `beat` has taken the block to these followers. */
@@ -54,7 +54,7 @@ export function withEntrySent(
   { members, entry, head }: RaftState,
   { to, beat }: { readonly to: readonly number[]; readonly beat: number },
 ): RaftState['members'] {
-  const size = entry === undefined ? 0 : sizeOf(entry)
+  const size = entry === undefined ? 0 : encodedBytesOf(entry.proposal.block.transactions)
   const limit = MISSES_MAX.answers + size / MISSES_MAX.bytesForAnAnswer
   const next = new Map(members)
   for (const [index, member] of members) {

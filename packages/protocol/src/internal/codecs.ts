@@ -8,6 +8,7 @@ export { openTransactionList } from '../codec/transaction-list.ts'
 export { changedPartOf } from '../roots.ts'
 export { adoptSigners, recoverSendersNow, signatureBatchOf } from '../senders.ts'
 export {
+  encodedBytesOf,
   hashesOf,
   hasSignerAt,
   type PackedTransactions,

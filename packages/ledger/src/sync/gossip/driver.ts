@@ -17,6 +17,7 @@ import {
 } from '@bcos-ts/protocol'
 import { isSkipped } from '@bcos-ts/protocol/ethereum'
 import {
+  encodedBytesOf,
   hasSignerAt,
   openTransactionList,
   recoverSendersNow,
@@ -104,10 +105,6 @@ export interface GossipHost
 }
 
 type Happening = EventWithout<GossipEvent, 'moment'>
-
-function bytesOf(transactions: readonly Transaction[]): number {
-  return transactions.reduce((bytes, { raw }) => bytes + raw.length, 0)
-}
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
@@ -399,7 +396,7 @@ export class GossipDriver {
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
       else if (!PASSING.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
     }
-    const bytes = bytesOf(transactions)
+    const bytes = encodedBytesOf(transactions)
     this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
   }
 
@@ -424,7 +421,7 @@ export class GossipDriver {
 
   #sendGathered(gathered: readonly Transaction[]): void {
     const hashes = gathered.map(({ hashText }) => hashText)
-    this.#submit({ type: 'submitted', hashes, bytes: bytesOf(gathered) })
+    this.#submit({ type: 'submitted', hashes, bytes: encodedBytesOf(gathered) })
     // Signers that are unknown now stay unknown.
     for (const transaction of gathered) transaction.dropSigner()
   }
