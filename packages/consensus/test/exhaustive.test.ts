@@ -9,7 +9,7 @@ import { RaftSpace } from './exhaustive/raft/raft-space.ts'
 import { describeSizes, RAFT_SIZES, SHIPPING_RAFT } from './exhaustive/raft/sizes.ts'
 import { computedTime, SHIPPING, SIZES } from './exhaustive/sizes.ts'
 
-/** By heights and views. Whoever changes what votes can be cast changes these. */
+/** The expected numbers of PBFT states, by heights and views. Update them when the rules for voting change. */
 const STATES: Readonly<Record<string, number>> = { '2 1': 743, '1 2': 3437 }
 
 describe('the shipping step in a symbolic group of four, one of which lies', () => {
@@ -45,7 +45,10 @@ describe('the table of states that were met', () => {
   })
 })
 
-/** Found within a second of computing; `pnpm --filter @bcos-ts/simulation mutants` hunts all of them. */
+/**
+ * The mutants that the model check finds within a second. `pnpm --filter @bcos-ts/simulation mutants` checks all
+ * mutants.
+ */
 const QUICK: ReadonlySet<string> = new Set([
   'a quorum is two of four',
   'two signs make a lock',
@@ -63,9 +66,12 @@ describe('the model check finds planted mistakes', () => {
   })
 })
 
-/** The searches of Raft end by their sizes alone. */
+/** The searches of Raft have no time limit: only their sizes bound them. */
 const RAFT_BOUNDS = { timeMaxMs: Infinity, progressEvery: 16, clock: computedTime }
-/** In the order of the sizes. Whoever changes what Raft nodes can say changes these. */
+/**
+ * The expected numbers of Raft states, in the order of `RAFT_SIZES.test`. Update them when the rules for Raft messages
+ * change.
+ */
 const RAFT_STATES: readonly number[] = [962, 423, 8371, 3818, 8348, 13_735]
 
 describe('the shipping step of Raft in a symbolic group', () => {

@@ -12,11 +12,11 @@ import type { Snapshots } from './snapshots.ts'
 import type { StoredVotes } from './stored-votes.ts'
 import type { Transport } from './transport.ts'
 
-/** A range has one batch, or as many as fit into these bytes. */
+/** The size limit of a range of batches. A single larger batch is still sent. */
 const RANGE_BYTES_MAX = 1 << 20
-/** A member of an earlier release gets the same batch again after a heartbeat for so many of its bytes. */
+/** Before a batch is resent to a member of an earlier release, one heartbeat passes per this number of its bytes. */
 const BYTES_FOR_A_BEAT = 1 << 16
-/** An earlier release answers each request with its batch. No log has this one. */
+/** A batch number that no log reaches. A request names it to get no batch from a member of an earlier release. */
 const NO_BATCH = 2 ** 48
 
 export interface CatchUpInit {
@@ -34,12 +34,12 @@ export interface CatchUpInit {
 }
 
 /**
- * Tells the others how far this member is, and gives those that lag what comes next: the next change of the members,
- * else batches, else the offer of a snapshot. Handlers throw a typed error for malformed bytes.
+ * Sends this member's log position to the other members. A member that lags gets the next change of the members, else
+ * batches, else the offer of a snapshot. Handlers throw a typed error for malformed bytes.
  */
 export class CatchUp {
   readonly #init: CatchUpInit
-  /** The last batch that each member of an earlier release has got. */
+  /** The last batch sent to each member of an earlier release, and the heartbeat from which it may be resent. */
   readonly #served = new Map<NodeId, { readonly batch: number; readonly untilBeat: number }>()
   #beat = 0
 
@@ -47,7 +47,7 @@ export class CatchUp {
     this.#init = init
   }
 
-  /** Whether this is a member after the last batch of this log, or after the last known change. */
+  /** Whether the node is a member after the last batch of this log, or after the last known change. */
   isPeer(id: NodeId): boolean {
     const { log, history } = this.#init
     return log.state.members.has(id) || history.latest().includes(id)
@@ -63,7 +63,10 @@ export class CatchUp {
     for (const id of new Set([...log.state.members.keys(), ...history.latest()])) this.tell(id)
   }
 
-  /** A silent member may run an earlier release. One that is connected gets a request in answer to its own. */
+  /**
+   * Sends a heartbeat to a member. A silent member also gets a request, because it may run an earlier release. A
+   * connected member of an earlier release gets its request from `answer`.
+   */
   tell(id: NodeId): void {
     const { transport, links, download } = this.#init
     const name = transport.nameOf(id)
@@ -73,12 +76,12 @@ export class CatchUp {
     if (isSilent && transport.readsTags(id) !== true) this.#request(name, NO_BATCH)
   }
 
-  /** Asks a member of an earlier release. */
+  /** Requests a batch from a member of an earlier release. */
   requestBatch(from: NodeId, batch: number): void {
     this.#request(this.#init.transport.nameOf(from)!, batch)
   }
 
-  /** Answers the heartbeat of somebody who is or was a member. */
+  /** Answers the heartbeat of a current or former member. */
   answer(heartbeat: Heartbeat, from: NodeId): void {
     const { history, snapshots, transport, links } = this.#init
     const { next, changes, head } = heartbeat
@@ -93,18 +96,18 @@ export class CatchUp {
       snapshots.onRequest(from, heartbeat)
       if (!links.isEarlierRelease(from)) return
       this.#serveBatch(from, next)
-      // The request tells the member what to keep. It must not bring a batch from each member.
+      // The request tells the member which batches to keep. It is left out if the member would answer it with a batch.
       const own = this.#ownRequest().next
       if (own === 0 || own > head) this.requestBatch(from, own)
     }
   }
 
-  /** The sender may be a member that was added later, so it is asked for the changes that it claims to know. */
+  /** Asks an unknown sender for the changes of the members that it claims to know, because one of them may add it. */
   answerStranger({ changes }: Heartbeat, from: MemberName): void {
     if (changes > this.#init.history.changes) this.#askForChanges(from)
   }
 
-  /** A change proves itself, so anybody may bring it. */
+  /** Stores the next change of the members. The record contains its proof, so it is accepted from any sender. */
   onChange(record: Uint8Array, from: MemberName): void {
     const { history, background, onChange } = this.#init
     if (!history.isNext(record)) return
@@ -116,7 +119,7 @@ export class CatchUp {
     })
   }
 
-  /** The request is `[first batch]`, and the answer `[record, …]`. */
+  /** Answers a range request, `[first batch]`, with `[record, …]`. */
   onRangeRequest(payload: Uint8Array, from: NodeId): void {
     const { log, links } = this.#init
     if (!links.hasRoomFor(from)) return
@@ -140,7 +143,7 @@ export class CatchUp {
     links.post([to], OrdererMessage.batch, record)
   }
 
-  /** The key and the release of the receiver need not be known. */
+  /** Requests the next change of the members. Works without knowing the key or the release of the receiver. */
   #askForChanges(name: MemberName): void {
     const { context, transport } = this.#init
     transport.send(name, this.#heartbeatFor(context.keyring.find(name)?.id ?? ''))

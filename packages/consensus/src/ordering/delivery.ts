@@ -4,9 +4,12 @@ import type { AppliedBatch } from './batch-log.ts'
 import { costOf, MEMBER_BYTES_MAX } from './bundle.ts'
 import type { Background } from './context.ts'
 
-/** With so many bytes undelivered, a member proposes and fetches no batch. With twice as many, it stores none. */
+/**
+ * The backlog of undelivered bytes at which a member stops proposing and fetching batches. At twice this size it stops
+ * storing them.
+ */
 const BACKLOG_BYTES_MAX = MEMBER_BYTES_MAX
-/** The memory of a waiting batch beside its values. */
+/** The memory that a queued batch needs in addition to its values. */
 const BATCH_BYTES = 2048
 
 /** The calls of `order` that wait for the values of a submission, and then those for its votes. */
@@ -27,11 +30,14 @@ interface Load {
 export interface DeliveryInit {
   readonly application: Application
   readonly background: Background
-  /** The application has all values of this batch, and gets no further one until the promise resolves. */
+  /** Called when the application has all values of a batch. Delivery waits until the promise resolves. */
   readonly afterBatch: (batch: AppliedBatch) => Promise<void>
 }
 
-/** Gives stored batches and snapshots to the application. It runs beside the engine, which a slow application would stall. */
+/**
+ * Gives stored batches and snapshots to the application. It runs beside the engine, which a slow application would
+ * stall.
+ */
 export class Delivery {
   /** The number of values that the state of the application contains. */
   position = 0
@@ -39,7 +45,7 @@ export class Delivery {
   lacksState = false
   readonly #init: DeliveryInit
   readonly #steps: Step[] = []
-  /** It goes before all steps, and replaces the values of those that it contains. */
+  /** The snapshot to load before the next step. Queued values that the snapshot contains are not delivered. */
   #load: Load | undefined
   #loadedBatch = 0
   #bytes = 0
@@ -68,12 +74,12 @@ export class Delivery {
     this.#run()
   }
 
-  /** Calls `run` when the application has all that was added so far. */
+  /** Calls `run` when all batches and snapshots queued before it are delivered. */
   afterwards(run: () => void): void {
     this.#add({ bytes: 0, run })
   }
 
-  /** Ends the work after the present batch. */
+  /** Stops delivery after the current batch. */
   pause(): void {
     this.#isPaused = true
     this.#notify()
@@ -89,7 +95,7 @@ export class Delivery {
     return this.#until(() => !this.#isRunning)
   }
 
-  /** Resolves when a further batch may wait in memory. */
+  /** Resolves when the backlog has room for another batch, or delivery is paused. */
   room(): Promise<void> {
     return this.#until(() => this.#isPaused || this.#bytes < 2 * BACKLOG_BYTES_MAX)
   }

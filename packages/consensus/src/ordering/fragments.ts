@@ -11,22 +11,22 @@ import type { Message } from './messages.ts'
 
 export const FRAGMENT_BYTES: number = 1 << 15
 const HEADER_BYTES = 9
-/** The fragments of a message of 9 MiB. */
+/** The maximum number of fragments in a message, which allows 9 MiB. */
 const COUNT_MAX = (9 << 20) / FRAGMENT_BYTES
-/** A sender keeps so many fragments for all members, and a receiver so many for each. */
+/** The maximum number of fragments that a sender keeps in total, and that a receiver keeps per sender. */
 const KEPT_MAX = 2 * COUNT_MAX
 const KEPT_BEATS = 60_000 / HEARTBEAT_MS
 /** The number of complete messages whose repeated fragments are recognised. */
 const COMPLETE_MAX = 64
 
 interface Kept {
-  /** A receiver has gaps. */
+  /** At a receiver, a fragment that has not arrived is `undefined`. */
   readonly fragments: (Uint8Array | undefined)[]
   /** Heartbeats since the last fragment. */
   idleBeats: number
 }
 
-/** Messages by id. The oldest make room for new ones. */
+/** Messages by id. The oldest are evicted when the fragments exceed `KEPT_MAX`. */
 class Shelf<T extends Kept> {
   readonly messages = new Map<number, T>()
   #fragments = 0
@@ -51,7 +51,7 @@ class Shelf<T extends Kept> {
   }
 }
 
-/** The long messages that this member has sent lately. */
+/** The long messages that this member has sent recently, kept to resend lost fragments. */
 export class Splitter {
   readonly #sent = new Shelf<Kept & { readonly to: readonly NodeId[] }>()
   readonly #encode: (header: Uint8Array, bytes: Uint8Array) => Uint8Array
@@ -80,7 +80,7 @@ export class Splitter {
     return fragments
   }
 
-  /** The requested fragments, if this member has got their message. Throws a typed error for malformed bytes. */
+  /** The requested fragments, if their message was sent to the requester. Throws a typed error for malformed bytes. */
   requested(request: Uint8Array, by: NodeId): Uint8Array[] {
     const items = decodeList(request, 2)
     const message = this.#sent.messages.get(items.number(0))
@@ -99,7 +99,7 @@ export class Assembler {
   readonly #partial = new Shelf<Kept & { missing: number }>()
   #complete: number[] = []
 
-  /** Whether a message is incomplete, and has grown in the last two seconds. */
+  /** Whether a fragment of an incomplete message has arrived in the last two seconds. */
   get isReceiving(): boolean {
     return [...this.#partial.messages.values()].some((one) => one.idleBeats < SILENT_BEATS_MAX)
   }
@@ -132,7 +132,7 @@ export class Assembler {
     }
   }
 
-  /** A request for each message that has not grown for a whole heartbeat. */
+  /** Requests for the missing fragments of each message that got no fragment for a whole heartbeat interval. */
   requests(): Uint8Array[] {
     const stalled = [...this.#partial.messages].filter(([, { idleBeats }]) => idleBeats > 1)
     return stalled.map(([id, { fragments }]) => {

@@ -4,7 +4,7 @@ import type { Links } from './links.ts'
 import { OrdererMessage } from './messages.ts'
 import { type Certificate, isPartOf, partOf } from './snapshot.ts'
 
-/** The heartbeats after which a member without work is asked for the part that another one owes. */
+/** The number of heartbeats after which an unanswered request for a part is also sent to an idle member. */
 const HELP_AFTER_BEATS = 6
 /** The number of heartbeats without a new part after which a download may be stalled. */
 const STALL_BEATS = 12
@@ -16,8 +16,8 @@ interface Asked {
 }
 
 /**
- * Fetches the parts of a verified snapshot from all connected members. Each owes one part at a time, so a slow, silent or
- * lying member delays little, and no link is flooded.
+ * Fetches the parts of a verified snapshot from all connected members. Each member has at most one pending request, so a
+ * slow, silent or dishonest member causes little delay, and no link is flooded.
  */
 export class SnapshotDownload {
   readonly certificate: Certificate
@@ -26,7 +26,7 @@ export class SnapshotDownload {
   readonly #links: Links
   readonly #missing: Set<number>
   readonly #asked = new Map<NodeId, Asked>()
-  /** Those who have not sent their last part, in the order of their failures. */
+  /** The members whose last request for a part failed, in the order of their failures. */
   readonly #failed = new Set<NodeId>()
   #beat = 0
   #progressAtBeat = 0
@@ -62,7 +62,7 @@ export class SnapshotDownload {
     }
   }
 
-  /** The payload is `[batch, index, part]`. Throws a typed error for malformed bytes. */
+  /** Stores a received part, whose payload is `[batch, index, part]`. Throws a typed error for malformed bytes. */
   onPart(payload: Uint8Array, from: NodeId): void {
     const items = decodeList(payload, 3)
     const index = items.number(1)
@@ -85,14 +85,16 @@ export class SnapshotDownload {
     this.#links.post([id], OrdererMessage.partRequest, request)
   }
 
-  /** A part that nobody owes, or else one that a single member has owed for long. */
+  /** A missing part with no pending request, or else one whose only request has been pending for `HELP_AFTER_BEATS`. */
   #nextPart(): number | undefined {
     const asked = [...this.#asked.values()]
-    const debtors = (index: number): number => asked.filter((one) => one.index === index).length
-    for (const index of this.#missing) if (debtors(index) === 0) return index
+    const pendingFor = (index: number): number => asked.filter((one) => one.index === index).length
+    for (const index of this.#missing) if (pendingFor(index) === 0) return index
     return asked.find(
       ({ index, atBeat }) =>
-        this.#missing.has(index) && debtors(index) === 1 && this.#beat - atBeat >= HELP_AFTER_BEATS,
+        this.#missing.has(index) &&
+        pendingFor(index) === 1 &&
+        this.#beat - atBeat >= HELP_AFTER_BEATS,
     )?.index
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Decides which messages are relevant. Each check returns a reason to refuse. The driver calls it before it verifies
- * signatures, and the protocol step calls it again.
+ * Decides which messages are relevant. Each check returns a reason to refuse. The driver runs the checks before it
+ * verifies signatures, and the protocol step runs them again.
  * @module
  */
 import { toHex } from '@bcos-ts/common'
@@ -49,7 +49,10 @@ export function judgePlace(
   return GOOD
 }
 
-/** Limits later views per sealer, one message each, because every message must be decoded and verified. */
+/**
+ * Checks a prepare of a later view or height. One is kept per sealer and height, because each must be decoded and
+ * verified.
+ */
 function judgeFuture(
   state: PbftState,
   { height, view, index }: Pick<Prepare, 'height' | 'view' | 'index'>,
@@ -73,7 +76,8 @@ export function judgePrepare(state: PbftState, prepare: Prepare): Verdict {
     -1,
   )
   if (place.type !== 'good') return place
-  // Nobody votes on an empty proposal, so a lock does not matter. A late block is welcome as long as the view lasts.
+  // An empty proposal gets no votes, so the lock does not apply to it. Only an empty proposal is refused during a view
+  // change: one with transactions is accepted until the view ends.
   if (isEmpty(proposal)) return state.isLeaderFailed ? bad('a view change is in progress') : GOOD
   const { header } = proposal
   if (header.number !== height) return bad('block of another height')

@@ -1,24 +1,24 @@
 /**
- * Decides which followers get the leader's block. Each gets it once. It gets it again only when its answers show that
- * the block was lost, because the time of a transfer is unknown: a large block needs minutes on a narrow link.
+ * Decides which followers get the leader's block. The block is sent to each follower once, and resent only when the
+ * follower's answers show that it was lost. There is no timeout, because a large block needs minutes on a narrow link.
  * @module
  */
 import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import { type HeartbeatResponse, NO_HASH } from './messages.ts'
 import type { Member, RaftState, Transfers } from './state.ts'
 
-/** A follower gets a block before it has committed the earlier ones, as long as those are fewer and smaller than this. */
+/** The pipelining window: a follower gets a further block while its uncommitted blocks are below both limits. */
 const WINDOW = { blocks: 256, bytes: 1_048_576 }
-/** A follower that has missed a block still gets later ones up to this size, so that it can join the stream again. */
+/** The size limit of the blocks that a follower still gets after it has missed one, so that it can rejoin the stream. */
 const SMALL_BYTES = 65_536
-/** The answers without the block after which it is sent again: those of a second. Their number doubles each time. */
+/** The number of misses (answers without the block) before the first resend: one second's worth. Each resend doubles it. */
 const MISSES_FIRST = 4
-/** Their largest number is that of four seconds, and one more for so many bytes of the block. */
+/** The limit of the misses before a resend: `answers` (four seconds), plus one per `bytesForAnAnswer` of the block. */
 const MISSES_MAX = { answers: 16, bytesForAnAnswer: 32_768 }
 
 const NOTHING_SENT: Transfers = { number: 0, blocks: [], misses: 0, missesMax: 0 }
 
-/** The member after an answer. */
+/** The leader's record of a follower, updated with its answer to a heartbeat. */
 export function withAnswer(
   { sent = NOTHING_SENT, height: before }: Partial<Member>,
   { height, blockHash, acceptedHash, beat = Infinity }: HeartbeatResponse,
@@ -49,7 +49,7 @@ export function needsEntry({ head, entry, accepted, members }: RaftState, index:
   )
 }
 
-/** The members after the heartbeat `beat` has taken the block to these followers. */
+/** The leader's records of the members, after it has sent the block to the followers `to` with the heartbeat `beat`. */
 export function withEntrySent(
   { members, entry, head }: RaftState,
   { to, beat }: { readonly to: readonly number[]; readonly beat: number },
