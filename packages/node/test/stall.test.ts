@@ -161,6 +161,7 @@ it('a PBFT group in which two of four have lost their votes continues when one g
   await cluster.allReach(1, 2)
 })
 
+// No running sealer has heard of the votes that the old copy lacks, so nothing can tell `b`.
 it('both sides report a fork in Raft, until the sealer of the other branch has new data', async () => {
   const { cluster, a, b, c } = await raftGroup()
   const [data, copy] = [join(b.folder, 'data/group1'), join(b.folder, 'old-copy')]

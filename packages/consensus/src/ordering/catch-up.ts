@@ -161,7 +161,7 @@ export class CatchUp {
   }
 
   #heartbeatFor(id: NodeId): Uint8Array {
-    const { context, log, historyCheck, transport } = this.#init
+    const { log, historyCheck, transport } = this.#init
     const heartbeat = encodeHeartbeat({
       ...this.#ownRequest(),
       head: log.head,

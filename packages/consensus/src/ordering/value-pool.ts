@@ -1,5 +1,6 @@
 import { Emitter, fromHex, isBcosError } from '@bcos-ts/common'
 import { type HashText, type NodeId, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { Submission } from './batch-log.ts'
 import {
@@ -106,8 +107,7 @@ export class ValuePool {
   }
 
   checkProposal(batch: readonly Transaction[]): string | undefined {
-    const bytes = batch.reduce((sum, { raw }) => sum + raw.length, 0)
-    if (bytes > SEALED_BYTES_MAX) return 'it is too large'
+    if (encodedBytesOf(batch) > SEALED_BYTES_MAX) return 'it is too large'
     try {
       return batch.every(isBundle) ? this.#checkBundles(batch) : this.#checkPlain(batch)
     } catch (error) {

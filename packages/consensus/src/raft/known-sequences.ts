@@ -13,9 +13,10 @@ const ENTRY_BYTES = KEY_BYTES + SEQUENCE_BYTES
 /** A higher number would leave no room for later records. */
 const SEQUENCE_MAX = 2 ** 47
 
-const keyOf = (id: NodeId): string => id.slice(0, 2 * KEY_BYTES)
+/** The ids of an orderer's members differ only at their end. */
+const keyOf = (id: NodeId): string => id.slice(-2 * KEY_BYTES)
 
-/** The highest known sequence number of each sealer. An encoded entry is the start of a node id, then the number. */
+/** The highest known sequence number of each sealer. An encoded entry is the end of a node id, then the number. */
 export class KnownSequences {
   readonly #sequences = new Map<string, number>()
 

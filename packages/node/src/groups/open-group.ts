@@ -142,11 +142,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       clients: ({ pool }) => [
         createIdleBlocks({ ...components, heartbeatMs, groupId, chain: store, pool }),
       ],
-      consensus: (others) => {
-        const engine = createConsensus(base, { ...others, ...voting })
-        if (votesFrom === 0) return engine
-        return startsAt(votesFrom, engine, { ...components, chain: store })
-      },
+      consensus: (others) => createVotingEngine(base, { ...others, ...voting }, votesFrom),
     })
     times.watch(group)
     disk.push(...proofThreadsOf(chain, group.pool, components))
@@ -364,6 +360,17 @@ function snapshotsOf({
     },
     { ...components, chain: store, rows: storage, logger: logger.child('SYNC') },
   )
+}
+
+/** The engine starts when the chain has the block `votesFrom`. */
+function createVotingEngine(
+  base: Base,
+  others: Parameters<typeof createConsensus>[1],
+  votesFrom: number,
+): ConsensusEngine {
+  const engine = createConsensus(base, others)
+  if (votesFrom === 0) return engine
+  return startsAt(votesFrom, engine, { ...base.components, chain: base.store })
 }
 
 function createConsensus(
