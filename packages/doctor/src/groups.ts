@@ -279,8 +279,12 @@ async function checkStall(
   groupId: number,
   { healthOf }: RunningNodeView,
 ): Promise<Finding | undefined> {
-  const { seconds, cause } = recordOf((await healthOf?.(groupId))?.['stall'])
-  if (typeof seconds !== 'number') return undefined
+  const { stall, votesAfterBlock } = recordOf(await healthOf?.(groupId))
+  const { seconds, cause } = recordOf(stall)
+  if (typeof seconds !== 'number')
+    return votesAfterBlock === undefined
+      ? undefined
+      : warning(check, say('doesNotVote'), say('stallVotesRemedy'))
   const [detail, remedy] =
     Object.entries(STALLS).find(([one]) => one === cause)?.[1] ?? STALLS.sealers
   return wrong(check, say(detail, { seconds }), say(remedy))

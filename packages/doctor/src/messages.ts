@@ -131,11 +131,12 @@ const TEXTS = {
     'Check the bandwidth between the sealers, and whether all of them read their connections.',
   stallVotes:
     'no block for {seconds} s while transactions wait: this node does not vote yet, because it has lost votes or blocks',
+  doesNotVote: 'this node does not vote yet, because it has lost votes or blocks',
   stallVotesRemedy:
-    'Start all other sealers. This node votes again when they have committed a block without it.',
+    'Start all other sealers. If they all run and make no block, see "Lost votes" in docs/operating/data.md.',
   stallElections: 'no block for {seconds} s while transactions wait: the sealers keep no leader',
   stallElectionsRemedy:
-    'Run bcos-ts doctor on the other sealers. Slow links, slow disks and wrong clocks make leaders fail.',
+    'Run bcos-ts doctor on the other sealers. Lost votes, slow links, slow disks and wrong clocks make leaders fail.',
   stallLeader: 'no block for {seconds} s while transactions wait: the leader makes no block',
   stallLeaderRemedy: 'Read the log of the leader. If you restart it, another sealer leads.',
   stallSealers:

@@ -155,6 +155,7 @@ it('a PBFT group in which two of four have lost their votes continues when one g
   await Promise.all([a.stop(), b.stop()])
   for (const node of [a, b]) rmSync(join(node.folder, 'data/group1/pbft'), { recursive: true })
   await Promise.all([a.start(), b.start()])
+  expect(groupHealth(b)()).toMatchObject({ votesAfterBlock: 2 })
   b.submit(1, TRANSFER, new Uint8Array(5))
   await expect.poll(groupHealth(b)).toMatchObject({ block: 1, stall: { cause: 'votes' } })
   await abandonLostVotes(a, 'pbft')

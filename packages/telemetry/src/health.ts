@@ -19,6 +19,8 @@ export interface GroupHealth {
   readonly problem?: string | undefined
   /** Present while transactions wait and no block comes. */
   readonly stall?: Stall | undefined
+  /** Present while this node does not vote, because it has lost votes or blocks. */
+  readonly votesAfterBlock?: number | undefined
 }
 
 /** A group with a quorum enters the next view after one timeout. */
@@ -48,6 +50,7 @@ export function healthOf(given: NodeService, groupId?: number): Health {
       block,
       problem: problemOf(node, group),
       stall: node.stallOf(group.id),
+      votesAfterBlock: group.consensus.status().votesAfterBlock,
     }
   })
   for (const id of waiting.filter((one) => node.group(one) === undefined))

@@ -43,7 +43,7 @@ export function claimAbandonment({
   const file = join(folder, ABANDONING_FILE)
   if (!existsSync(file)) return false
   removeFile(file)
-  logger.warn('This node gives up its lost votes, and votes without waiting for the others', {
+  logger.warn('This node gives up its lost votes', {
     file,
   })
   return true
@@ -55,16 +55,17 @@ export function claimAbandonment({
  */
 export function heightBeforeVoting(init: LostVotesInit): number {
   const { folder, chain, knownBlock = 0, logger } = init
-  const height = Math.max(heightOfLostVotes(init), heightOfLastVote(init), knownBlock)
+  const lostBlock = Math.max(heightOfLastVote(init), knownBlock)
+  const height = Math.max(heightOfLostVotes(init), lostBlock)
   if (height <= chain.height()) {
     rmSync(join(folder, MARKER), { force: true })
     return 0
   }
+  const section = lostBlock > chain.height() ? 'Blocks that nobody has' : 'Lost votes'
   logger.warn('This node does not vote yet: it may have voted on blocks that it does not have', {
     height: chain.height(),
     votesAfterBlock: height,
-    remedy:
-      'start all other sealers; if that does not help, see "Lost votes" in docs/operating/data.md',
+    remedy: `start all other sealers; if that does not help, see "${section}" in docs/operating/data.md`,
   })
   return height
 }

@@ -18,6 +18,8 @@ const keyOf = (id: NodeId): string => id.slice(-2 * KEY_BYTES)
 
 /** The highest known sequence number of each sealer. An encoded entry is the end of a node id, then the number. */
 export class KnownSequences {
+  /** Whether a message has brought a higher number since the owner last reset this. */
+  hasNews = false
   readonly #sequences = new Map<string, number>()
 
   of(id: NodeId): number {
@@ -33,7 +35,8 @@ export class KnownSequences {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
     for (let at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
       const sequence = view.getUint16(at + KEY_BYTES) * 2 ** 32 + view.getUint32(at + KEY_BYTES + 2)
-      if (sequence <= SEQUENCE_MAX) this.#raise(toHex(bytes.subarray(at, at + KEY_BYTES)), sequence)
+      const key = toHex(bytes.subarray(at, at + KEY_BYTES))
+      if (sequence <= SEQUENCE_MAX && this.#raise(key, sequence)) this.hasNews = true
     }
   }
 
@@ -50,7 +53,9 @@ export class KnownSequences {
     return bytes
   }
 
-  #raise(key: string, sequence: number): void {
-    if (sequence > (this.#sequences.get(key) ?? 0)) this.#sequences.set(key, sequence)
+  #raise(key: string, sequence: number): boolean {
+    const isHigher = sequence > (this.#sequences.get(key) ?? 0)
+    if (isHigher) this.#sequences.set(key, sequence)
+    return isHigher
   }
 }

@@ -69,6 +69,7 @@ export class RaftDriver implements ConsensusEngine {
   readonly #synced: SyncedBlockCheck
   #state: RaftState | undefined
   #sequence = 0
+  #sequenceAtCheck = 0
   #known = new KnownSequences()
   #abstention: Abstention | undefined
   #subscriptions: readonly (() => void)[] = []
@@ -120,6 +121,7 @@ export class RaftDriver implements ConsensusEngine {
     this.#known = new KnownSequences()
     this.#known.merge(record?.sequences)
     this.#known.raise(host.self, this.#sequence)
+    this.#known.hasNews = false
     this.#abstention = undefined
     this.#startFrom(record?.kept)
     this.#subscriptions = [
@@ -233,6 +235,7 @@ export class RaftDriver implements ConsensusEngine {
     if (this.#clock.nowMs() >= this.#checkAtMs) {
       await this.#checkLinks()
       await this.#checkLoad()
+      await this.#storeSequences()
     }
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
@@ -265,6 +268,16 @@ export class RaftDriver implements ConsensusEngine {
       await this.#submit({ type: 'overloaded', ...this.#moment() })
   }
 
+  /** A node without votes to persist stores the numbers of the others by themselves, so that a restart keeps them. */
+  async #storeSequences(): Promise<void> {
+    const state = this.#state
+    const isIdle = this.#sequenceAtCheck === this.#sequence
+    this.#sequenceAtCheck = this.#sequence
+    if (state === undefined || state.entry !== undefined || !isIdle || !this.#known.hasNews) return
+    // The others do not hear of this record. Each such record would otherwise cause the next one.
+    await this.#keepalive.during(this.#write(state, state), state)
+  }
+
   async #onMessage(state: RaftState, { message, from }: Incoming): Promise<void> {
     if (this.#sync.isHalted()) return
     const { committee } = state
@@ -285,7 +298,7 @@ export class RaftDriver implements ConsensusEngine {
     if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
     this.#logger.error('This node does not vote yet: the others know of votes that it has lost', {
       height: state.head.number,
-      remedy: 'start all other sealers',
+      remedy: 'start all other sealers, or see "Lost votes" in docs/operating/data.md',
     })
     this.#abstention = new Abstention()
     this.#startFrom(state)
@@ -367,8 +380,15 @@ export class RaftDriver implements ConsensusEngine {
     }
   }
 
-  async #persist({ record: kept }: Effect<'persist'>, state: RaftState): Promise<undefined> {
+  /** The others hear of a record only when no crash can take it back. */
+  async #persist({ record }: Effect<'persist'>, state: RaftState): Promise<undefined> {
+    await this.#write(record, state)
+    this.#known.raise(this.#host.self, this.#sequence)
+  }
+
+  async #write(kept: DurableRaft, state: RaftState): Promise<void> {
     const sequence = ++this.#sequence
+    this.#known.hasNews = false
     const sequences = this.#known.encode(this.#others(state))
     const record = encodeRaftRecord({ sequence, kept, sequences }, this.#host.suite)
     try {
@@ -376,8 +396,6 @@ export class RaftDriver implements ConsensusEngine {
     } catch (error) {
       throw new HostFailedError('persisting a vote', state.head.number + 1, error)
     }
-    // The others hear of a record only when no crash can take it back.
-    this.#known.raise(this.#host.self, sequence)
   }
 
   #others({ committee }: RaftState): NodeId[] {

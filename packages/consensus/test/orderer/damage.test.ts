@@ -153,13 +153,14 @@ describe('a member of Raft that has lost its store', () => {
     expect([group.log[2], group.violations, group.failures]).toEqual(['v2', [], []])
   })
 
-  it('does not vote with an old copy of its store either', async () => {
+  it('does not vote with a copy of its store that lacks only one batch of the other', async () => {
     const group = new Group({ protocol: 'raft', founders: 3 })
-    await group.order(0, 2)
+    await group.order(0, 4)
     let copy = new Map<string, Uint8Array>()
     restart(group, 1, (disk) => (copy = new Map(disk)))
     await group.pass(3000)
-    await group.order(0, 3)
+    await group.order(0, 1)
+    await group.pass(1000)
     group.cluster.crash(2)
     await group.order(0, 1)
     group.cluster.crash(0)

@@ -117,11 +117,12 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   stallLink: '有交易在等待，但已有 {seconds} 秒没有新区块：发往某个共识节点的数据在链路上排队',
   stallLinkRemedy: '请检查共识节点之间的带宽，以及各节点是否都在读取连接。',
   stallVotes: '有交易在等待，但已有 {seconds} 秒没有新区块：本节点丢失了投票记录或区块，暂不投票',
+  doesNotVote: '本节点因丢失投票记录或区块而暂不投票',
   stallVotesRemedy:
-    '请启动其他所有共识节点。它们在没有本节点参与的情况下提交一个区块后，本节点即恢复投票。',
+    '请启动其他所有共识节点。如果它们都在运行却不出块，见 docs/zh/operating/data.md 的“丢失投票记录”。',
   stallElections: '有交易在等待，但已有 {seconds} 秒没有新区块：共识节点没有稳定的主节点',
   stallElectionsRemedy:
-    '请在其他共识节点上运行 bcos-ts doctor。链路慢、磁盘慢或时钟错误都会使主节点失效。',
+    '请在其他共识节点上运行 bcos-ts doctor。投票记录丢失、链路慢、磁盘慢或时钟错误都会使主节点失效。',
   stallLeader: '有交易在等待，但已有 {seconds} 秒没有新区块：主节点没有出块',
   stallLeaderRemedy: '请查看主节点的日志。重启它之后，会由另一个共识节点担任主节点。',
   stallSealers: '有交易在等待，但已有 {seconds} 秒没有新区块：共识节点没有出块，或没有收到这些交易',
