@@ -5,7 +5,7 @@ import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
 /**
  * A refusal of the service. `operation` is the one that it concerns, and `operations` are all of its batch, both as JSON.
- * `receivable` is the invoice that has stopped a payment.
+ * `receivable` is the invoice that has stopped a payment, and `invoice` has the facts of that stop as JSON.
  */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
@@ -13,6 +13,7 @@ export class ServiceError extends BcosError<
     readonly operation: string | null
     readonly operations: string | null
     readonly receivable: number | null
+    readonly invoice: string | null
   }
 > {
   override readonly name = 'ServiceError'
@@ -20,15 +21,17 @@ export class ServiceError extends BcosError<
   constructor(
     code: ServiceErrorCode,
     message: string,
-    subject?: Operation | Pick<Problem, 'receivable'>,
+    subject?: Operation | Pick<Problem, 'receivable' | 'invoice'>,
     batch?: readonly Operation[],
   ) {
     const isOperation = subject !== undefined && 'id' in subject
+    const { receivable, invoice } = (isOperation ? subject.problem : subject) ?? {}
     super(code, message, {
       details: {
         operation: isOperation ? JSON.stringify(subject) : null,
         operations: batch === undefined ? null : JSON.stringify(batch),
-        receivable: (isOperation ? subject.problem : subject)?.receivable ?? null,
+        receivable: receivable ?? null,
+        invoice: invoice === undefined ? null : JSON.stringify(invoice),
       },
     })
   }
@@ -69,12 +72,13 @@ export function problemOf(error: unknown): Problem {
   const code = isOwnCode(given)
     ? given
     : (FOREIGN.find(([pattern]) => pattern.test(given))?.[1] ?? 'SERVICE_UNAVAILABLE')
-  const receivable = isBcosError(error) ? error.details['receivable'] : undefined
+  const { receivable, invoice } = isBcosError(error) ? error.details : {}
   return {
     code,
     message: messageOf(error),
     remedy: serviceErrorGuide[code].remedy,
     ...(typeof receivable === 'number' && { receivable }),
+    ...(typeof invoice === 'string' && { invoice: JSON.parse(invoice) }),
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Scope } from './business/action.ts'
+import type { ActionScope } from './business/action.ts'
 import type { Freshness } from './business/freshness.ts'
 import type { Lists } from './lists/lists.ts'
 import type { OperationStore } from './operations/operation-store.ts'
@@ -6,7 +6,7 @@ import type { Operations } from './operations/operations.ts'
 import type { Journal } from './store/journal.ts'
 
 /** What the routes of one group use. */
-export interface GroupContext extends Scope {
+export interface GroupContext extends ActionScope {
   readonly store: OperationStore
   readonly operations: Operations
   readonly lists: Lists
@@ -17,3 +17,7 @@ export interface GroupContext extends Scope {
   /** What keeps the own service from ending a transfer. */
   problemOf(transfer: string): string | undefined
 }
+
+/** The part of a context that exists before its journal is read. */
+export type GroupScope = Omit<ActionScope, 'store' | 'otherScope'> &
+  Pick<GroupContext, 'otherScope'>

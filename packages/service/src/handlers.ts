@@ -13,7 +13,8 @@ import { listRedemptions } from './business/redemptions.ts'
 import type { ServiceCall } from './call.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { GroupContext } from './group-context.ts'
-import { getReceivable, listReceivables } from './invoices/lists.ts'
+import { claimOf } from './invoices/claims.ts'
+import { listReceivables, shownWithSums } from './invoices/lists.ts'
 import { unlessIncomplete } from './lists/refusal.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
@@ -96,7 +97,8 @@ const HANDLERS: Handlers = {
   readDocument: getDocument,
   listReceivables: (context, { cursor, limit = LIMIT_DEFAULT, ...filter }) =>
     listReceivables(context, { ...filter, before: before(cursor), limit }),
-  getReceivable: (context, { receivable }) => getReceivable(context, receivable),
+  getReceivable: async (context, { receivable }) =>
+    shownWithSums(context, await claimOf(context.group, receivable)),
   listOffers,
   query,
   getEvidence: (context, { transaction, disclose = false }) =>

@@ -17,7 +17,7 @@ import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
 import { Guards } from './emergency/guards.ts'
 import { fail } from './errors.ts'
-import type { GroupContext } from './group-context.ts'
+import type { GroupContext, GroupScope } from './group-context.ts'
 import { GuardWatch } from './guards/guard-watch.ts'
 import { handle, unlessFailed } from './handlers.ts'
 import { type Actor, SERVICE_ACTOR } from './host.ts'
@@ -32,6 +32,7 @@ import { below, Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 import { Clearing } from './transfers/clearing.ts'
 import { returnKey } from './transfers/payouts.ts'
+import { getTransfer } from './transfers/status.ts'
 
 const RESUME_MS = 2000
 /** An upload that no operation has taken within this time was left by a crash. */
@@ -301,7 +302,14 @@ export class Service {
         const other = findGroup(await this.#connection.hostedGroups(), text)
         return other && this.#contextOf(other.number)
       }
-      const scope = { group, names: new Names(group, settings), otherScope }
+      const scope: GroupScope = {
+        group,
+        names: new Names(group, settings),
+        otherScope,
+        followChain: async () => operations.scanner.height(),
+        isReturned: async (id) => (await getTransfer(context, id, 0)).state === 'returned',
+        waitingRows: (folded) => lists.waitingRows(folded),
+      }
       const store = await OperationStore.open(
         this.#journal,
         number,
@@ -311,7 +319,7 @@ export class Service {
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const { timers, init } = this.#connection
       const assertGuards = (): Promise<void> => this.#watch.assertNewest()
-      const operations = new Operations({
+      const operations: Operations = new Operations({
         scope,
         store,
         marks,
@@ -321,9 +329,18 @@ export class Service {
         timers,
       })
       const parts = { ...scope, store, operations, journal: this.#journal }
-      const lists = new Lists({ ...parts, timers, hasThreads: init.parts?.time === undefined })
+      const lists: Lists = new Lists({
+        ...parts,
+        timers,
+        hasThreads: init.parts?.time === undefined,
+      })
       const problemOf = (transfer: string) => this.#clearing.problemOf(number, transfer)
-      const context = { ...parts, lists, problemOf, freshness: new Freshness(group, timers) }
+      const context: GroupContext = {
+        ...parts,
+        lists,
+        problemOf,
+        freshness: new Freshness(group, timers),
+      }
       this.#opened.push(context)
       await lists.resume()
       return context

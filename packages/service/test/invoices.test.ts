@@ -376,8 +376,9 @@ describe('a payment that names an open invoice', () => {
       'with the reference "goods, a 0031"',
     )
     await write(buyer.service, 'repayReceivable', { receivable, paysInFull: true })
-    await pay('A-31')
-    await expect(pay('a31', { amount: '100' })).rejects.toThrow('has repaid with the same amount')
+    await expect(pay('A-31')).rejects.toThrow('which this member has repaid')
+    await pay('Interest on A-31', { keepsInvoiceOpen: true })
+    await expect(pay('a31', { amount: '100', keepsInvoiceOpen: true })).rejects.toThrow('--overpay')
     const { items } = await bank.service.call('listPayments', { group, limit: 1 })
     expect(items).toMatchObject([{ invoice: { receivable, creditor: { name: 'seller' } } }])
   })
@@ -400,7 +401,7 @@ describe('a payment that names an open invoice', () => {
     const part = await pay('A-32', { amount: '40', asset: 'cny', keepsInvoiceOpen: true })
     expect(part.text).toBe(`Pay 40 cny to seller, and keep receivable ${receivable} open`)
     await expect(write(buyer.service, 'repayReceivable', { receivable })).rejects.toThrow(
-      /40 cny to seller\..*--in-full.*--rest/,
+      /40 cny to seller .*--rest.*--in-full/,
     )
     const rest = { receivable, amount: '60', asset: 'cny' }
     for (const wrong of [{ amount: '100' }, { asset: 'usd' }])
@@ -465,10 +466,9 @@ describe('a payment that names an open invoice', () => {
       for (const [list, cause] of [
         ['seller,100,,goods L-41', 'names the open invoice'],
         ['to,amount,reference,Description\nseller,100,March,L-41', 'names the open invoice'],
-        ['to,amount,Invoice No\nseller,40,L-41', 'is for exactly 100 eur'],
-        ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', 'line 2 already repays'],
+        ['to,amount,Invoice No\nseller,140,L-41', 'more than the open 100 eur'],
+        ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', '100 eur to seller in line 2'],
         ['to,amount,Invoice No\nseller,100,L-14', 'has this amount'],
-        ['to,amount,invoice\nbank,7,L-41', 'has no open invoice'],
       ] as const)
         expect((await check(list)).refusals).toMatchObject([
           { message: expect.stringContaining(cause) },
@@ -477,10 +477,8 @@ describe('a payment that names an open invoice', () => {
         'digest',
         expect.any(String),
       )
-      const { rows } = await check('to,amount,memo,invoice\nseller,40,part,L-41', {
-        keepsInvoiceOpen: true,
-      })
-      expect(rows).toMatchObject([{ reference: 'L-41 part' }])
+      const { rows } = await check('to,amount,memo,invoice\nseller,40,part,L-41')
+      expect(rows).toMatchObject([{ reference: 'L-41 part', isInstalment: true, owner: 'seller' }])
     })
 
     it('repays the present owner, and no other list pays it again', async () => {

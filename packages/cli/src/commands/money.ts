@@ -24,7 +24,9 @@ interface CreateFlags extends DeskFlags {
 
 interface PayFlags extends DeskFlags {
   readonly reference?: string
+  readonly invoice?: string
   readonly keepInvoiceOpen?: boolean
+  readonly overpay?: boolean
   readonly toGroup?: string
   readonly list?: string
   readonly asset?: string
@@ -112,11 +114,16 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
     .option('--reference <text>', 'a text that the receiver and the regulator read too')
-    .option('--keep-invoice-open', 'pay although the reference names an open invoice')
+    .option(
+      '--invoice <number>',
+      'the invoice of the receiver that this pays, to its present owner',
+    )
+    .option('--keep-invoice-open', 'pay although it resembles a payment for an invoice')
+    .option('--overpay', 'pay even if an invoice then gets more than its open amount')
     .option('--to-group <group>', 'pay the receiver in that group, through the issuer')
     .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
-    .option('--batch <name>', 'with --list: the name of the list; a new name pays every row')
+    .option('--batch <name>', 'with --list: the name of the list; a new name declares new debts')
     .option('--continue <id>', 'with --list: the earlier list that this file continues')
     .option('--columns <roles>', 'with --list: such as "receiver=Name,amount=D,ignore=Fee"')
     .option('--skip-lines <lines>', 'with --list: lines to leave out, such as 2,40-42')
@@ -136,6 +143,11 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
           )
         const payment = { ...flags, to, amount, asset }
         const { toGroup } = flags
+        if (toGroup !== undefined && flags.invoice !== undefined)
+          throw new UsageError(
+            '--invoice',
+            'an invoice is paid in its own group, without --to-group',
+          )
         return atDesk(parts, flags, (all, desk) =>
           toGroup === undefined
             ? all.pay(desk, payment)
@@ -152,8 +164,10 @@ function payList(
   flags: PayFlags,
 ): Promise<number> {
   const { asset, batch, decimalMark, yes: isAgreed = false } = flags
-  if ((receiver ?? flags.reference) !== undefined)
-    throw new UsageError('--list', 'its rows name the receivers, amounts and references')
+  if ((receiver ?? flags.reference ?? flags.invoice) !== undefined)
+    throw new UsageError('--list', 'its rows name the receivers, amounts, references and invoices')
+  if (flags.overpay === true)
+    throw new UsageError('--overpay', 'it would hold for every row; pay such a row by itself')
   if (flags.toGroup !== undefined)
     throw new UsageError(
       '--to-group',

@@ -87,6 +87,7 @@ const repaying = (command: Command): Command =>
   paying(command)
     .option('--reference <text>', "for the owner (default: the creditor's number)")
     .option('--rest', 'offer a smaller last amount; the invoice ends when its owner accepts that')
+    .option('--overpay', 'with --rest: offer more than other payments have left open')
     .option('--in-full', 'pay the whole amount although other payments may have paid the invoice')
 
 function addDecisions(

@@ -1,14 +1,17 @@
 import type { ServiceErrorCode } from '../error-guide.ts'
+import type { InvoiceStop } from './invoice-types.ts'
+import type { Optional } from './optional.ts'
 
-export type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }
+export type { Optional }
 
 /** Why a request or an operation has not succeeded. */
 export interface Problem {
   readonly code: ServiceErrorCode
   readonly message: string
   readonly remedy: string
-  /** The open invoice that a refused payment names. */
+  /** The invoice that a refused payment names. */
   readonly receivable?: number | undefined
+  readonly invoice?: InvoiceStop | undefined
 }
 
 /** An account or a contract. `name` is what a request calls it. */

@@ -78,6 +78,53 @@ export const dueDate: z.ZodString = z
   .refine((one) => z.regexes.date.test(one), 'must be a date such as 2027-03-31')
   .describe('A date such as 2027-03-31.')
 
+const sum = (description: string): z.ZodOptional<z.ZodString> =>
+  z.string().describe(description).optional()
+
+export const INVOICE_SUMS: Readonly<Record<keyof Api.InvoiceSums, ReturnType<typeof sum>>> = {
+  paidAmount: sum(
+    'What the debtor has paid with the number in a field. Only the debtor gets these sums.',
+  ),
+  waitingAmount: sum('The same for unfinished payments, waiting rows and the offer of a rest.'),
+  mentionedAmount: sum('The payments that have the number only in a text. They may have paid it.'),
+  openAmount: sum('The amount less paidAmount and waitingAmount; 0 once the invoice has ended.'),
+}
+
+export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
+  'InvoiceStop',
+  'Why an invoice has stopped an operation. One that has not arrived has only its number and creditor.',
+  z.object({
+    reason: z
+      .enum([
+        'reference',
+        'ended',
+        'overpaid',
+        'paidBefore',
+        'unconfirmed',
+        'ownerChanged',
+        'arrived',
+        'asset',
+        'ambiguous',
+        'own',
+        'repeated',
+        'similar',
+      ])
+      .describe('The guide "Pay" explains each reason.'),
+    choice: z
+      .enum(['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull'])
+      .describe('The member of the request with which a caller can insist.')
+      .optional(),
+    invoiceNumber: z.string(),
+    creditor: z.string(),
+    receivable: z.int32().optional(),
+    state: z.enum(['unconfirmed', 'confirmed', 'repaid', 'rejected', 'cancelled']).optional(),
+    owner: z.string().optional(),
+    amount: z.string().optional(),
+    asset: z.string().optional(),
+    ...INVOICE_SUMS,
+  }),
+)
+
 const isCode = (code: string): code is ServiceErrorCode => code in serviceErrorGuide
 export const PROBLEM: {
   readonly [TName in keyof Api.Problem]-?: z.ZodType<Api.Problem[TName]>
@@ -85,7 +132,8 @@ export const PROBLEM: {
   code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
   message: z.string(),
   remedy: z.string(),
-  receivable: z.int32().describe('The open invoice that a refused payment names.').optional(),
+  receivable: z.int32().describe('The invoice that a refused payment names.').optional(),
+  invoice: InvoiceStop.optional(),
 }
 export const Problem: z.ZodType<Api.Problem> = named(
   'Problem',
@@ -99,10 +147,11 @@ export const BY_ACCOUNT: Readonly<Record<'account' | 'reference', z.ZodOptional<
     'Such as the number of an order. Receiver and regulator read that of a payment, issue, repayment or redemption. Any other is your own note.',
   ).optional(),
 }
-export const KEEPS_INVOICE_OPEN: { readonly keepsInvoiceOpen: z.ZodOptional<z.ZodBoolean> } = {
-  keepsInvoiceOpen: flag(
-    'Pays although the reference names an open invoice of this member, for example as an instalment. The invoice stays open.',
-  ),
+export const INVOICE_CHOICES: Readonly<
+  Record<'keepsInvoiceOpen' | 'allowsOverpayment', z.ZodOptional<z.ZodBoolean>>
+> = {
+  keepsInvoiceOpen: flag('Pays although the payment resembles one for an invoice of this member.'),
+  allowsOverpayment: flag('Pays even if an invoice then gets more than its open amount.'),
 }
 export const GAPS: { readonly gaps: z.ZodOptional<z.ZodReadonly<z.ZodArray<z.ZodString>>> } = {
   gaps: list(z.string())

@@ -13,6 +13,7 @@ import {
   flag,
   GAPS,
   hash,
+  INVOICE_SUMS,
   invoiceNumber,
   named,
   party,
@@ -55,6 +56,7 @@ export const Receivable: z.ZodType<Api.Receivable> = named(
     assetId,
     issuer: Party.optional(),
     dueDate: z.string().optional(),
+    ...INVOICE_SUMS,
   }),
 )
 
@@ -151,6 +153,7 @@ export const INVOICE_BODIES: {
       isRepayment: flag(
         'For the debtor: its acceptance ends the claim. For an invoice with terms, the amount is the rest after instalments or credit notes.',
       ),
+      allowsOverpayment: flag('Offers a rest that is more than the open amount.'),
     }),
   ),
   acceptOffer: named(

@@ -8,6 +8,7 @@ import {
   AUDITED,
   BY_ACCOUNT,
   flag,
+  InvoiceStop,
   list,
   named,
   Problem,
@@ -30,7 +31,7 @@ export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>>
   skipLines: text('Lines to leave out, such as 2,40-42.', 4000).optional(),
   sheet: text('The sheet of a workbook.').optional(),
   decimalMark: z.enum(['.', ',']).describe('For amounts such as 1,234.').optional(),
-  keepsInvoiceOpen: flag('Pays rows that name an open invoice as instalments.'),
+  keepsInvoiceOpen: flag('Pays rows although they resemble payments for invoices of this member.'),
 }
 
 const count = (description: string): z.ZodNumber => z.int32().describe(description)
@@ -57,7 +58,8 @@ export const ListRow: z.ZodType<Api.ListRow> = named(
     receivable: count('The row repays this invoice to its present owner.').optional(),
     invoiceNumber: z.string().optional(),
     owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
-    keepsInvoiceOpen: flag('The row names an open invoice, and does not end it.'),
+    isInstalment: flag('The row pays a part of that invoice to its owner.'),
+    keepsInvoiceOpen: flag('The row is paid although it resembles a payment for an invoice.'),
     status: z.object(STATUSES).keyof(),
     key: z.string().describe('The idempotency key of its operation.'),
     time: time.optional(),
@@ -149,7 +151,11 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
       named(
         'ListRefusal',
         'A wrong row or total.',
-        z.object({ line: z.int32().optional(), message: z.string() }),
+        z.object({
+          line: z.int32().optional(),
+          message: z.string(),
+          invoice: InvoiceStop.optional(),
+        }),
       ),
     ),
     stop: ListStop.optional(),
@@ -219,7 +225,10 @@ export const ListPlace: z.ZodType<Api.ListPlace> = named(
     copies: z.int().optional().describe('How often the file had this row, if more than once.'),
     dateCopies: z.int().optional().describe('The same, if dates and serial numbers are ignored.'),
     batchId: z.string().optional().describe('The batch that has ordered the payment.'),
-    to: z.string().optional().describe('The receiver in the row, if the row repays an invoice.'),
+    to: z
+      .string()
+      .optional()
+      .describe('The receiver in the row, if the row pays the owner of an invoice.'),
     reference: z
       .string()
       .optional()

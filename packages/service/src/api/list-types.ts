@@ -4,6 +4,7 @@
  * @module
  */
 import type { Optional, Problem } from './basic-types.ts'
+import type { InvoiceStop } from './invoice-types.ts'
 
 /** How a file is read, and which list it belongs to. `name` is the name of the file. */
 export interface ListRequest extends Optional<{
@@ -37,6 +38,8 @@ export interface ListRow extends Optional<{
   receivable: number
   invoiceNumber: string
   owner: string
+  /** The row pays a part of the invoice `invoiceNumber` to `owner`. */
+  isInstalment: boolean
   keepsInvoiceOpen: boolean
   time: string
   transaction: string
@@ -101,7 +104,9 @@ export interface ListCheck extends Optional<{
   resumes: string
 }> {
   readonly rows: readonly ListRow[]
-  readonly refusals: readonly (Optional<{ line: number }> & { readonly message: string })[]
+  readonly refusals: readonly (Optional<{ line: number; invoice: InvoiceStop }> & {
+    readonly message: string
+  })[]
   readonly totals: readonly ListTotal[]
   readonly notes: readonly string[]
   readonly needsApproval: boolean

@@ -13,7 +13,8 @@ import {
   BY_ACCOUNT,
   flag,
   GAPS,
-  KEEPS_INVOICE_OPEN,
+  INVOICE_CHOICES,
+  invoiceNumber,
   list,
   named,
   NEW_NAME,
@@ -41,7 +42,15 @@ const PAYMENT = {
   amount,
   asset,
   ...BY_ACCOUNT,
-  ...KEEPS_INVOICE_OPEN,
+  invoiceNumber: invoiceNumber
+    .describe(
+      'The invoice of the receiver that the payment is for. Its present owner gets the money.',
+    )
+    .optional(),
+  owner: party(
+    'With invoiceNumber, the payment happens only if this member owns the invoice',
+  ).optional(),
+  ...INVOICE_CHOICES,
 }
 
 export const KEY_PATTERN: RegExp = /^[!-~]{1,255}$/
@@ -213,8 +222,13 @@ export const Terms: z.ZodType<Api.Terms> = named(
       dueDate: z.string(),
       owedAmount: z.string().describe('The amount of an invoice that is traded or cancelled.'),
       owedAsset: z.string(),
+      creditor: z.string().describe('The member whose invoice a payment names.'),
+      endsInvoice: z.boolean().describe('The payment is the repayment of that invoice.'),
+      allowsOverpayment: z.boolean(),
       keepsInvoiceOpen: z.boolean(),
-      keptInvoices: list(z.int32()).describe('The receivables that such a payment names.'),
+      keptInvoices: list(z.int32()).describe(
+        'The receivables that a payment names, and does not end.',
+      ),
       paysInFull: z.boolean(),
       lostUpTo: z.int32(),
       isRepayment: z.boolean(),

@@ -9,7 +9,7 @@ import {
   BY_ACCOUNT,
   GAPS,
   hash,
-  KEEPS_INVOICE_OPEN,
+  INVOICE_CHOICES,
   list,
   named,
   party,
@@ -123,7 +123,7 @@ export const TRANSFER_BODIES: {
       amount,
       asset,
       ...BY_ACCOUNT,
-      ...KEEPS_INVOICE_OPEN,
+      ...INVOICE_CHOICES,
     }),
   ),
   endTransfer: named(

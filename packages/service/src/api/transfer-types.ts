@@ -79,6 +79,11 @@ export interface TransferRequests {
     readonly toGroup: string
     readonly amount: string
     readonly asset: string
-  } & Optional<{ account: string; reference: string; keepsInvoiceOpen: boolean }>
+  } & Optional<{
+    account: string
+    reference: string
+    keepsInvoiceOpen: boolean
+    allowsOverpayment: boolean
+  }>
   readonly endTransfer: { readonly transfer: string } & Optional<{ deliveredBy: string }>
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import type { Optional, Party, Problem } from './basic-types.ts'
+import type { InvoiceSums } from './invoice-types.ts'
 import type {
   BatchSummary,
   ListBatch,
@@ -19,6 +20,7 @@ import type {
   TransferTerms,
 } from './transfer-types.ts'
 
+export type * from './invoice-types.ts'
 export type * from './transfer-types.ts'
 export type { Party, Problem }
 
@@ -168,6 +170,7 @@ export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueB
 export interface Receivable
   extends
     InvoiceTerms,
+    Optional<InvoiceSums>,
     Optional<{
       documentName: string
       state: 'unconfirmed' | 'confirmed' | 'repaid' | 'rejected' | 'cancelled'
@@ -230,7 +233,12 @@ export interface Requests extends TransferRequests {
   readonly redeem: ByAccount & Money
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount &
-    Money & { readonly to: string } & Optional<{ keepsInvoiceOpen: boolean }>
+    Money & { readonly to: string } & Optional<{
+      invoiceNumber: string
+      owner: string
+      keepsInvoiceOpen: boolean
+      allowsOverpayment: boolean
+    }>
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
     InvoiceTerms & { readonly document: string; readonly debtor: string }
@@ -241,7 +249,11 @@ export interface Requests extends TransferRequests {
   readonly rejectReceivable: OfReceivable
   readonly cancelReceivable: OfReceivable
   readonly makeOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{ minutes: number; isRepayment: boolean }>
+    Money & { readonly receivable: number } & Optional<{
+      minutes: number
+      isRepayment: boolean
+      allowsOverpayment: boolean
+    }>
   readonly acceptOffer: ByAccount &
     Money & { readonly receivable: number } & Optional<{ buyer: string; isRepayment: boolean }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
@@ -281,8 +293,13 @@ export type Terms = Optional<{
   /** The amount of an invoice that is traded or cancelled. */
   owedAmount: string
   owedAsset: string
+  /** The member whose invoice a payment names in `invoiceNumber`. */
+  creditor: string
+  /** The payment is the repayment of `receivable`. */
+  endsInvoice: boolean
+  allowsOverpayment: boolean
   keepsInvoiceOpen: boolean
-  /** The receivables that the reference of such a payment names. */
+  /** The receivables that a payment names, and does not end. */
   keptInvoices: readonly number[]
   paysInFull: boolean
   lostUpTo: number

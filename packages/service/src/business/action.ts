@@ -4,6 +4,7 @@
  */
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
 import type { Kind, Requests, Result, State, Terms } from '../api/types.ts'
+import type { NumberStore } from '../invoices/number-index.ts'
 import type { Group, Unsigned } from './group.ts'
 import type { Names } from './names.ts'
 
@@ -37,19 +38,26 @@ export interface StoredOperation {
   readonly result?: Result | undefined
 }
 
-export interface StoredPayment extends StoredOperation {
-  readonly id: string
+/** A payment in the record of an invoice: an operation, or a row that has not begun. */
+export interface InvoicePayment extends StoredOperation {
   readonly key: string
   readonly timeMs: number
+  /** Only a row of the file that is being checked has it. */
+  readonly line?: number
+}
+
+export interface StoredPayment extends InvoicePayment {
+  readonly id: string
 }
 
 /** The part of `OperationStore` that an action uses. */
 interface ActionStore {
-  readonly invoices: {
-    paymentsKeeping(receivable: number): Promise<readonly StoredOperation[]>
-    repaidWith(payment: Pick<Terms, 'amount' | 'reference'>): readonly number[]
-    paymentsMentioning(creditor: string, invoiceNumber: string): AsyncIterable<StoredPayment>
-    indexReference(payment: StoredPayment): void
+  readonly invoices: NumberStore & {
+    complete(): Promise<void>
+    index(payment: StoredPayment): void
+    paymentsNaming(creditor: string, folded: string): readonly StoredPayment[]
+    paymentsFor(receivable: number): AsyncIterable<StoredPayment>
+    paymentsMentioning(receivers: readonly string[], number: string): AsyncIterable<StoredPayment>
     comparedUntilMs(): number
     saveFormerPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
     formerPaymentOf(receivable: number): StoredPayment | undefined
@@ -75,6 +83,14 @@ export interface ScopeWithStore extends Scope {
 export interface ActionScope extends ScopeWithStore {
   /** `undefined` unless this member is in the group of this name or number. */
   otherScope(group: string): Promise<ActionScope | undefined>
+  /** Resolves when the journal has the recent transactions of the service in this group. */
+  followChain(): Promise<unknown>
+  /** Whether the issuer has returned a transfer that this member has ordered in this group. */
+  isReturned(transfer: string): Promise<boolean>
+  /** The rows that wait in batches, and have this folded number in their column of invoices. */
+  waitingRows(folded: string): readonly InvoicePayment[]
+  /** The operation that is checked, once it needs no further approval. A row that begins is later than all others. */
+  readonly operation?: Pick<InvoicePayment, 'key' | 'timeMs'>
 }
 
 /** An operation that is about to be signed. */

@@ -18,7 +18,7 @@ export async function planLink(
 ): Promise<{ readonly order: LinkOrder; planOf(call: NativeCall): Promise<Plan> } | undefined> {
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
-  if (!asset.isHidden) return undefined
+  if (!asset.isHidden || terms.endsInvoice === true) return undefined
   await assertStillDue(step)
   const { keysOfChains } = group.references
   const keys = keysOfChains.get(chain) ?? new ReaderKeys(group)

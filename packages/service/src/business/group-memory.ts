@@ -8,6 +8,7 @@ import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
 import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
+import type { FreeText, NumberStore } from '../invoices/number-index.ts'
 import type { ReaderKeys } from './reader-keys.ts'
 
 const ASSET_CONTRACTS_MAX = 10_000
@@ -77,32 +78,30 @@ export interface OpenClaims {
   readonly open: ReadonlyMap<number, OpenClaim>
 }
 
-/** An open invoice that this member owes. `number` is that of its receivable. */
+/** An invoice with terms whose debtor is this member. `number` is that of its receivable. */
 export interface Debt {
   readonly number: number
   readonly invoiceNumber: string
   readonly amount: string
+  readonly units: bigint
+  readonly decimals: number
   readonly asset: string
   readonly assetId: string
   readonly dueDate: string
   readonly creditor: Party
+  /** The last owner, once the invoice has ended. */
   readonly owner: Party
   readonly isConfirmed: boolean
-  readonly hasTerms: boolean
+  readonly ending: 'repaid' | 'rejected' | 'cancelled' | undefined
 }
 
-/** `to` is a member, `MEMBER/ACCOUNT` or an address. The methods find the debts whose creditor or present owner is that member. */
+/** The open debts. A receiver is a member, `MEMBER/ACCOUNT` or an address, and stands for the creditor or the present owner. */
 export interface Debts {
-  /**
-   * The debts whose number is in the reference, whatever their amount and asset. A number that can be ordinary text, such as a year,
-   * needs a further sign: the reference has only numbers, a word such as "invoice" precedes it, or `amount` is that of the debt.
-   */
-  namedBy(payment: Pick<Terms, 'to' | 'reference' | 'amount'>): readonly Debt[]
-  withNumber(invoice: { readonly to: string; readonly invoiceNumber: string }): readonly Debt[]
+  readonly numbers: NumberStore
+  namedIn(text: FreeText, payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
   /** The same member and amount give the same array. */
-  withAmount(payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
+  withAmount(receiver: string, amount: string | undefined): readonly Debt[]
   ofReceivable(receivable: number): Debt | undefined
-  readonly isEmpty: boolean
 }
 
 /** It is empty for a claim that is no debt with terms. */
@@ -175,6 +174,8 @@ export class InvoiceMemory {
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
   /** A stream of payments reads the debts about once a second. */
   readonly debts: Cache<Debts>
+  /** They spare a read of the chain when a payment to another member has their number. */
+  readonly endedDebts: LruMap<number, Debt> = new LruMap(TERMS_MAX)
   /** Terms never change, and opening them takes milliseconds. */
   readonly terms: LruMap<string, OpenedTerms> = new LruMap(TERMS_MAX)
 

@@ -2,7 +2,7 @@
  * Accounts, assets and payments.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex } from '@bcos-ts/common'
 import { HIDDEN_ASSET_ADDRESS, type HiddenWallet, requiredHiddenAuditors } from '@bcos-ts/privacy'
 import { type AuditorCheck, checkAuditor, findVault, fund } from '@bcos-ts/privacy/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
@@ -11,8 +11,8 @@ import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
-import { checkNamedDebts } from '../invoices/debts.ts'
-import { payoutText, REASONS } from '../transfers/texts.ts'
+import { assertStillPayable } from '../invoices/check.ts'
+import { REASONS } from '../transfers/texts.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
 import { freeEntryOf, issuerOf } from './asset-claims.ts'
@@ -92,7 +92,7 @@ export async function assertStillDue(step: Step): Promise<void> {
   const { role, reason } = step.terms.transfer ?? {}
   if (role === 'delivery' && reason !== undefined) fail('SERVICE_REFUSED', REASONS[reason])
   // The reference of a delivery or a return concerns the invoices of its real payer.
-  if (role === undefined || role === 'order') await checkNamedDebts(step, step.terms)
+  if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
 }
 
 /** The order of a transfer has its issuer as the `receiver`. */
@@ -207,12 +207,7 @@ export async function actingFor(
     : fail('SERVICE_REFUSED', refusal)
 }
 
-function keptText({ keepsInvoiceOpen, keptInvoices = [] }: Terms): string {
-  if (keptInvoices.length > 0) return `, and keep receivable ${keptInvoices.join(' and ')} open`
-  return keepsInvoiceOpen === true ? ', and keep any invoice open that the reference names' : ''
-}
-
-export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
+export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue'> = {
   openAccount: {
     approval: 'never',
     check: async ({ name, asset }, { group, names }) => {
@@ -247,30 +242,5 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue' | 'pay'> = {
     plan: planIssue,
     text: ({ amount, asset, to }) =>
       `Issue ${moneyText(amount, asset)}${to === undefined ? '' : ` to ${to}`}`,
-  },
-  pay: {
-    approval: 'byAmount',
-    spendsOwnBalance: true,
-    check: async (request, scope) => {
-      const to = await scope.group.parties.checked(request.to)
-      const money = await checkMoney(scope, request)
-      return {
-        to,
-        ...money,
-        ...(await auditorOf(scope, request)),
-        ...referenceTerms(request),
-        ...(await checkNamedDebts(scope, { ...request, ...money, to })),
-      }
-    },
-    plan: (step) => planPayment(step),
-    resultOf: ({ output, logs }) => {
-      const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
-      return isFalse && logs.length === 0
-        ? fail('SERVICE_FAILED', 'the token has answered false')
-        : undefined
-    },
-    text: (terms) =>
-      payoutText(terms) ??
-      `Pay ${moneyText(terms.amount, terms.asset)} to ${terms.to}${keptText(terms)}`,
   },
 }

@@ -16,14 +16,14 @@ import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { checkTerms } from '../invoices/agreed-terms.ts'
+import { assertWithinOpenAmount } from '../invoices/check.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from '../invoices/claims.ts'
 import { deliveryOf, expiryAfter, subjectOf } from '../invoices/deliveries.ts'
-import { assertRepayable } from '../invoices/endings.ts'
-import { assertRest } from '../invoices/instalments.ts'
+import { assertRepayable, assertRest } from '../invoices/endings.ts'
 import { getReceivable, shownClaim } from '../invoices/lists.ts'
 import { checkOwner } from '../invoices/moving-owner.ts'
 import { owedTerms, owedText } from '../invoices/terms-text.ts'
-import type { Actions, Plan, Scope, Step } from './action.ts'
+import type { Actions, ActionScope, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
 import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
 import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
@@ -99,19 +99,22 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
   }
 }
 
-async function checkOffer(request: Terms, scope: Scope): Promise<Terms> {
-  const { receivable = 0, isRepayment, minutes = MINUTES_DEFAULT } = request
+async function checkOffer(request: Terms, scope: ActionScope): Promise<Terms> {
+  const { receivable = 0, isRepayment, allowsOverpayment, minutes = MINUTES_DEFAULT } = request
   const claim = await claimOf(scope.group, receivable)
   // The amount of the terms ends the claim, whatever its document says. So a buyer must know it.
   if (claim.debt !== undefined)
     await (isRepayment === true ? assertRest(scope, claim, request) : checkTerms(scope, claim, {}))
-  return {
+  const terms = {
     ...(await checkPrice(scope, request)),
     ...(await auditorOf(scope, request)),
     to: (await scope.group.parties.ofAddress(claim.owner)).name,
     minutes,
     isRepayment,
+    allowsOverpayment,
   }
+  if (isRepayment === true) await assertWithinOpenAmount(scope, terms)
+  return terms
 }
 
 async function planOffer(step: Step): Promise<Plan> {
@@ -129,6 +132,7 @@ async function planOffer(step: Step): Promise<Plan> {
     )
   if (owner.name !== terms.to || owner.address === `0x${account.address}`)
     fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
+  if (isRepayment) await assertWithinOpenAmount(step, terms)
   if (isRepayment) await checkOwner(step, claim, asset)
   const to = await group.parties.address(owner.address, asset.id)
   const { wallet, viewingKey } = await fundedWallet(step, asset, units)
@@ -221,7 +225,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     plan: planOffer,
     text: ({ amount, asset, to, receivable, debtor, ...terms }) =>
       terms.isRepayment === true
-        ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}`
+        ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}${terms.allowsOverpayment === true ? ', even if that overpays it' : ''}`
         : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
   },
   // A low price is the danger here, so no limit makes a sale safe.

@@ -7,9 +7,9 @@ import { handSecret, readAccount } from '@bcos-ts/privacy/internal'
 import type { Terms } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import { checkTerms, readTerms } from '../invoices/agreed-terms.ts'
+import { assertNotFullyPaid } from '../invoices/check.ts'
 import { type Claim, claimOf, openClaim } from '../invoices/claims.ts'
 import { assertFirstConfirmation } from '../invoices/confirmed-once.ts'
-import { assertNotPrepaid } from '../invoices/former-payments.ts'
 import { shownClaim } from '../invoices/lists.ts'
 import { keptKey, sealTerms } from '../invoices/sealed-terms.ts'
 import { termsText } from '../invoices/terms-text.ts'
@@ -96,6 +96,7 @@ async function planConfirmation(step: Step): Promise<Plan> {
     return { ...group.unsigned(claim.contract, call), signer, result }
   }
   await checkConfirmedTerms(step, claim, terms)
+  await assertNotFullyPaid(step, terms)
   const { handed, viewingKey } = await keptKey(group, (await readTerms(group, claim)).key)
   const call = { signature: 'confirm(uint256,bytes)', values: [number, handed] }
   return { ...group.unsigned(claim.contract, call), signer, result, viewingKey }
@@ -177,7 +178,7 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'sh
         paysInFull,
         ...terms,
       }
-      if (!claim.isConfirmed) await assertNotPrepaid(scope, confirmation)
+      await assertNotFullyPaid(scope, confirmation)
       return confirmation
     },
     plan: planConfirmation,

@@ -27,13 +27,18 @@ export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
   readonly lostUpTo?: string
   readonly rest?: boolean
   readonly inFull?: boolean
+  readonly overpay?: boolean
 }
 
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
   client.call('getReceivable', { group, receivable })
 
 /** Only a command with such an option loads the schemas. */
-async function typed(flag: string, field: 'invoiceNumber' | 'dueDate', text = ''): Promise<string> {
+export async function typed(
+  flag: string,
+  field: 'invoiceNumber' | 'dueDate',
+  text = '',
+): Promise<string> {
   const form = (await import('../api/fields.ts'))[field]
   const { data, error } = form.safeParse(text.normalize('NFKC').trim())
   if (error === undefined) return data
@@ -85,7 +90,9 @@ function today({ clock }: Desk): string {
 
 function termsCell(one: Receivable): string {
   if (one.amount === undefined) return one.hasTerms === true ? 'hidden' : ''
-  return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}, due on ${one.dueDate}`
+  const isPartlyPaid = isOpen(one) && (one.openAmount ?? one.amount) !== one.amount
+  const open = isPartlyPaid ? `, ${moneyText(one.openAmount, one.asset)} open` : ''
+  return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}${open}, due on ${one.dueDate}`
 }
 
 export async function printInvoices(
@@ -205,10 +212,12 @@ export async function repayInvoice(
   const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
   if (flags.rest === true && flags.inFull === true)
     throw new UsageError('--rest', 'it excludes --in-full')
+  if (flags.overpay === true && flags.rest !== true)
+    throw new UsageError('--overpay', 'it needs --rest; --in-full repays the whole amount')
   if (invoice.hasTerms !== true || flags.rest === true) {
     if (flags.reference !== undefined)
       throw new UsageError('--reference', 'a repayment that the owner must accept carries none')
-    return offerRepayment(desk, invoice, money)
+    return offerRepayment(desk, invoice, money, flags)
   }
   if (asks(desk, flags, invoice) && (await declines(desk, invoice, repayQuestion(invoice), 'paid')))
     return EXIT_FAILURE
@@ -228,6 +237,7 @@ function offerRepayment(
   desk: Desk,
   { number: receivable, hasTerms }: Receivable,
   money: ReturnType<typeof owedIn>,
+  { overpay }: InvoiceFlags,
 ): Promise<number> {
   if (money === undefined)
     throw new UsageError(
@@ -241,6 +251,7 @@ function offerRepayment(
     ...money,
     isRepayment: true,
     minutes: REPAYMENT_MINUTES,
+    ...(overpay === true && { allowsOverpayment: true }),
     ...signerOf(desk),
   }
   return perform(desk, ['makeOffer', request], async (step) => {

@@ -3,18 +3,21 @@
  * @module
  */
 import { askYesNo, isTty } from '@bcos-ts/shell/internal/client'
-import type { Receivable } from '../api/types.ts'
+import type { Operation, Receivable } from '../api/types.ts'
+import { moneyText } from '../business/amounts.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { partyName, safe } from '../text.ts'
 import { type Desk, sayIssuers, signerOf } from './desk.ts'
-import { owedIn, receivableOf, repaidText, repayQuestion } from './invoices.ts'
+import { owedIn, receivableOf, repaidText, repayQuestion, typed } from './invoices.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
 interface TypedPayment extends TypedMoney {
   readonly to: string
   readonly reference?: string | undefined
+  readonly invoice?: string | undefined
   readonly keepInvoiceOpen?: boolean | undefined
+  readonly overpay?: boolean | undefined
 }
 
 export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
@@ -24,14 +27,17 @@ export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
     reference: given.reference?.trim() || undefined,
     ...signerOf(desk),
     ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
+    ...(given.overpay === true && { allowsOverpayment: true }),
+    ...(given.invoice !== undefined && {
+      invoiceNumber: await typed('--invoice', 'invoiceNumber', given.invoice),
+    }),
   }
   return perform(desk, ['pay', request], async (step) => {
     try {
       const done = await step('pay', request)
       if (done.result?.isReferencePrivate === true)
         desk.terminal.say('warning: the receiver has no known key, so it has not got the reference')
-      const kept = done.terms.keptInvoices?.map((one) => ` Invoice ${one} stays open.`) ?? []
-      return `Paid ${moneyIn(done)} to ${done.terms.to}.${kept.join('')}`
+      return `Paid ${moneyIn(done)} to ${done.terms.to}.${safe(await invoiceText(desk, done))}`
     } catch (error) {
       const invoice = await invoiceInstead(desk, error)
       if (invoice === undefined) throw error
@@ -42,14 +48,32 @@ export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
   })
 }
 
+/** What a payment has done for the invoices that it names. */
+async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
+  const { receivable, invoiceNumber, creditor, keptInvoices = [] } = terms
+  const name = `invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
+  if (terms.endsInvoice === true) return ` That has repaid ${name}.`
+  if (receivable === undefined)
+    return invoiceNumber === undefined
+      ? keptInvoices.map((one) => ` The payment does not end invoice ${one}.`).join('')
+      : ` The ${name} has not arrived, so this counts as its prepayment.`
+  // The payment has happened, so the open amount is not worth a failure.
+  const { openAmount, asset, state } = (await receivableOf(desk, receivable).catch(() => {})) ?? {}
+  if (openAmount === undefined || (state !== 'confirmed' && state !== 'unconfirmed')) return ''
+  return /[1-9]/.test(openAmount)
+    ? ` Of ${name}, ${moneyText(openAmount, asset)} stay open.`
+    : ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
+}
+
 /** The invoice that a person repays in place of a refused payment, now or in an interrupted run. A key of a script has one meaning. */
 async function invoiceInstead(desk: Desk, error: unknown): Promise<Receivable | undefined> {
   const { terminal, key, isJson } = desk
   if (key !== undefined) return undefined
   const earlier = operationOf(error)
   if (earlier?.kind === 'repayReceivable') return receivableOf(desk, earlier.terms.receivable ?? 0)
-  const { receivable } = problemOf(error)
-  if (receivable === undefined || isJson || !isTty(terminal.input)) return undefined
+  const { receivable, reason = 'reference' } = { ...problemOf(error), ...problemOf(error).invoice }
+  if (receivable === undefined || reason !== 'reference' || isJson || !isTty(terminal.input))
+    return undefined
   const invoice = await receivableOf(desk, receivable)
   if (invoice.state !== 'confirmed' || invoice.owner.isOwn) return undefined
   terminal.say('The reference names an open invoice, which a payment would not end.')

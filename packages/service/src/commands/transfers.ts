@@ -31,6 +31,7 @@ interface TypedTransfer extends TypedMoney {
   readonly toGroup: string
   readonly reference?: string | undefined
   readonly keepInvoiceOpen?: boolean | undefined
+  readonly overpay?: boolean | undefined
 }
 
 /** The group of the desk, and the other one if this member is in it. */
@@ -148,6 +149,7 @@ export async function payAcross(desk: Desk, given: TypedTransfer): Promise<numbe
     reference: given.reference?.trim() || undefined,
     ...signerOf(desk),
     ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
+    ...(given.overpay === true && { allowsOverpayment: true }),
   }
   return perform(desk, ['transfer', request], async (step) => {
     const { transaction = '' }: Operation = await step('transfer', request)

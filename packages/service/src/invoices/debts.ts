@@ -1,35 +1,43 @@
 /**
- * The open invoices that this member owes, so that no payment pays one of them beside its repayment.
+ * The invoices with terms that this member owes or has owed. The open ones are in memory. The ended ones are read when a number
+ * in the journal leads to them.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
-import type { ScopeWithStore, ScopeWithNotes } from '../business/action.ts'
+import type { Scope, ScopeWithNotes, ScopeWithStore } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'
-import { fail, ServiceError, unlessOutage } from '../errors.ts'
+import { unlessOutage } from '../errors.ts'
 import { type Claim, findClaim } from './claims.ts'
-import { digitsIn, foldedNumber, numbersIn, USUAL_DIGITS } from './numbers.ts'
+import {
+  addNumber,
+  type FreeText,
+  NumbersInMemory,
+  receivablesNamedIn,
+  receivablesWith,
+} from './number-index.ts'
+import { foldedNumber } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
 import { knownTerms } from './sealed-terms.ts'
-import { termsText } from './terms-text.ts'
 
 const AT_ONCE = 32
+const NO_DEBTS: readonly Debt[] = []
 /** The pause before the next attempt to read missing terms doubles up to this time. */
 const PAUSE_MS_MAX = 300_000
 
-type Payment = Parameters<Debts['namedBy']>[0]
-type HolderOf = (address: string) => string | undefined
+/** Gives the folded name of the member of a receiver. An address without a member stands for itself. */
+export type MemberOf = (receiver: string) => string
 
 /** `owed` is absent for a claim that is no debt with terms, and while its terms are missing. Its parties are addresses. */
 interface ClaimNote {
   readonly version: string
   readonly isMissing?: true
   readonly owed?:
-    | (Pick<Claim, 'creditor' | 'owner' | 'isConfirmed'> &
+    | (Pick<Claim, 'creditor' | 'owner' | 'isConfirmed' | 'ending'> &
         Readonly<Record<'invoiceNumber' | 'units' | 'assetId' | 'dueDate', string>>)
     | undefined
 }
@@ -42,7 +50,7 @@ export function ownDebts(scope: ScopeWithNotes): Promise<Debts> {
   return scope.group.invoices.debts.get('', async () => {
     const hasTerms = (await findShared(scope.group, 'InvoiceBook')) !== undefined
     const readings = hasTerms ? await readDebts(scope) : []
-    return new DebtIndex(readings, await scope.group.parties.holders())
+    return new DebtIndex(readings, await membersOf(scope))
   })
 }
 
@@ -56,133 +64,108 @@ export function noteDebt({ invoices }: Group, { number, owner, isConfirmed, endi
   invoices.debts.forget('')
 }
 
-/** The refusal of a payment that names this invoice. `insisting` says how the payer keeps the invoice open. */
-export function namedDebtError(
-  debt: Debt,
-  insisting = 'add --keep-invoice-open (keepsInvoiceOpen in the API)',
-): ServiceError {
-  const { number, creditor, owner, isConfirmed } = debt
-  const sold = owner.name === creditor.name ? '' : `, which ${owner.name} owns now`
-  const repay = `${isConfirmed ? 'Repay' : 'Confirm the invoice, and repay'} it with "bcos-ts invoice repay ${number}" (repayReceivable in the API)`
-  return new ServiceError(
-    'SERVICE_REFUSED',
-    `the reference names the open invoice ${number} of ${creditor.name}${termsText(debt)}${sold}. A payment does not end an invoice, so nothing was paid. ${repay}. To pay an instalment or something else, ${insisting}`,
-    { receivable: number },
+export async function membersOf({ group }: Scope): Promise<MemberOf> {
+  const holderOf = await group.parties.holders()
+  return (to) =>
+    isAddress(to)
+      ? (holderOf(to.toLowerCase()) ?? to.toLowerCase())
+      : foldedName(to.split('/')[0] ?? '')
+}
+
+/** Any member can make up an invoice and give it away. That must not stop the payments to its new owner. */
+const membersOwed = ({ creditor, owner, isConfirmed }: Debt, memberOf: MemberOf): string[] =>
+  (isConfirmed ? [creditor, owner] : [creditor]).map(({ address }) => memberOf(address))
+
+/** An invoice as the chain has it now; `undefined` unless this member is its debtor and can read its terms. */
+export async function findDebt(scope: Scope, receivable: number): Promise<Debt | undefined> {
+  const claim = await findClaim(scope.group, receivable)
+  return claim && debtIn(scope, claim)
+}
+
+/** {@link findDebt} for a claim that has just been read. */
+export async function debtIn(scope: Scope, claim: Claim): Promise<Debt | undefined> {
+  const { owed } = await readClaim(scope.group, claim)
+  const debt = owed && (await debtOf(scope, claim.number, owed))
+  if (debt?.ending !== undefined) scope.group.invoices.endedDebts.set(claim.number, debt)
+  return debt
+}
+
+/** The invoices with this number whose creditor or owner is the receiver, in any state. */
+export async function debtsWithNumber(
+  scope: ScopeWithStore,
+  receiver: string,
+  invoiceNumber: string,
+): Promise<readonly Debt[]> {
+  return debtsOwedTo(scope, receiver, (numbers) => receivablesWith(numbers, invoiceNumber))
+}
+
+/** The same for the invoices that the texts of a payment name. */
+export function debtsNamedIn(
+  scope: ScopeWithStore,
+  texts: readonly FreeText[],
+  { to = '', amount }: Pick<Terms, 'to' | 'amount'>,
+): Promise<readonly Debt[]> {
+  return debtsOwedTo(scope, to, (numbers) =>
+    texts.flatMap((text) => receivablesNamedIn(numbers, text, amount)),
   )
 }
 
-/** The terms that say which invoices a payment keeps open. Throws `SERVICE_REFUSED` if it names one and does not insist. */
-export async function checkNamedDebts(
+/** The kept debts only select. Those of the receiver are read again, because they can have changed within the last second. */
+async function debtsOwedTo(
   scope: ScopeWithStore,
-  payment: Payment & Pick<Terms, 'keepsInvoiceOpen'>,
-): Promise<Terms> {
-  const { keepsInvoiceOpen, reference } = payment
-  const named = async () =>
-    reference === undefined ? [] : (await ownDebts(scope)).namedBy(payment)
-  if (keepsInvoiceOpen === true)
-    return { keepsInvoiceOpen, keptInvoices: (await named()).map(({ number }) => number) }
-  if (reference === undefined) return {}
-  if ((await named()).length > 0) {
-    // The invoice can have ended within the last second.
-    scope.group.invoices.debts.forget('')
-    const [debt] = await named()
-    if (debt !== undefined) throw namedDebtError(debt)
+  receiver: string,
+  search: (numbers: Debts['numbers']) => readonly number[],
+): Promise<readonly Debt[]> {
+  const open = await ownDebts(scope)
+  await scope.store.invoices.complete()
+  const receivables = new Set([...search(open.numbers), ...search(scope.store.invoices)])
+  if (receivables.size === 0) return []
+  const memberOf = await membersOf(scope)
+  const isOwed = (debt: Debt): boolean => membersOwed(debt, memberOf).includes(memberOf(receiver))
+  const found: Debt[] = []
+  for (const number of receivables) {
+    const kept = open.ofReceivable(number) ?? scope.group.invoices.endedDebts.get(number)
+    const debt = kept === undefined || isOwed(kept) ? await findDebt(scope, number) : undefined
+    // An invoice that its creditor has withdrawn before its confirmation was never a debt.
+    const isWithdrawn = debt?.ending === 'cancelled' && !debt.isConfirmed
+    if (debt !== undefined && isOwed(debt) && !isWithdrawn) found.push(debt)
   }
-  await assertNotRepaid(scope, payment)
-  return {}
-}
-
-/** Another amount can be interest or a fee, so only the amount of a repaid invoice stops a payment. */
-export async function assertNotRepaid(
-  { group, store }: ScopeWithStore,
-  payment: Payment,
-): Promise<void> {
-  for (const number of store.invoices.repaidWith(payment)) {
-    const claim = await findClaim(group, number)
-    if (claim?.ending !== 'repaid') continue
-    const holderOf = await group.parties.holders()
-    const receiver = memberAt(payment.to ?? '', holderOf)
-    if ([claim.creditor, claim.owner].some((one) => memberAt(one, holderOf) === receiver))
-      fail(
-        'SERVICE_REFUSED',
-        `the reference names invoice ${number}, which this member has repaid with the same amount, so nothing was paid. To pay something else, give another reference`,
-      )
-  }
-}
-
-/** The folded name of the member of a receiver. An address without a member stands for itself. */
-function memberAt(to: string, holderOf: HolderOf): string {
-  if (!isAddress(to)) return foldedName(to.split('/')[0] ?? '')
-  return holderOf(to.toLowerCase()) ?? to.toLowerCase()
+  return found
 }
 
 class DebtIndex implements Debts {
-  /** The debts by the member that is their creditor or owner, and then by their folded number. */
-  readonly #debts = new Map<string, Map<string, Debt[]>>()
+  readonly numbers = new NumbersInMemory()
   /** By member and amount. */
   readonly #byAmount = new Map<string, Debt[]>()
-  /** By member, amount and the last digits of the number. */
-  readonly #byDigits = new Map<string, Debt>()
   readonly #byReceivable = new Map<number, Debt>()
-  readonly #holderOf: HolderOf
-  #lengthMax = 0
+  readonly #memberOf: MemberOf
 
-  constructor(readings: readonly DebtReading[], holderOf: HolderOf) {
-    this.#holderOf = holderOf
+  constructor(readings: readonly DebtReading[], memberOf: MemberOf) {
+    this.#memberOf = memberOf
     for (const { debt, folded = '' } of readings) {
       if (debt === undefined) continue
       this.#byReceivable.set(debt.number, debt)
-      this.#lengthMax = Math.max(this.#lengthMax, folded.length)
-      // Any member can make up an invoice and give it away. That must not stop the payments to its new owner.
-      const parties = debt.isConfirmed ? [debt.creditor, debt.owner] : [debt.creditor]
-      for (const member of new Set(parties.map(({ address }) => memberAt(address, holderOf)))) {
-        const numbers = this.#debts.get(member) ?? new Map<string, Debt[]>()
-        const same = numbers.get(folded) ?? []
-        same.push(debt)
-        this.#debts.set(member, numbers.set(folded, same))
-        const money = `${member} ${debt.amount}`
-        const equal = this.#byAmount.get(money) ?? []
+      addNumber(this.numbers, folded, [debt.number, debt.amount])
+      for (const member of new Set(membersOwed(debt, memberOf))) {
+        const equal = this.#byAmount.get(`${member} ${debt.amount}`) ?? []
         equal.push(debt)
-        this.#byAmount.set(money, equal)
-        this.#byDigits.set(`${money} ${digitsIn(folded).at(-1)}`, debt)
+        this.#byAmount.set(`${member} ${debt.amount}`, equal)
       }
     }
   }
 
-  namedBy({ to, reference, amount }: Payment): readonly Debt[] {
-    const numbers = this.#numbersOf(to)
-    if (numbers === undefined || reference === undefined) return []
-    const named = new Set<Debt>()
-    for (const { folded, isClear } of numbersIn(reference, this.#lengthMax))
-      for (const debt of numbers.get(folded) ?? [])
-        if (isClear || debt.amount === amount) named.add(debt)
-    // People write "Invoice 101" for INV-101.
-    const money = `${memberAt(to ?? '', this.#holderOf)} ${amount}`
-    for (const digits of this.#byAmount.has(money) ? digitsIn(foldedNumber(reference)) : []) {
-      const debt = this.#byDigits.get(`${money} ${digits}`)
-      if (debt !== undefined && !USUAL_DIGITS.test(digits)) named.add(debt)
-    }
-    return [...named]
+  namedIn(text: FreeText, { to = '', amount }: Pick<Terms, 'to' | 'amount'>): readonly Debt[] {
+    return receivablesNamedIn(this.numbers, text, amount)
+      .flatMap((number) => this.#byReceivable.get(number) ?? [])
+      .filter((debt) => membersOwed(debt, this.#memberOf).includes(this.#memberOf(to)))
   }
 
-  withNumber({ to, invoiceNumber }: Parameters<Debts['withNumber']>[0]): readonly Debt[] {
-    return this.#numbersOf(to)?.get(foldedNumber(invoiceNumber)) ?? []
-  }
-
-  withAmount({ to = '', amount }: Payment): readonly Debt[] {
-    return this.#byAmount.get(`${memberAt(to, this.#holderOf)} ${amount}`) ?? []
+  withAmount(receiver: string, amount: string | undefined): readonly Debt[] {
+    return this.#byAmount.get(`${this.#memberOf(receiver)} ${amount}`) ?? NO_DEBTS
   }
 
   ofReceivable(receivable: number): Debt | undefined {
     return this.#byReceivable.get(receivable)
-  }
-
-  get isEmpty(): boolean {
-    return this.#debts.size === 0
-  }
-
-  #numbersOf(to = ''): ReadonlyMap<string, readonly Debt[]> | undefined {
-    return this.#debts.size === 0 ? undefined : this.#debts.get(memberAt(to, this.#holderOf))
   }
 }
 
@@ -213,29 +196,34 @@ async function readDebt(
   claim: OpenClaim,
   before: DebtReading | undefined,
 ): Promise<DebtReading> {
-  const { parties, clock } = scope.group
+  const { clock } = scope.group
   const { owed, isMissing } = await notedClaim(scope, number, claim)
   if (isMissing === true) {
     const nowMs = clock.nowMs()
     const { sinceMs = nowMs } = before?.missing ?? {}
     return { missing: { sinceMs, nextMs: nowMs + Math.min(nowMs - sinceMs, PAUSE_MS_MAX) } }
   }
-  if (owed === undefined) return {}
-  const { invoiceNumber, units, assetId, dueDate, isConfirmed } = owed
-  const asset = await scope.names.asset(assetId).catch(unlessOutage)
-  const debt = {
+  if (owed === undefined || owed.ending !== undefined) return {}
+  return { debt: await debtOf(scope, number, owed), folded: foldedNumber(owed.invoiceNumber) }
+}
+
+async function debtOf(
+  { group: { parties }, names }: Scope,
+  number: number,
+  { creditor, owner, units, ...owed }: NonNullable<ClaimNote['owed']>,
+): Promise<Debt> {
+  const { name = owed.assetId, decimals = 0 } =
+    (await names.asset(owed.assetId).catch(unlessOutage)) ?? {}
+  return {
+    ...owed,
     number,
-    invoiceNumber,
-    amount: amountText(BigInt(units), asset ?? { decimals: 0 }),
-    asset: asset?.name ?? assetId,
-    assetId,
-    dueDate,
-    creditor: await parties.ofAddress(owed.creditor),
-    owner: await parties.ofAddress(owed.owner),
-    isConfirmed,
-    hasTerms: true,
+    units: BigInt(units),
+    decimals,
+    amount: amountText(BigInt(units), { decimals }),
+    asset: name,
+    creditor: await parties.ofAddress(creditor),
+    owner: await parties.ofAddress(owner),
   }
-  return { debt, folded: foldedNumber(invoiceNumber) }
 }
 
 /** Reading a claim and opening its terms take milliseconds, so the journal keeps both for the next start. */
@@ -243,27 +231,25 @@ async function notedClaim(
   { group, store }: ScopeWithNotes,
   number: number,
   { version }: OpenClaim,
-): Promise<ClaimNote> {
+): Promise<Omit<ClaimNote, 'version'>> {
   const name = `claim/${number}`
   const kept: ClaimNote | null = JSON.parse(store.note(name) ?? 'null')
   if (kept?.version === version) return kept
-  const claim = await findClaim(group, number)
-  const isOwed =
-    claim?.debt !== undefined &&
-    claim.ending === undefined &&
-    (await group.parties.namedAddresses()).includes(claim.debtor)
-  const found = isOwed ? await knownTerms(group, claim).catch(unlessOutage) : undefined
-  if (isOwed && found === undefined) return { version, isMissing: true }
-  const owed = claim &&
-    found && {
-      creditor: claim.creditor,
-      owner: claim.owner,
-      isConfirmed: claim.isConfirmed,
-      invoiceNumber: found.invoiceNumber,
-      units: String(found.units),
-      assetId: found.assetId,
-      dueDate: found.dueDate,
-    }
-  store.setNote(name, JSON.stringify({ version, owed }))
-  return { version, owed }
+  const note = await readClaim(group, await findClaim(group, number))
+  if (note.isMissing !== true) store.setNote(name, JSON.stringify({ version, ...note }))
+  return note
+}
+
+async function readClaim(
+  group: Group,
+  claim: Claim | undefined,
+): Promise<Omit<ClaimNote, 'version'>> {
+  if (claim?.debt === undefined) return {}
+  if (!(await group.parties.namedAddresses()).includes(claim.debtor)) return {}
+  const terms = await knownTerms(group, claim).catch(unlessOutage)
+  if (terms === undefined) return { isMissing: true }
+  const { creditor, owner, isConfirmed, ending } = claim
+  const { invoiceNumber, units, assetId, dueDate } = terms
+  const parties = { creditor, owner, isConfirmed, ending }
+  return { owed: { ...parties, invoiceNumber, units: String(units), assetId, dueDate } }
 }

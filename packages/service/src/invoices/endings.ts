@@ -4,16 +4,18 @@
  */
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
-import type { Receivable } from '../api/types.ts'
-import type { Actions, Plan, Step } from '../business/action.ts'
+import type { Receivable, Terms } from '../api/types.ts'
+import type { Actions, Plan, Scope, Step } from '../business/action.ts'
+import { moneyText } from '../business/amounts.ts'
+import { isSameAsset } from '../business/asset-claims.ts'
 import { actingFor, assertTokens, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
 import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
 import { fail, problemOf } from '../errors.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
+import { assertWithinOpenAmount } from './check.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
 import { deliveryOf, expiryAfter } from './deliveries.ts'
-import { assertNoInstalment, assertNoWaitingPayment } from './instalments.ts'
 import { getReceivable, shownClaim } from './lists.ts'
 import { checkOwner, type EarlierOffer, lockedText } from './moving-owner.ts'
 import { blindingOf } from './sealed-terms.ts'
@@ -30,13 +32,13 @@ export function assertRepayable({ number, debtor, owner, isConfirmed }: Receivab
     fail('SERVICE_REFUSED', `this member owns receivable ${number} itself; cancel it instead`)
 }
 
-async function planRepayment(step: Step): Promise<Plan> {
+export async function planRepayment(step: Step): Promise<Plan> {
   const { group, terms, account } = step
   const claim = await openClaim(group, terms.receivable ?? 0)
   const { contract, number } = claim
   assertRepayable(await shownClaim(step, claim))
   await checkTerms(step, claim, terms)
-  await assertNoInstalment(step, terms)
+  await assertWithinOpenAmount(step, terms)
   const { asset, units } = await moneyOf(step, terms)
   const earlier = await checkOwner(step, claim, asset)
   const blinding = blindingOf(await readTerms(group, claim))
@@ -112,6 +114,24 @@ async function offerToOwner(
   return id
 }
 
+/** Throws `SERVICE_REFUSED` unless the offered money is a part of what the terms ask. */
+export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Promise<void> {
+  const { number } = claim
+  const terms = await checkTerms(scope, claim, {})
+  const owed = await moneyOf(scope, terms)
+  const rest = await moneyOf(scope, offered)
+  if (!owed.asset.isHidden)
+    fail(
+      'SERVICE_REFUSED',
+      `receivable ${number} is in a public asset, which has no offers; repay it in full, or ${restAdvice(number, false)}`,
+    )
+  if (!isSameAsset(rest.asset, owed.asset) || rest.units >= owed.units)
+    fail(
+      'SERVICE_REFUSED',
+      `the rest of receivable ${number} must be less than ${moneyText(terms.amount, terms.asset)}, and in that asset; its full repayment needs no offer`,
+    )
+}
+
 async function planEnding(
   { group, account, terms: { receivable = 0 } }: Step,
   verb: 'reject' | 'cancel',
@@ -136,6 +156,7 @@ async function planEnding(
   return {
     ...group.unsigned(book, { signature: `${verb}(uint256)`, values: [receivable] }),
     signer,
+    viewingKey: await group.keys.firstViewingKey(),
   }
 }
 
@@ -161,10 +182,7 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
           `. After instalments or a credit note, ${restAdvice(receivable, isHidden)}`,
       )
       const terms = { receivable, name: shown.documentName, ...owed, paysInFull }
-      if (claim.ending === undefined) {
-        await assertNoInstalment(scope, terms)
-        await assertNoWaitingPayment(scope, terms)
-      }
+      await assertWithinOpenAmount(scope, terms)
       return { ...terms, ...(await auditorOf(scope, terms)) }
     },
     plan: planRepayment,
@@ -174,8 +192,8 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
   rejectReceivable: {
     approval: 'never',
     check: async ({ receivable }, scope) => {
-      const { creditor, documentName: name } = await getReceivable(scope, receivable)
-      return { receivable, name, to: creditor.name }
+      const invoice = await getReceivable(scope, receivable)
+      return { ...owedTerms(invoice), to: invoice.creditor.name }
     },
     plan: (step) => planEnding(step, 'reject'),
     text: ({ receivable, to }) => `Reject receivable ${receivable} of ${to}`,
@@ -184,10 +202,7 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
   cancelReceivable: {
     approval: 'always',
     check: async ({ receivable }, scope) => owedTerms(await getReceivable(scope, receivable)),
-    plan: async (step) => ({
-      ...(await planEnding(step, 'cancel')),
-      viewingKey: await step.group.keys.firstViewingKey(),
-    }),
+    plan: (step) => planEnding(step, 'cancel'),
     text: ({ receivable, debtor, ...terms }) =>
       `Cancel receivable ${receivable}${owedText(terms)}, so that ${debtor} owes nothing for it`,
   },

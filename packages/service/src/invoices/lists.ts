@@ -4,14 +4,15 @@
  */
 import { everyItem } from '@bcos-ts/sdk'
 import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
-import type { Scope, ScopeWithNotes } from '../business/action.ts'
+import type { ActionScope, Scope, ScopeWithNotes } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
-import { noteDebt } from './debts.ts'
+import { debtIn, noteDebt } from './debts.ts'
 import { ownOpenClaims } from './open-claims.ts'
+import { recordOf, sumsOf } from './record.ts'
 import { knownTerms } from './sealed-terms.ts'
 
 /** A page ends after this many claims, even if it is not full. */
@@ -20,6 +21,16 @@ const READS_MAX = 500
 /** Throws `SERVICE_NOT_FOUND`. */
 export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
   return shownClaim(scope, await claimOf(scope.group, number))
+}
+
+/** Also has what this member has paid, if it is the debtor. */
+export async function shownWithSums(scope: ActionScope, claim: Claim): Promise<Receivable> {
+  return withSums(scope, claim, await shownClaim(scope, claim))
+}
+
+async function withSums(scope: ActionScope, claim: Claim, one: Receivable): Promise<Receivable> {
+  const debt = await debtIn(scope, claim)
+  return debt === undefined ? one : { ...one, ...sumsOf(debt, await recordOf(scope, debt)) }
 }
 
 export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable> {
@@ -97,7 +108,7 @@ function isWanted(one: Receivable, { awaiting, dueBy }: ReceivableFilter): boole
 }
 
 export async function listReceivables(
-  scope: ScopeWithNotes,
+  scope: ActionScope,
   filter: ReceivableFilter & { readonly before: number; readonly limit: number },
 ): Promise<Page<Receivable>> {
   const items: Receivable[] = []
@@ -106,9 +117,9 @@ export async function listReceivables(
   let next = 0
   for await (const [before, claim] of search(scope, filter.before, filter)) {
     const one = claim && (await shownClaim(scope, claim))
-    if (one !== undefined && isWanted(one, filter)) {
+    if (claim !== undefined && one !== undefined && isWanted(one, filter)) {
       if (filter.dueBy !== undefined && one.dueDate === undefined) undated.push(one.number)
-      else items.push(one)
+      else items.push(await withSums(scope, claim, one))
     }
     if (items.length < filter.limit && ++reads < READS_MAX) continue
     next = before

@@ -39,9 +39,17 @@ export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
 
-/** The texts of a payment that can name an invoice: its reference, and the column of invoices of its row. */
-export const namingTextsOf = ({ reference, list }: Terms): readonly string[] =>
-  [reference ?? '', list?.invoice ?? ''].filter(Boolean)
+/** Whether a folded number is unlikely to be another number of a list, such as a quantity or a year. */
+export const isDistinctive = (folded: string): boolean =>
+  folded.length >= 4 && !ORDINARY.test(folded)
+
+/** The field in which a payment names its invoice. A row of release 0.4.0 has only the cell of its column. */
+export const namedNumberOf = ({ invoiceNumber, list }: Terms): string | undefined =>
+  invoiceNumber ?? list?.invoice
+
+/** The texts of a payment that can name an invoice. Its field is among them, because a cell can have several numbers. */
+export const namingTextsOf = (terms: Terms): readonly string[] =>
+  [terms.reference ?? '', namedNumberOf(terms) ?? ''].filter(Boolean)
 
 /** A reference that names an invoice has the {@link searchTermOf} its number among these. */
 export function searchTermsIn(reference: string): readonly string[] {

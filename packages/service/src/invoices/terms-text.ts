@@ -31,4 +31,4 @@ export const owedText = (terms: Terms): string =>
 export const restAdvice = (receivable: number, isHidden: boolean): string =>
   isHidden
     ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`
-    : `pay the rest with --keep-invoice-open (keepsInvoiceOpen in the API), and ask the owner to run "bcos-ts invoice cancel ${receivable}"`
+    : `pay the rest with --invoice (invoiceNumber in the API), and ask the owner to run "bcos-ts invoice cancel ${receivable}"`

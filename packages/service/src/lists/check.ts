@@ -3,7 +3,7 @@
  * @module
  */
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
-import type { Scope } from '../business/action.ts'
+import type { ActionScope, Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
 import { digestOf } from '../digest.ts'
 import { MAIN } from '../host.ts'
@@ -13,14 +13,16 @@ import type { Batch } from './batch.ts'
 import { decide, type Decision } from './decision.ts'
 import { type Entry, waitingEntryOf } from './entries.ts'
 import { History, type HistoryParts } from './history.ts'
-import { meaningsOf } from './invoice-rows.ts'
+import { meaningsOf, waitingRowsOf } from './invoice-rows.ts'
 import { type ListedFile, listedFileOf } from './listed-file.ts'
 import { planOf, shownRow } from './plan.ts'
 import type { Reading } from './reading/payments.ts'
 import { assetsOf, balanceOf, type ListedAsset, totalOf, unitsIn } from './totals.ts'
 
 export interface CheckParts
-  extends Scope, Pick<HistoryParts, 'store' | 'operations' | 'batches' | 'nowMs'> {
+  extends
+    Omit<ActionScope, 'store'>,
+    Pick<HistoryParts, 'store' | 'operations' | 'batches' | 'nowMs'> {
   /** The id that a new batch would get. */
   readonly batchId: string
   /** The unfinished batches of all accounts. */
@@ -62,20 +64,20 @@ export async function checkList(
   const decision = await decide(history)
   const { list, resumed, stop } = decision
   const assets = await assetsOf(parts, file)
-  const options = {
-    keepsInvoiceOpen: request.keepsInvoiceOpen === true,
-    repaysAll: reading.repaysAll,
-  }
+  const isEarlier = ({ record }: Batch): boolean =>
+    list.earlierBatches.some(({ id }) => id === record.id)
+  // The file takes the place of the rows that wait in its own list.
+  const foreign = parts.unfinished.filter((batch) => !isEarlier(batch))
+  const waitingRows = (folded: string) => foreign.flatMap((batch) => waitingRowsOf(batch, folded))
+  const insists = request.keepsInvoiceOpen === true
   const plan = await planOf({
     ...parts,
     file,
     decision,
     history,
-    meanings: await meaningsOf(parts, list.open, options),
+    meanings: await meaningsOf({ ...parts, waitingRows }, list.open, insists),
     auditors: new Map(assets.map(({ id, auditor }) => [id, auditor])),
   })
-  const isEarlier = ({ record }: Batch): boolean =>
-    list.earlierBatches.some(({ id }) => id === record.id)
   const replaced = resumed === undefined && stop === undefined ? unfinished.filter(isEarlier) : []
   const others = unfinished.filter((batch) => batch.record.state === 'running' && !isEarlier(batch))
   const totals = await Promise.all(
@@ -91,7 +93,7 @@ export async function checkList(
     list.id,
     file.edition,
     assets.map(({ auditor }) => auditor),
-    repaidInvoices(plan.rows),
+    paidInvoices(plan.rows),
   ]
   const check = {
     digest: isPayable ? digestOf(agreed) : undefined,
@@ -120,8 +122,11 @@ export const refusedCheck = ({ payments, refusals, notes }: Reading): ListCheck 
   replacedRows: 0,
 })
 
-const repaidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
-  rows.flatMap(({ line, receivable }) => (receivable === undefined ? [] : `${line} ${receivable}`))
+const paidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
+  rows.flatMap(({ line, receivable, isInstalment, owner }) => {
+    if (isInstalment === true) return `${line} ${owner}`
+    return receivable === undefined ? [] : `${line} ${receivable}`
+  })
 
 async function fundedTotal(
   scope: Scope,

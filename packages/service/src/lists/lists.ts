@@ -8,7 +8,7 @@ import { KeyedQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../api/list-types.ts'
 import type { Page } from '../api/types.ts'
-import type { Scope } from '../business/action.ts'
+import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { digestOf } from '../digest.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
@@ -31,6 +31,7 @@ import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
 import { FormerCommands } from './former-commands.ts'
 import { inspect, PAY_AGAIN } from './inspection.ts'
+import { waitingRowsOf } from './invoice-rows.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
@@ -39,7 +40,7 @@ import { refuseList } from './refusal.ts'
 /** The rows of unfinished batches are in memory. */
 const UNFINISHED_ROWS_MAX = 100_000
 
-export interface ListsParts extends Scope {
+export interface ListsParts extends ActionScope {
   readonly store: OperationStore
   readonly operations: Operations
   readonly journal: Journal
@@ -107,6 +108,10 @@ export class Lists {
   stop(): void {
     this.#isStopped = true
     for (const batch of this.#unfinished.values()) batch.stop()
+  }
+
+  waitingRows(folded: string): readonly InvoicePayment[] {
+    return [...this.#unfinished.values()].flatMap((batch) => waitingRowsOf(batch, folded))
   }
 
   async check(upload: Upload): Promise<ListCheck> {

@@ -38,7 +38,7 @@ const STATUSES: Readonly<Record<State, RowStatus>> = {
 
 /** What a row shows of its operation. */
 export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<ListRow, 'status'> {
-  const { state, timeMs, transaction, result, problem, terms } = operation
+  const { kind, state, timeMs, transaction, result, problem, terms } = operation
   return {
     status: STATUSES[state],
     time: new Date(timeMs).toISOString(),
@@ -46,8 +46,10 @@ export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<Li
     isReferencePrivate: result?.isReferencePrivate,
     problem,
     ...(terms.receivable !== undefined && {
-      receivable: terms.receivable,
       invoiceNumber: terms.invoiceNumber,
+      ...(kind === 'pay'
+        ? { isInstalment: true, owner: terms.to }
+        : { receivable: terms.receivable }),
     }),
   }
 }
@@ -96,13 +98,13 @@ export async function planOf(
     assert(meaning !== undefined, 'each open row has a meaning')
     if ('refusal' in meaning) {
       // The rows of a resumed batch are ordered already. The service checks each of them again when it begins.
-      if (resumed === undefined) refusals.push({ line: row.line, message: meaning.refusal })
+      if (resumed === undefined) refusals.push({ line: row.line, ...meaning.refusal })
       return { ...shownRow(row), key }
     }
     const { kind, request, ...invoice } = meaning
     const place = {
       ...placeOf(parts, row, key),
-      ...(kind !== 'pay' && { to: row.request.to }),
+      ...(invoice.owner !== undefined && { to: row.request.to }),
       ...(request.reference !== row.request.reference && {
         reference: row.request.reference ?? '',
       }),

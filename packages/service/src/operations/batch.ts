@@ -44,6 +44,10 @@ export async function payMany(
 }
 
 function failAt(at: number, error: unknown): never {
-  const { code, message, receivable } = problemOf(error)
-  throw new ServiceError(code, `payments.${at}: ${message}`, operationOf(error) ?? { receivable })
+  const { code, message, receivable, invoice } = problemOf(error)
+  throw new ServiceError(
+    code,
+    `payments.${at}: ${message}`,
+    operationOf(error) ?? { receivable, invoice },
+  )
 }

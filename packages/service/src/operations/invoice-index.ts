@@ -1,31 +1,51 @@
 /**
- * What the member has paid for its invoices, beside their state on the chain. Saving an operation writes it, so a scan restores it.
+ * The part of the invoices' records that the journal has (ADR 0059). Saving an operation writes it, so a scan of the chain
+ * restores it.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
-import type { Terms } from '../api/types.ts'
 import { isAddress } from '../business/parties.ts'
+import { addNumber, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
 import {
   foldedNumber,
+  namedNumberOf,
   namingTextsOf,
-  numbersIn,
   searchTermOf,
   searchTermsIn,
 } from '../invoices/numbers.ts'
-import { below, type Change, type Journal } from '../store/journal.ts'
+import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
-type Payment = Pick<OperationRecord, 'id' | 'terms'>
+type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }
+
+/** These operations show that this member is the debtor of their invoice. */
+const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceivable'])
+/** An operation without these members of its terms, or of this kind, is in the indexes of every release. */
+const CONCERNS_INVOICE = /"invoice(?:Number)?":|"kind":"transfer"/
+/** It follows all digits of an id, so a range can leave out the keys that have it. */
+const ONLY_OWN_NUMBER = 'z'
+
+const creditorKey = (to = ''): string =>
+  isAddress(to) ? to.toLowerCase() : foldedName(to.split('/')[0] ?? '')
 
 /** The member of an address can become known after a payment, so all addresses share the empty text. */
-const receiverKey = (to = ''): string => (isAddress(to) ? '' : foldedName(to.split('/')[0] ?? ''))
+const receiverKey = (to = ''): string => (isAddress(to) ? '' : creditorKey(to))
 
-const indexedText = ({ terms }: Payment): string => JSON.stringify([terms.to, namingTextsOf(terms)])
+/** An issuer makes the delivery and the return of a transfer for another member. */
+export const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
+  kind === 'transfer' || (kind === 'pay' && terms.transfer === undefined)
 
-export class InvoiceIndex {
+const indexedText = ({ terms }: Indexed): string =>
+  JSON.stringify([terms.to, terms.receivable, terms.keptInvoices, namingTextsOf(terms)])
+
+export class InvoiceIndex implements NumberStore {
   readonly #journal: Journal
   readonly #group: number
+  readonly #prefix: string
   readonly #operationOf: (id: string) => OperationRecord | undefined
+  #lengthMax: number
+  #completion: Promise<void> | undefined
+  #isComplete = false
 
   constructor(
     journal: Journal,
@@ -34,62 +54,83 @@ export class InvoiceIndex {
   ) {
     this.#journal = journal
     this.#group = group
+    this.#prefix = `invoice/${group}/`
     this.#operationOf = operationOf
+    this.#lengthMax = Number(journal.get(`${this.#prefix}lengthMax`) ?? 0)
   }
 
-  changesOf(record: OperationRecord, before: OperationRecord | undefined): readonly Change[] {
-    const { id, kind, state, terms } = record
-    const { keptInvoices = [], amount, invoiceNumber = '', receivable } = terms
-    if (kind !== 'repayReceivable' || state !== 'succeeded') {
-      const kept = keptInvoices.map((one): Change => [`kept/${this.#group}/${one}/${id}`, id])
-      const isIndexed = before !== undefined && indexedText(before) === indexedText(record)
-      return kind !== 'pay' || isIndexed ? kept : [...kept, ...this.#mentionsOf(record)]
-    }
-    const folded = foldedNumber(invoiceNumber)
-    const receivables = new Set([...this.#repaid(amount, folded), receivable])
-    return [
-      [`repaid/${this.#group}/${amount}`, String(Math.max(folded.length, this.#lengthMax(amount)))],
-      [`repaid/${this.#group}/${amount}/${folded}`, JSON.stringify([...receivables])],
-    ]
+  get lengthMax(): number {
+    return this.#lengthMax
   }
 
-  /** The payments that have kept this invoice open, or can still do that. */
-  async paymentsKeeping(receivable: number): Promise<readonly OperationRecord[]> {
-    const found: OperationRecord[] = []
-    for await (const [, id] of this.#journal.entries(below(`kept/${this.#group}/${receivable}/`))) {
-      const record = this.#operationOf(id)
-      if (record?.terms.keptInvoices?.includes(receivable) && mayTakeEffect(record))
-        found.push(record)
-    }
-    return found
+  set lengthMax(length: number) {
+    this.#lengthMax = length
+    this.#write([[`${this.#prefix}lengthMax`, String(length)]])
   }
 
-  /** The payments to a member, or to any address, whose reference may name this invoice. They have had an effect, or still can. */
+  entriesAt(key: string): readonly NumberEntry[] {
+    return this.#listAt(`number/${key}`)
+  }
+
+  addEntry(key: string, entry: NumberEntry): void {
+    const known = this.entriesAt(key)
+    if (known.some(([receivable, amount]) => receivable === entry[0] && amount === entry[1])) return
+    this.#write([[`${this.#prefix}number/${key}`, JSON.stringify([...known, entry])]])
+  }
+
+  /** Call it in the turn of the event loop in which the operation is written. */
+  add(record: OperationRecord, before: OperationRecord | undefined): void {
+    if (this.#isComplete && before === undefined)
+      this.#write([[`${this.#prefix}cursor`, `list/${this.#group}/${padded(record.timeMs)}`]])
+    if (before === undefined || indexedText(before) !== indexedText(record)) this.index(record)
+  }
+
+  /** Also for an operation that a release without this index has saved. */
+  index(operation: Indexed): void {
+    const { id, kind, terms } = operation
+    const { receivable, invoiceNumber, keptInvoices = [] } = terms
+    const isRest = kind === 'makeOffer' && terms.isRepayment === true
+    const isOfDebtor = isRest || OF_DEBTOR.has(kind)
+    if (isOfDebtor && receivable !== undefined && invoiceNumber !== undefined)
+      addNumber(this, foldedNumber(invoiceNumber), [
+        receivable,
+        terms.owedAmount ?? terms.amount ?? '',
+      ])
+    if (!isRest && kind !== 'repayReceivable' && !isOwnPayment(operation)) return
+    const receivables = [...keptInvoices, receivable ?? []].flat()
+    this.#write(receivables.map((one) => [`kept/${this.#group}/${one}/${id}`, id]))
+    if (isOwnPayment(operation)) this.#indexPayment(operation)
+  }
+
+  /** Call it before a search. Releases up to 0.4.0 keep only a part of this index, so it adds the operations since the last indexed one. */
+  complete(): Promise<void> {
+    return (this.#completion ??= this.#indexEarlier().catch((error: unknown) => {
+      this.#completion = undefined
+      throw error
+    }))
+  }
+
+  /** The payments that name an invoice of this creditor in their field. Like all lists below, it has those that have had an effect, or still can. */
+  paymentsNaming(creditor: string, folded: string): readonly OperationRecord[] {
+    const ids = this.#listAt<string>(`named/${creditorKey(creditor)} ${folded}`)
+    return ids.flatMap((id) => this.#operationOf(id) ?? []).filter(mayTakeEffect)
+  }
+
+  /** The operations that have paid for a receivable, or that a caller has insisted on although they name it. */
+  paymentsFor(receivable: number): AsyncGenerator<OperationRecord> {
+    return this.#operationsIn(below(`kept/${this.#group}/${receivable}/`))
+  }
+
+  /** The payments to these members, or to any address, whose texts may name this invoice. */
   async *paymentsMentioning(
-    creditor: string,
+    receivers: readonly string[],
     invoiceNumber: string,
   ): AsyncGenerator<OperationRecord> {
-    for (const receiver of new Set([receiverKey(creditor), ''])) {
-      const range = below(`mention/${this.#group}/${receiver} ${searchTermOf(invoiceNumber)}/`)
-      for await (const [, id] of this.#journal.entries(range)) {
-        const record = this.#operationOf(id)
-        if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
-      }
+    for (const receiver of new Set([...receivers.map(receiverKey), ''])) {
+      const prefix = `mention/${this.#group}/${receiver} ${searchTermOf(invoiceNumber)}/`
+      for await (const record of this.#operationsIn({ gt: prefix, lt: prefix + ONLY_OWN_NUMBER }))
+        if (isOwnPayment(record)) yield record
     }
-  }
-
-  /** For a payment that a release without this index has saved. */
-  indexReference(payment: Payment): void {
-    void this.#journal.write(this.#mentionsOf(payment))
-  }
-
-  /** The receivables that the member has repaid with this amount, and whose number is clearly in the reference. */
-  repaidWith({ amount, reference = '' }: Pick<Terms, 'amount' | 'reference'>): readonly number[] {
-    const lengthMax = this.#lengthMax(amount)
-    if (lengthMax === 0) return []
-    return [...numbersIn(reference, lengthMax)].flatMap(({ folded, isClear }) =>
-      isClear ? this.#repaid(amount, folded) : [],
-    )
   }
 
   /** The time of the last comparison of open invoices with the payments of earlier releases, or 0. */
@@ -112,21 +153,58 @@ export class InvoiceIndex {
   formerPaymentOf(receivable: number): OperationRecord | undefined {
     const id = this.#journal.get(`formerPayment/${this.#group}/${receivable}`)
     const record = id === undefined ? undefined : this.#operationOf(id)
-    return mayTakeEffect(record) ? record : undefined
+    return mayTakeEffect(record) && record !== undefined && isOwnPayment(record)
+      ? record
+      : undefined
   }
 
-  #mentionsOf({ id, terms }: Payment): readonly Change[] {
+  #indexPayment({ id, terms }: Indexed): void {
+    const folded = foldedNumber(namedNumberOf(terms) ?? '')
+    // A template fills an unused cell with a word such as "none". That must not make one list of all its payments.
+    const isNamed = /\d/.test(folded) || terms.receivable !== undefined
+    if (isNamed) {
+      const key = `named/${creditorKey(terms.creditor ?? terms.to)} ${folded}`
+      const ids = new Set([...this.#listAt<string>(key), id])
+      this.#write([[this.#prefix + key, JSON.stringify([...ids])]])
+      if (folded.length > this.lengthMax) this.lengthMax = folded.length
+    }
+    const texts = namingTextsOf(terms)
+    // Only release 0.4.0 needs such a payment in this index.
+    const mark = isNamed && isOneNumber(texts, folded) ? ONLY_OWN_NUMBER : ''
     const prefix = `mention/${this.#group}/${receiverKey(terms.to)}`
-    const found = new Set(namingTextsOf(terms).flatMap((text) => searchTermsIn(text)))
-    return Array.from(found, (term) => [`${prefix} ${term}/${id}`, id])
+    const found = new Set(texts.flatMap((text) => searchTermsIn(text)))
+    this.#write(Array.from(found, (term) => [`${prefix} ${term}/${mark}${id}`, id]))
   }
 
-  /** Of the numbers that were repaid with an amount. Most amounts have none, so most payments need only this read. */
-  #lengthMax(amount: string | undefined): number {
-    return Number(this.#journal.get(`repaid/${this.#group}/${amount}`) ?? 0)
+  async #indexEarlier(): Promise<void> {
+    const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
+    let last = this.#journal.get(cursor) ?? gt
+    for await (const [place, text] of this.#journal.entries({ gt: last, lt })) {
+      last = place
+      if (CONCERNS_INVOICE.test(text)) this.index(JSON.parse(text))
+    }
+    await this.#journal.write([[cursor, last]])
+    this.#isComplete = true
   }
 
-  #repaid(amount: string | undefined, folded: string): readonly number[] {
-    return JSON.parse(this.#journal.get(`repaid/${this.#group}/${amount}/${folded}`) ?? '[]')
+  async *#operationsIn(range: { gt: string; lt: string }): AsyncGenerator<OperationRecord> {
+    for await (const [, id] of this.#journal.entries(range)) {
+      const record = this.#operationOf(id)
+      if (record !== undefined && mayTakeEffect(record)) yield record
+    }
+  }
+
+  #listAt<T>(key: string): readonly T[] {
+    const text = this.#journal.get(this.#prefix + key)
+    return text === undefined ? [] : JSON.parse(text)
+  }
+
+  /** The write of the operation reports a failure. */
+  #write(changes: readonly Change[]): void {
+    if (changes.length > 0) void this.#journal.write(changes)
   }
 }
+
+/** Whether the texts are one number and words without digits, such as a row with its invoice and "Steel". */
+const isOneNumber = (texts: readonly string[], folded: string): boolean =>
+  texts.every((text) => !/\d/.test(text) || foldedNumber(text) === folded)

@@ -119,6 +119,7 @@ export class Marks {
       paddingOf(terms.transfer && terms.to) +
       paddingOf(terms.transfer?.party) +
       paddingOf(terms.invoiceNumber) +
+      paddingOf(terms.creditor) +
       paddingOf(terms.list?.invoice) +
       paddingOf(terms.list?.reference)
     const head = Buffer.from(

@@ -157,12 +157,12 @@ export class OperationStore {
     const kept = payload?.arguments && { arguments: payload.arguments }
     const stored = isOver ? { ...record, rule: undefined, payload: kept } : record
     const changes: Change[] = [
-      ...this.invoices.changesOf(record, before),
       ...this.#listed(record, before),
       ...this.lists.changesOf(record),
       ...this.#fenceFor(record),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
+    this.invoices.add(record, before)
     this.#count(before, -1n)
     this.#count(record, 1n)
     if (position !== undefined)

@@ -410,7 +410,8 @@ export class Operations {
 
   #resolve(submission: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
     const { scope, store } = this.#parts
-    return resolveSubmission(submission, { ...scope, store }, this.rule)
+    const row = submission.list && { operation: { key: submission.key, timeMs: Infinity } }
+    return resolveSubmission(submission, { ...scope, store, ...row }, this.rule)
   }
 
   #assertRoomFor({ name }: Actor): void {

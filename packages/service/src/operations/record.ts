@@ -10,6 +10,7 @@ import { CONTRACTS } from '../business/contracts.ts'
 import { DOCUMENTS } from '../business/documents.ts'
 import { MONEY } from '../business/money.ts'
 import { OFFERS } from '../business/offers.ts'
+import { PAY } from '../business/pay.ts'
 import { RECEIVABLES } from '../business/receivables.ts'
 import { REDEMPTIONS } from '../business/redemptions.ts'
 import type { Actor } from '../host.ts'
@@ -117,6 +118,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
 
 export const ACTIONS: Readonly<Record<Kind, Action>> = {
   ...MONEY,
+  ...PAY,
   ...REDEMPTIONS,
   ...TRANSFERS,
   ...DOCUMENTS,

@@ -112,6 +112,7 @@ export class Runner {
       }
       const isFree =
         kind === 'pay' &&
+        terms.endsInvoice !== true &&
         (await scope.names.asset(terms.asset ?? '').then(
           ({ isHidden }) => !isHidden,
           () => false,
@@ -191,11 +192,12 @@ export class Runner {
     }
   }
 
-  async #stepOf({ terms, payload = {}, round }: PreparingRecord): Promise<Step> {
+  async #stepOf(record: PreparingRecord): Promise<Step> {
+    const { terms, payload = {}, round, key, timeMs } = record
     const { scope, scanner, store } = this.#parts
     const account = await scope.group.writer(terms.account ?? MAIN)
     scanner.addSender(`0x${account.address}`)
-    return { terms, payload, account, round, store, ...scope }
+    return { terms, payload, account, round, store, ...scope, operation: { key, timeMs } }
   }
 
   /** The scanner can settle an operation while this class waits, and then the event changes nothing. */

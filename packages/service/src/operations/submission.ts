@@ -53,9 +53,9 @@ export async function resolveSubmission(
     account:
       checked.account ??
       scope.group.accountNamed(typeof account === 'string' ? account : undefined),
+    ...(typeof reference === 'string' && { reference }),
     ...checked,
     ...(rule && { rule: shownRule(rule), renewed: renewedPeople(present, rule), isReset }),
-    ...(typeof reference === 'string' && { reference }),
     ...(list && { list }),
   }
   const payload: Payload = {

@@ -2,7 +2,6 @@
  * The operations that link an asset, order a transfer, and end one by the decision of people.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
 import { publishedData } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { NEW_NAME } from '../api/fields.ts'
@@ -16,9 +15,9 @@ import { isAddress, memberOf, partyText } from '../business/parties.ts'
 import { referenceTerms } from '../business/references.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
 import { abiOf, creationOf } from '../business/shipped.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
-import { checkNamedDebts } from '../invoices/debts.ts'
+import { checkPayment } from '../invoices/check.ts'
 import { partyName } from '../text.ts'
 import { type CurrentLink, linkAt, openLinksOf, reportCall } from './links.ts'
 import { returnTermsOf } from './payouts.ts'
@@ -174,26 +173,34 @@ async function checkOrder(request: Requests['transfer'], scope: ActionScope): Pr
     fail('SERVICE_REFUSED', `the account ${LINK_ACCOUNT} of the issuer only carries transfers`)
   const money = await checkMoney(scope, request)
   const payment = { ...request, ...money, to }
-  const there = await scope.otherScope(String(link.otherGroup))
-  if (there !== undefined) await checkNamedDebts(there, payment).catch(inOtherGroup(link))
+  await checkInvoicesThere(scope, link, payment)
   return {
     to,
     toGroup: link.otherGroupName,
     ...money,
     ...(await auditorOf(scope, request)),
     ...referenceTerms(request),
-    ...(await checkNamedDebts(scope, payment)),
+    ...(await checkPayment(scope, payment)),
     transfer: { role: 'order', group: link.otherGroup },
   }
 }
 
-/** The number of an invoice means another one in the group of the payer. */
-const inOtherGroup =
-  ({ otherGroupName }: CurrentLink) =>
-  (error: unknown): never => {
-    unlessOutage(error)
-    return fail('SERVICE_REFUSED', `in the group ${otherGroupName}, ${messageOf(error)}`)
-  }
+/** The receiver can have invoices in the other group too. The number of a receivable there means another one in this group. */
+async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: Terms) {
+  const there = await scope.otherScope(String(link.otherGroup))
+  if (there === undefined) return
+  const { operation } = scope
+  await checkPayment({ ...there, ...(operation && { operation }) }, order).catch(
+    (error: unknown) => {
+      unlessOutage(error)
+      const { message, invoice } = problemOf(error)
+      const text = `in the group ${link.otherGroupName}, ${message}`
+      throw new ServiceError('SERVICE_REFUSED', text, {
+        invoice: invoice && { ...invoice, receivable: undefined },
+      })
+    },
+  )
+}
 
 /** The link can have changed while the order was waiting for a second person. */
 async function planOrder(step: Step): Promise<Plan> {
@@ -202,6 +209,7 @@ async function planOrder(step: Step): Promise<Plan> {
   const { asset, units } = await moneyOf(step, terms)
   const link = await requiredLink(step, asset, String(group), terms.toGroup)
   await assertTakes(step, link, units)
+  await checkInvoicesThere(step, link, terms)
   const transfer = { role: 'order', group, link: link.address } as const
   return planPayment({ ...step, terms: { ...terms, transfer } }, link.account)
 }

@@ -69,16 +69,8 @@ export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = f
   ]
   if (rows.some(({ serial }) => serial !== undefined))
     columns.push(['serial number', ({ serial = '' }) => serial.toUpperCase()])
-  if (rows.some(({ receivable }) => receivable !== undefined))
-    columns.push([
-      'repays invoice',
-      ({ invoiceNumber = '', owner }) => invoiceNumber + (owner ? `, to ${owner}` : ''),
-    ])
-  if (rows.some(({ keepsInvoiceOpen }) => keepsInvoiceOpen))
-    columns.push([
-      'instalment',
-      ({ keepsInvoiceOpen }) => (keepsInvoiceOpen ? 'keeps its invoice open' : ''),
-    ])
+  if (rows.some(({ invoiceNumber, keepsInvoiceOpen }) => invoiceNumber ?? keepsInvoiceOpen))
+    columns.push(['invoice', invoiceCell])
   if (isWithResults) columns.push(['result', resultText])
   const head = columns.map(([name]) => name)
   const cells = rows.map((row) => columns.map(([, cellOf]) => safe(cellOf(row))))
@@ -171,4 +163,13 @@ export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]
   })
   if (left.length === 0) return EXIT_OK
   return hasEnded ? EXIT_FAILURE : EXIT_UNFINISHED
+}
+
+function invoiceCell(row: ListRow): string {
+  const { receivable, invoiceNumber = '', owner, isInstalment, keepsInvoiceOpen } = row
+  const to = owner === undefined ? '' : `, to ${owner}`
+  if (receivable !== undefined) return `repays ${invoiceNumber}${to}`
+  if (isInstalment === true) return `part of ${invoiceNumber}${to}`
+  const absent = invoiceNumber && `${invoiceNumber}, not on the chain`
+  return keepsInvoiceOpen === true ? `${invoiceNumber} (--keep-invoice-open)`.trim() : absent
 }

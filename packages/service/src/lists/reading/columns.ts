@@ -199,8 +199,6 @@ export interface Layout {
   readonly isNamed: boolean
   /** The column with the numbers of invoices, or -1. It also keeps its role, because the keys of the rows depend on the roles. */
   readonly invoice: number
-  /** The header of that column says that each of its invoices is repaid. */
-  readonly repaysAll: boolean
 }
 
 function indexOf(column: string, header: readonly string[], refuse: Refuse): number {
@@ -215,14 +213,14 @@ function invoiceColumnOf(
   header: readonly string[],
   named: NamedColumns,
   refuse: Refuse,
-): Pick<Layout, 'invoice' | 'repaysAll'> {
+): Pick<Layout, 'invoice'> {
   const [, column] = named.find(([role]) => role === 'invoice') ?? []
-  if (column !== undefined) return { invoice: indexOf(column, header, refuse), repaysAll: false }
+  if (column !== undefined) return { invoice: indexOf(column, header, refuse) }
   const chosen = chosenRoles(header, named, refuse)
   const find = (form: RegExp): number =>
     header.findIndex((name, at) => !chosen.has(at) && form.test(lettersOf(splitHeader(name)[0])))
   const invoice = find(INVOICE)
-  return { invoice: invoice < 0 ? find(INVOICE_NUMBER) : invoice, repaysAll: invoice >= 0 }
+  return { invoice: invoice < 0 ? find(INVOICE_NUMBER) : invoice }
 }
 
 function chosenRoles(

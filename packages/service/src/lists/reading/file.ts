@@ -66,7 +66,7 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly others: readonly (readonly [column: string, cell: string])[]
 }
 
-export interface ListFile extends Pick<Layout, 'repaysAll'> {
+export interface ListFile {
   readonly rows: readonly FileRow[]
   /** The units in the header, and in the name of the sheet. */
   readonly units: readonly string[]
@@ -192,7 +192,6 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
     remarks,
     title,
     units,
-    repaysAll: layout.repaysAll,
     notes: notesOf(table, remarks),
   }
 }

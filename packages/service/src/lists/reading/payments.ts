@@ -40,8 +40,7 @@ export interface GroupNames {
 }
 
 /** `payments` are the rows without a fault. */
-export interface Reading
-  extends Pick<ListCheck, 'refusals' | 'notes'>, Pick<ListFile, 'repaysAll'> {
+export interface Reading extends Pick<ListCheck, 'refusals' | 'notes'> {
   readonly payments: readonly ListedPayment[]
 }
 
@@ -101,7 +100,7 @@ export async function readPayments(
     list = await openList(request.name, Buffer.from(content, 'base64'), { ...request, isReceiver })
   } catch (error) {
     const message = usageTextOf(error).replace(`${request.name}: `, '')
-    return { payments: [], refusals: [{ message }], notes: [], repaysAll: false }
+    return { payments: [], refusals: [{ message }], notes: [] }
   }
   const rows = list.rows.map((row) => ({
     ...row,
@@ -124,7 +123,6 @@ export async function readPayments(
     payments,
     refusals: problems.map(refusalOf),
     notes: list.notes,
-    repaysAll: list.repaysAll,
   }
 }
 

@@ -1,0 +1,49 @@
+/**
+ * What the service knows of the payments for an invoice. `invoice-schemas.ts` describes each value.
+ * @module
+ */
+
+import type { Optional } from './optional.ts'
+
+/** The sums of the payments for an invoice, as its debtor knows them. */
+export interface InvoiceSums {
+  readonly paidAmount: string
+  readonly waitingAmount: string
+  readonly mentionedAmount: string
+  readonly openAmount: string
+}
+
+/** Why an invoice has stopped an operation. */
+export type InvoiceStopReason =
+  | 'reference'
+  | 'ended'
+  | 'overpaid'
+  | 'paidBefore'
+  | 'unconfirmed'
+  | 'ownerChanged'
+  | 'arrived'
+  | 'asset'
+  | 'ambiguous'
+  | 'own'
+  | 'repeated'
+  | 'similar'
+
+/** The member of a request with which a caller insists. */
+export type InvoiceChoice = 'keepsInvoiceOpen' | 'allowsOverpayment' | 'paysInFull'
+
+/** The facts of such a stop. An invoice that has not arrived has only its number and its creditor. */
+export interface InvoiceStop
+  extends
+    Optional<InvoiceSums>,
+    Optional<{
+      choice: InvoiceChoice
+      receivable: number
+      state: 'unconfirmed' | 'confirmed' | 'repaid' | 'rejected' | 'cancelled'
+      owner: string
+      amount: string
+      asset: string
+    }> {
+  readonly reason: InvoiceStopReason
+  readonly invoiceNumber: string
+  readonly creditor: string
+}

@@ -1,0 +1,1 @@
+export type Optional<T> = { readonly [TName in keyof T]?: T[TName] | undefined }

@@ -1,0 +1,63 @@
+/**
+ * The operation `pay`. A payment of the whole amount of the invoice in its field is the repayment of that invoice.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import type { Terms } from '../api/types.ts'
+import { fail } from '../errors.ts'
+import { checkPayment } from '../invoices/check.ts'
+import { planRepayment } from '../invoices/endings.ts'
+import { payoutText } from '../transfers/texts.ts'
+import type { Actions } from './action.ts'
+import { moneyText } from './amounts.ts'
+import { assertStillDue, auditorOf, checkMoney, planPayment } from './money.ts'
+import { referenceTerms } from './references.ts'
+
+function invoiceText(terms: Terms): string {
+  const { invoiceNumber, creditor, receivable, keepsInvoiceOpen, keptInvoices = [] } = terms
+  const named =
+    invoiceNumber === undefined
+      ? ''
+      : ` for invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
+  if (terms.allowsOverpayment === true) return `${named}, even if that overpays an invoice`
+  if (terms.endsInvoice === true) return `${named}, or to its next owner, and end it`
+  if (receivable !== undefined) return `${named}, which stays open`
+  if (keptInvoices.length > 0)
+    return `${named}, and keep receivable ${keptInvoices.join(' and ')} open`
+  return keepsInvoiceOpen === true
+    ? `${named}, and keep any invoice open that the reference names`
+    : named
+}
+
+export const PAY: Actions<'pay'> = {
+  pay: {
+    approval: 'byAmount',
+    spendsOwnBalance: true,
+    check: async (request, scope) => {
+      const to = await scope.group.parties.checked(request.to)
+      const money = await checkMoney(scope, request)
+      const invoice = await checkPayment(scope, { ...request, ...money, to })
+      return {
+        to,
+        ...money,
+        ...(await auditorOf(scope, request)),
+        ...referenceTerms({ ...request, ...invoice }),
+        ...invoice,
+      }
+    },
+    plan: async (step) => {
+      if (step.terms.endsInvoice !== true) return planPayment(step)
+      await assertStillDue(step)
+      return planRepayment(step)
+    },
+    resultOf: ({ output, logs }) => {
+      const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
+      return isFalse && logs.length === 0
+        ? fail('SERVICE_FAILED', 'the token has answered false')
+        : undefined
+    },
+    text: (terms) =>
+      payoutText(terms) ??
+      `Pay ${moneyText(terms.amount, terms.asset)} to ${terms.to}${invoiceText(terms)}`,
+  },
+}

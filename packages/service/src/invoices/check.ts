@@ -1,0 +1,191 @@
+/**
+ * The checks that keep an invoice from being paid twice, or to a former owner (ADR 0059). Each runs at the request, and again
+ * before the signature. A field decides which invoice a payment is for, and a text can only stop the payment.
+ * @module
+ */
+import type { Terms } from '../api/types.ts'
+import type { ActionScope } from '../business/action.ts'
+import { unitsOf } from '../business/amounts.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import type { Debt } from '../business/group-memory.ts'
+import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
+import { type FreeText, matcherOf } from './number-index.ts'
+import { foldedNumber, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
+import { findRecord, type InvoiceRecord, largestFor, recordOf, sumFor, unitsFor } from './record.ts'
+import { stop } from './stops.ts'
+
+const REFERENCE_MAX = 200
+
+/** The terms of a payment. With `owner`, it must go to that member. `remarks` are the further columns of its row. */
+export type CheckedPayment = Terms & {
+  readonly owner?: string | undefined
+  readonly remarks?: string | undefined
+}
+
+/** Resolves with the terms that tie a payment to its invoice, such as its real receiver. Throws `SERVICE_REFUSED`. */
+export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
+  const { to = '', creditor = to, keepsInvoiceOpen, allowsOverpayment } = payment
+  const choices = { keepsInvoiceOpen, allowsOverpayment }
+  const number = namedNumberOf(payment) ?? ''
+  if (foldedNumber(number) === '') return { ...choices, ...(await checkTexts(scope, payment)) }
+  const known =
+    payment.receivable === undefined ? undefined : await findDebt(scope, payment.receivable)
+  const record = await (known ? recordOf(scope, known) : findRecord(scope, creditor, number))
+  if (record.invoice !== undefined)
+    return { ...choices, ...(await checkForInvoice(scope, payment, record, record.invoice)) }
+  const kept = await checkTexts(scope, payment)
+  await checkPrepayment(scope, payment, record)
+  const reference = payment.reference ?? number
+  return { ...choices, ...kept, creditor: record.creditor, invoiceNumber: number, reference }
+}
+
+/** The check before the signature. What was approved must still be what the payment does. Throws `SERVICE_REFUSED`. */
+export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
+  // A repayment follows the invoice to its next owner.
+  const owner = terms.endsInvoice === true ? undefined : terms.to
+  const now = await checkPayment(scope, { ...terms, owner })
+  if (now.endsInvoice !== true || terms.endsInvoice === true) return
+  const invoice = await findDebt(scope, now.receivable ?? 0)
+  if (invoice !== undefined) stop('arrived', await recordOf(scope, invoice))
+}
+
+async function checkForInvoice(
+  scope: ActionScope,
+  payment: CheckedPayment,
+  record: InvoiceRecord,
+  invoice: Debt,
+): Promise<Terms> {
+  const { number: receivable, invoiceNumber } = invoice
+  const { creditor } = record
+  const reference = referenceWith(invoiceNumber, payment)
+  const terms = { creditor, invoiceNumber, receivable, reference }
+  if (record.rival !== undefined) stop('ambiguous', record)
+  if (invoice.ending !== undefined)
+    return payment.allowsOverpayment === true ? terms : stop('ended', record, 'allowsOverpayment')
+  const memberOf = await membersOf(scope)
+  const payee = invoice.isConfirmed ? invoice.owner : invoice.creditor
+  const isPayee = (name = payee.address): boolean => memberOf(name) === memberOf(payee.address)
+  if (payee.isOwn) stop('own', record)
+  if (!isPayee(payment.owner)) stop('ownerChanged', record)
+  if ((await payableUnits(scope, payment, record, invoice)) !== invoice.units)
+    return {
+      ...terms,
+      to: isPayee(payment.to) ? payment.to : payee.name,
+      keptInvoices: [receivable],
+    }
+  if (!invoice.isConfirmed) stop('unconfirmed', record)
+  return { ...terms, to: payee.name, endsInvoice: true }
+}
+
+/** The receiver matches a payment with its invoice by the reference, so that has the number. */
+function referenceWith(invoiceNumber: string, { reference: text = '' }: Terms): string {
+  if (matcherOf(invoiceNumber, '')({ text }, undefined)) return text
+  return `${invoiceNumber} ${text}`.trim().slice(0, REFERENCE_MAX)
+}
+
+/** The amount of a payment for an open invoice; 0 in another asset. */
+async function payableUnits(
+  scope: ActionScope,
+  payment: CheckedPayment,
+  record: InvoiceRecord,
+  invoice: Debt,
+): Promise<bigint> {
+  const isInAsset = assetIdOf(await scope.names.asset(payment.asset ?? '')) === invoice.assetId
+  const units = isInAsset
+    ? unitsOf(payment.amount ?? '', { ...invoice, name: invoice.asset, isHidden: false })
+    : 0n
+  if (payment.allowsOverpayment === true) return units
+  if (!isInAsset) stop('asset', record, 'allowsOverpayment')
+  if (exceeds(record, invoice, units + largestFor(invoice, record.endings)))
+    stop('overpaid', record, 'allowsOverpayment')
+  return units
+}
+
+/** Nobody can tell what a payment in another asset has paid, so it leaves no room for the whole amount. */
+function exceeds({ payments, mentions }: InvoiceRecord, invoice: Debt, units: bigint): boolean {
+  const earlier = [...payments, ...mentions]
+  const room = invoice.units - sumFor(invoice, earlier)
+  return units > room || (units === invoice.units && earlier.length > 0)
+}
+
+/** The amount of an invoice that has not arrived is unknown. So only a likeness can stop its payment. */
+async function checkPrepayment(
+  scope: ActionScope,
+  payment: CheckedPayment,
+  record: InvoiceRecord,
+): Promise<void> {
+  if (payment.keepsInvoiceOpen === true || payment.allowsOverpayment === true) return
+  const isEqual = ({ terms }: { readonly terms: Terms }): boolean => terms.amount === payment.amount
+  const [payments, mentions] = [record.payments.filter(isEqual), record.mentions.filter(isEqual)]
+  if (payments.length + mentions.length > 0 && /\d/.test(record.invoiceNumber))
+    stop('repeated', { ...record, payments, mentions }, 'keepsInvoiceOpen')
+  const likely = (await ownDebts(scope)).withAmount(record.creditor, payment.amount).at(-1)
+  if (likely !== undefined) stop('similar', await recordOf(scope, likely), 'keepsInvoiceOpen')
+}
+
+/** Stops a payment whose texts name an invoice of its receiver, in any state. Resolves with those that the caller insists on. */
+async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
+  const { to = '', amount, remarks, keepsInvoiceOpen, allowsOverpayment } = payment
+  const texts: FreeText[] = namingTextsOf(payment).map((text) => ({ text }))
+  if (remarks) texts.push({ text: remarks, isWeak: true })
+  if (texts.length === 0) return {}
+  const named = await debtsNamedIn(scope, texts, { to, amount })
+  const memberOf = await membersOf(scope)
+  for (const invoice of allowsOverpayment === true ? [] : named) {
+    const isSold = invoice.isConfirmed && memberOf(invoice.owner.address) !== memberOf(to)
+    // Such a payment is no instalment, so it needs the stronger choice.
+    const isSecond = invoice.ending === undefined ? isSold : invoice.amount === amount
+    if (isSecond || keepsInvoiceOpen !== true)
+      stop(
+        'reference',
+        await recordOf(scope, invoice),
+        isSecond ? 'allowsOverpayment' : 'keepsInvoiceOpen',
+      )
+  }
+  if (named.length > 0) return { keptInvoices: named.map(({ number }) => number) }
+  if (keepsInvoiceOpen !== true && allowsOverpayment !== true)
+    await assertNotPrepaid(scope, payment)
+  return {}
+}
+
+/** A reference can also name an invoice that has not arrived, and that a payment with this amount has named in its field. */
+async function assertNotPrepaid(scope: ActionScope, payment: CheckedPayment): Promise<void> {
+  const { to = '', amount, reference = '' } = payment
+  const { invoices } = scope.store
+  if (invoices.lengthMax === 0) return
+  const creditor = (await membersOf(scope))(to)
+  for (const { folded, isClear } of numbersIn(reference, invoices.lengthMax)) {
+    const equal = (isClear ? invoices.paymentsNaming(creditor, folded) : []).find(
+      ({ terms }) => terms.amount === amount,
+    )
+    if (equal === undefined) continue
+    const record = await findRecord(scope, creditor, namedNumberOf(equal.terms) ?? '')
+    if (record.payments.some(({ key }) => key === equal.key))
+      stop('repeated', { ...record, payments: [equal], mentions: [] }, 'keepsInvoiceOpen')
+  }
+}
+
+/** For a repayment, or the offer of a rest. Throws `SERVICE_REFUSED` if it is more than the other payments have left open. */
+export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms): Promise<void> {
+  const isRest = ending.isRepayment === true
+  if (ending.paysInFull === true || ending.allowsOverpayment === true) return
+  const invoice = await findDebt(scope, ending.receivable ?? 0)
+  if (invoice === undefined || invoice.ending !== undefined) return
+  const record = await recordOf(scope, invoice)
+  if (!exceeds(record, invoice, isRest ? unitsFor(invoice, ending) : invoice.units)) return
+  if (isRest) stop('overpaid', { ...record, endings: [] }, 'allowsOverpayment')
+  stop('paidBefore', { ...record, endings: [] }, 'paysInFull')
+}
+
+/** The creditor could sell a confirmed invoice, and the member would owe the buyer. A deposit does not stop the confirmation. */
+export async function assertNotFullyPaid(scope: ActionScope, confirmation: Terms): Promise<void> {
+  if (confirmation.paysInFull === true) return
+  const invoice = await findDebt(scope, confirmation.receivable ?? 0)
+  if (invoice === undefined || invoice.isConfirmed) return
+  const record = await recordOf(scope, invoice)
+  // A payment that waits is stopped by its own check. A row of an earlier release that only has the amount proves too little.
+  const made = [...record.payments, ...record.mentions].filter(
+    ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
+  )
+  if (sumFor(invoice, made) >= invoice.units) stop('paidBefore', record, 'paysInFull')
+}

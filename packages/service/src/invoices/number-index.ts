@@ -1,0 +1,78 @@
+/**
+ * Finds invoices by their numbers. This is the only place that decides which invoices a free text names.
+ * @module
+ */
+import { digitsIn, foldedNumber, isDistinctive, numbersIn, USUAL_DIGITS } from './numbers.ts'
+
+export type NumberEntry = readonly [receivable: number, amount: string]
+
+/** The open invoices have their entries in memory, and the ended ones in the journal. */
+export interface NumberStore {
+  /** The length of the longest folded number. */
+  lengthMax: number
+  entriesAt(key: string): readonly NumberEntry[]
+  addEntry(key: string, entry: NumberEntry): void
+}
+
+/** A text of a payment. A further column of a list is `isWeak`, because such columns have all kinds of numbers. */
+export interface FreeText {
+  readonly text: string
+  readonly isWeak?: boolean
+}
+
+const digitsKey = (digits: string | undefined, amount: string): string => `${digits} ${amount}`
+
+export function addNumber(store: NumberStore, folded: string, entry: NumberEntry): void {
+  if (folded.length > store.lengthMax) store.lengthMax = folded.length
+  store.addEntry(folded, entry)
+  const digits = digitsIn(folded).at(-1)
+  if (digits !== undefined && !USUAL_DIGITS.test(digits))
+    store.addEntry(digitsKey(digits, entry[1]), entry)
+}
+
+export const receivablesWith = (store: NumberStore, invoiceNumber: string): number[] =>
+  store.entriesAt(foldedNumber(invoiceNumber)).map(([receivable]) => receivable)
+
+/**
+ * The receivables that a text names, whatever their creditor. A number that can be ordinary text, such as a year, counts only
+ * if the payment has the amount of its invoice. So do the last digits of a number: people write "Invoice 101" for INV-101.
+ */
+export function receivablesNamedIn(
+  store: NumberStore,
+  { text, isWeak = false }: FreeText,
+  amount = '',
+): number[] {
+  const named: number[] = []
+  if (store.lengthMax === 0) return named
+  for (const { folded, isClear } of numbersIn(text, store.lengthMax))
+    for (const [receivable, owed] of store.entriesAt(folded))
+      if (owed === amount || (isWeak ? isDistinctive(folded) : isClear)) named.push(receivable)
+  for (const digits of digitsIn(foldedNumber(text)))
+    for (const [receivable] of store.entriesAt(digitsKey(digits, amount))) named.push(receivable)
+  return named
+}
+
+export class NumbersInMemory implements NumberStore {
+  lengthMax = 0
+  readonly #entries = new Map<string, NumberEntry[]>()
+
+  entriesAt(key: string): readonly NumberEntry[] {
+    return this.#entries.get(key) ?? []
+  }
+
+  addEntry(key: string, entry: NumberEntry): void {
+    const entries = this.#entries.get(key) ?? []
+    entries.push(entry)
+    this.#entries.set(key, entries)
+  }
+}
+
+/** Tests texts against one invoice. */
+export function matcherOf(
+  invoiceNumber: string,
+  owedAmount: string,
+): (text: FreeText, amount: string | undefined) => boolean {
+  const store = new NumbersInMemory()
+  addNumber(store, foldedNumber(invoiceNumber), [0, owedAmount])
+  return (text, amount) => receivablesNamedIn(store, text, amount).length > 0
+}

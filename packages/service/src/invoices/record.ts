@@ -1,0 +1,218 @@
+/**
+ * The one record that the debtor has for each creditor and invoice number (ADR 0059). It joins the claim on the chain with the
+ * payments in the journal, so it exists before the invoice arrives and after it has ended.
+ * @module
+ */
+import { offerStateAt, readOffer } from '@bcos-ts/privacy/internal'
+import { parseAmount } from '@bcos-ts/sdk'
+import type { InvoiceSums, Terms } from '../api/types.ts'
+import type { ActionScope, InvoicePayment, StoredPayment } from '../business/action.ts'
+import { amountText } from '../business/amounts.ts'
+import type { Debt } from '../business/group-memory.ts'
+import { shortNameIn } from '../business/names.ts'
+import { linkAccountsOf } from '../transfers/links.ts'
+import { debtsWithNumber, type MemberOf, membersOf } from './debts.ts'
+import { formerPaymentOf } from './former-payments.ts'
+import { matcherOf } from './number-index.ts'
+import { foldedNumber, namedNumberOf, namingTextsOf } from './numbers.ts'
+
+export interface InvoiceRecord {
+  /** The name of a member, or an address without a member. */
+  readonly creditor: string
+  readonly invoiceNumber: string
+  /** `undefined` before the invoice has arrived. */
+  readonly invoice: Debt | undefined
+  /** A further open invoice that the same receiver and number can mean. */
+  readonly rival?: Debt | undefined
+  /** The payments that name the invoice in a field, and leave its claim open. */
+  readonly payments: readonly InvoicePayment[]
+  /** The repayments and the offers of a rest. The chain lets only one of them happen. */
+  readonly endings: readonly InvoicePayment[]
+  /** The payments that name the invoice only in a text. They may have paid it. */
+  readonly mentions: readonly InvoicePayment[]
+}
+
+/** A member confirms each number of a creditor once, so a confirmed invoice comes before any copy of it. */
+const rankOf = ({ isConfirmed, ending }: Debt): number =>
+  2 * Number(!isConfirmed) + Number(ending !== undefined)
+
+/** `receiver` is the creditor, or the owner of a confirmed invoice. */
+export async function findRecord(
+  scope: ActionScope,
+  receiver: string,
+  invoiceNumber: string,
+): Promise<InvoiceRecord> {
+  const debts = await debtsWithNumber(scope, receiver, invoiceNumber)
+  const [invoice, next] = debts.toSorted((a, b) => rankOf(a) - rankOf(b) || b.number - a.number)
+  if (invoice === undefined) return collect(scope, receiver, invoiceNumber, undefined)
+  const isRival =
+    next !== undefined && next.ending === undefined && rankOf(next) === rankOf(invoice)
+  return { ...(await recordOf(scope, invoice)), rival: isRival ? next : undefined }
+}
+
+export const recordOf = (scope: ActionScope, invoice: Debt): Promise<InvoiceRecord> =>
+  collect(scope, invoice.creditor.address, invoice.invoiceNumber, invoice)
+
+type Role = 'payments' | 'endings' | 'mentions'
+
+async function collect(
+  scope: ActionScope,
+  party: string,
+  invoiceNumber: string,
+  invoice: Debt | undefined,
+): Promise<InvoiceRecord> {
+  await scope.store.invoices.complete()
+  const memberOf = await membersOf(scope)
+  const subject = { creditor: memberOf(party), invoiceNumber, invoice }
+  const found = { payments: [], endings: [], mentions: [] } as Record<Role, InvoicePayment[]>
+  const seen = new Set([scope.operation?.key])
+  const add = (role: Role | undefined, payment: InvoicePayment | undefined): void => {
+    if (role === undefined || payment === undefined || seen.has(payment.key)) return
+    seen.add(payment.key)
+    if (isAhead(payment, scope)) found[role].push(payment)
+  }
+  const roleOf = rolesIn(subject, memberOf)
+  for await (const payment of candidatesOf(scope, subject, party)) {
+    const role = seen.has(payment.key) ? undefined : roleOf(payment)
+    add(role, role && (await presentStateOf(scope, payment)))
+  }
+  if (invoice !== undefined) {
+    add('mentions', await formerPaymentOf(scope, invoice))
+    for await (const order of ordersInto(scope, subject)) add(roleOf(order), order)
+  }
+  if (scope.operation === undefined)
+    for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
+  return { ...subject, ...found }
+}
+
+/** Of two unsigned operations, the later one yields. Its own check counts the earlier one. */
+const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope): boolean =>
+  state === 'sent' || state === 'succeeded' || timeMs <= (operation?.timeMs ?? Infinity)
+
+type Subject = Pick<InvoiceRecord, 'creditor' | 'invoiceNumber' | 'invoice'>
+
+/** Any member can make up an invoice and give it away, so the owner counts only for a confirmed one. */
+const receiversOf = ({ creditor, invoice }: Subject, memberOf: MemberOf): readonly string[] =>
+  invoice?.isConfirmed === true ? [creditor, memberOf(invoice.owner.address)] : [creditor]
+
+async function* candidatesOf(
+  scope: ActionScope,
+  subject: Subject,
+  party: string,
+): AsyncGenerator<StoredPayment> {
+  const { invoices } = scope.store
+  const { creditor, invoiceNumber, invoice } = subject
+  if (invoice !== undefined) {
+    // This indexes the references of earlier releases.
+    await formerPaymentOf(scope, invoice)
+    yield* invoices.paymentsFor(invoice.number)
+  }
+  for (const name of new Set([creditor, party]))
+    yield* invoices.paymentsNaming(name, foldedNumber(invoiceNumber))
+  yield* invoices.paymentsMentioning(receiversOf(subject, await membersOf(scope)), invoiceNumber)
+}
+
+/** The transfers that this member has ordered in other groups, for the creditor in this group. */
+async function* ordersInto(scope: ActionScope, subject: Subject): AsyncGenerator<InvoicePayment> {
+  const { group } = scope
+  if (linkAccountsOf(group, await group.parties.members()).length === 0) return
+  const receivers = receiversOf(subject, await membersOf(scope))
+  const { accounts } = await group.parties.self()
+  for (const number of new Set(accounts.flatMap((one) => one.group ?? []))) {
+    const other = number === group.number ? undefined : await scope.otherScope(String(number))
+    if (other === undefined) continue
+    await other.followChain()
+    await other.store.invoices.complete()
+    for await (const one of other.store.invoices.paymentsMentioning(
+      receivers,
+      subject.invoiceNumber,
+    ))
+      if (one.terms.transfer?.group === group.number && !(await isReturned(other, one)))
+        // The receivables in the terms are those of the other group.
+        yield { ...one, terms: { ...one.terms, keptInvoices: [] } }
+  }
+}
+
+/** What a payment is for one invoice; `undefined` if it has nothing to do with it. */
+function rolesIn(
+  subject: Subject,
+  memberOf: MemberOf,
+): (payment: InvoicePayment) => Role | undefined {
+  const { invoiceNumber, invoice } = subject
+  const folded = foldedNumber(invoiceNumber)
+  const receivers = receiversOf(subject, memberOf)
+  const matches = matcherOf(invoiceNumber, invoice?.amount ?? '')
+  const isToReceiver = ({ to = '' }: Terms): boolean => receivers.includes(memberOf(to))
+  const isOfCreditor = (terms: Terms): boolean =>
+    terms.creditor === undefined
+      ? isToReceiver(terms)
+      : memberOf(terms.creditor) === subject.creditor
+  // A payment whose field has found its invoice pays no other.
+  const isInText = (terms: Terms): boolean =>
+    terms.receivable === undefined &&
+    isToReceiver(terms) &&
+    namingTextsOf(terms).some((text) => matches({ text }, terms.amount))
+  const receivable = invoice?.number ?? 0
+  return (payment) => {
+    const { terms } = payment
+    if (terms.receivable === receivable) return isEnding(payment) ? 'endings' : 'payments'
+    if (isEnding(payment)) return undefined
+    const isKept = terms.keptInvoices?.includes(receivable) === true
+    if (foldedNumber(namedNumberOf(terms) ?? '') === folded)
+      return isKept || isOfCreditor(terms) ? 'payments' : undefined
+    return isKept || isInText(terms) ? 'mentions' : undefined
+  }
+}
+
+const isEnding = ({ kind, terms }: InvoicePayment): boolean =>
+  kind === 'repayReceivable' || kind === 'makeOffer' || terms.endsInvoice === true
+
+const isReturned = async (scope: ActionScope, { result }: StoredPayment): Promise<boolean> =>
+  result?.transfer !== undefined && scope.isReturned(result.transfer)
+
+/** A transfer can have been returned, and an offer waits until its owner accepts it. `undefined` for one that has paid nothing. */
+async function presentStateOf(
+  scope: ActionScope,
+  payment: StoredPayment,
+): Promise<InvoicePayment | undefined> {
+  const { kind, state, result } = payment
+  if (state !== 'succeeded') return payment
+  if (await isReturned(scope, payment)) return undefined
+  if (kind !== 'makeOffer' || result?.offer === undefined) return payment
+  const { offer } = await readOffer(scope.group.hidden, result.offer)
+  const now = offerStateAt(offer, scope.group.nowMs())
+  if (now === 'open') return { ...payment, state: 'sent' }
+  return now === 'settled' ? payment : undefined
+}
+
+/** The amount of a payment in the smallest unit of the invoice; 0 in another asset. A linked asset has the same short name. */
+export function unitsFor({ asset, decimals }: Debt, terms: Terms): bigint {
+  const isSame = shortNameIn(terms.asset ?? '') === shortNameIn(asset)
+  return isSame ? (parseAmount(terms.amount ?? '', decimals) ?? 0n) : 0n
+}
+
+export const sumFor = (invoice: Debt, payments: readonly InvoicePayment[]): bigint =>
+  payments.reduce((sum, { terms }) => sum + unitsFor(invoice, terms), 0n)
+
+export const largestFor = (invoice: Debt, payments: readonly InvoicePayment[]): bigint =>
+  payments.map(({ terms }) => unitsFor(invoice, terms)).reduce((a, b) => (a > b ? a : b), 0n)
+
+const isPaid = ({ state }: InvoicePayment): boolean => state === 'succeeded'
+
+/** A text decides nothing, so a mention does not lower the open amount. */
+export function sumsOf(invoice: Debt, { payments, endings, mentions }: InvoiceRecord): InvoiceSums {
+  const isOpen = invoice.ending === undefined
+  const paid = sumFor(invoice, [...payments, ...endings].filter(isPaid))
+  const waiting =
+    sumFor(
+      invoice,
+      payments.filter((one) => !isPaid(one)),
+    ) + (isOpen ? largestFor(invoice, endings) : 0n)
+  const open = isOpen ? invoice.units - paid - waiting : 0n
+  return {
+    paidAmount: amountText(paid, invoice),
+    waitingAmount: amountText(waiting, invoice),
+    mentionedAmount: amountText(sumFor(invoice, mentions), invoice),
+    openAmount: amountText(open > 0n ? open : 0n, invoice),
+  }
+}

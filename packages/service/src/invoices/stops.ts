@@ -1,0 +1,129 @@
+/**
+ * The refusals of `check.ts`, in words and as facts. A page words the facts in its own language.
+ * @module
+ */
+import type { InvoiceChoice, InvoiceStop, InvoiceStopReason } from '../api/types.ts'
+import type { InvoicePayment } from '../business/action.ts'
+import { moneyText } from '../business/amounts.ts'
+import { hiddenNameIn } from '../business/asset-claims.ts'
+import type { Debt } from '../business/group-memory.ts'
+import { ServiceError } from '../errors.ts'
+import { isListRow } from '../lists/keys.ts'
+import { type InvoiceRecord, sumsOf } from './record.ts'
+import { restAdvice, termsText } from './terms-text.ts'
+
+const PAYMENTS_SHOWN = 3
+
+const OPTIONS: Readonly<Record<InvoiceChoice, string>> = {
+  keepsInvoiceOpen: '--keep-invoice-open',
+  allowsOverpayment: '--overpay',
+  paysInFull: '--in-full',
+}
+
+/** The words for a choice at the end of a refusal. */
+export const choiceText = (choice: InvoiceChoice): string =>
+  `add ${OPTIONS[choice]} (${choice} in the API)`
+
+/** Throws `SERVICE_REFUSED`. With `choice`, the caller can insist. */
+export function stop(
+  reason: InvoiceStopReason,
+  record: InvoiceRecord,
+  choice?: InvoiceChoice,
+): never {
+  const { creditor, invoiceNumber, invoice } = record
+  const facts: InvoiceStop = {
+    reason,
+    choice,
+    creditor,
+    invoiceNumber,
+    ...(invoice && {
+      receivable: invoice.number,
+      state: invoice.ending ?? (invoice.isConfirmed ? 'confirmed' : 'unconfirmed'),
+      owner: invoice.owner.name,
+      amount: invoice.amount,
+      asset: invoice.asset,
+      ...sumsOf(invoice, record),
+    }),
+  }
+  const words =
+    invoice === undefined || reason === 'repeated'
+      ? `the invoice ${JSON.stringify(invoiceNumber)} of ${creditor} may be paid already, so nothing was paid now: ${paymentsText(record)}. If this is a further payment for it`
+      : WORDS[reason](invoice, record, facts)
+  const message = choice === undefined ? words : `${words}, ${choiceText(choice)}`
+  throw new ServiceError('SERVICE_REFUSED', message, {
+    receivable: invoice?.number,
+    invoice: facts,
+  })
+}
+
+function nameOf(invoice: Debt): string {
+  const { number, creditor, owner, ending, isConfirmed } = invoice
+  const isSold = ending === undefined && isConfirmed && owner.name !== creditor.name
+  const sold = isSold ? `, which ${owner.name} owns now` : ''
+  return `invoice ${number} of ${creditor.name}${termsText(invoice)}${sold}`
+}
+
+function paymentText(payment: InvoicePayment): string {
+  const { terms, state, timeMs, line } = payment
+  const { amount, asset, to = 'its owner', reference } = terms
+  const money = `${moneyText(amount, asset)} to ${to}`
+  if (line !== undefined) return `${money} in line ${line}`
+  const when =
+    state === 'succeeded'
+      ? `on ${new Date(timeMs).toISOString().slice(0, 10)} (UTC)`
+      : '(unfinished)'
+  const text = reference ? ` with the reference ${JSON.stringify(reference)}` : ''
+  return `${money} ${when}${isListRow(payment) ? ', in a list' : ''}${text}`
+}
+
+function paymentsText({ payments, endings, mentions }: InvoiceRecord): string {
+  const all = [...payments, ...endings, ...mentions]
+  const more = all.length > PAYMENTS_SHOWN ? `; and ${all.length - PAYMENTS_SHOWN} more` : ''
+  return `other payments name it: ${all.slice(0, PAYMENTS_SHOWN).map(paymentText).join('; ')}${more}`
+}
+
+const endingText = ({ ending }: Debt): string =>
+  ending === 'cancelled' ? 'its owner has cancelled' : `this member has ${ending}`
+
+const repayText = ({ number, isConfirmed }: Debt): string =>
+  `${isConfirmed ? 'Repay' : 'Confirm the invoice, and repay'} it with "bcos-ts invoice repay ${number}" (repayReceivable in the API)`
+
+type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
+
+/** A text for a stop with a choice ends with the condition of that choice. */
+const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> = {
+  reference: (invoice) =>
+    invoice.ending === undefined
+      ? `the reference names the open ${nameOf(invoice)}, so nothing was paid. ${repayText(invoice)}. To pay a part of it, give its number with --invoice (invoiceNumber in the API), or in the column "invoice" of a list. If the payment is for something else`
+      : `the reference names ${nameOf(invoice)}, which ${endingText(invoice)}, so nothing was paid. If the payment is for something else`,
+  ended: (invoice) =>
+    `${endingText(invoice)} ${nameOf(invoice)}, so nothing was paid. To pay for it all the same`,
+  overpaid: (invoice, record, { openAmount }) => {
+    const hasOthers = record.payments.length + record.endings.length + record.mentions.length > 0
+    const open =
+      record.mentions.length > 0
+        ? 'may be open'
+        : `the open ${moneyText(openAmount, invoice.asset)}`
+    return `the amount is more than ${open} of ${nameOf(invoice)}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
+  },
+  paidBefore: (invoice, record) => {
+    const { number, isConfirmed, assetId } = invoice
+    const paid = `${nameOf(invoice)} may be paid already`
+    return isConfirmed
+      ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restAdvice(number, hiddenNameIn(assetId) !== undefined)}. If all is left`
+      : `${paid}, so it was not confirmed: ${paymentsText(record)}. If it is paid, run "bcos-ts invoice reject ${number}". If you owe it all the same`
+  },
+  unconfirmed: (invoice) =>
+    `${nameOf(invoice)} is not confirmed, so its payment would not end it; run "bcos-ts invoice confirm ${invoice.number}" first`,
+  ownerChanged: (invoice) =>
+    `the payment was meant for a former owner of ${nameOf(invoice)}, so nothing was paid. Request it again, and it goes to the present owner`,
+  arrived: (invoice) =>
+    `${nameOf(invoice)} has arrived since this payment was requested, so nothing was paid. ${repayText(invoice)}`,
+  asset: (invoice) =>
+    `${nameOf(invoice)} is in another asset, so nothing was paid. To pay it all the same`,
+  ambiguous: (invoice, { rival }) =>
+    `the invoices ${invoice.number} and ${rival?.number} both have the number ${JSON.stringify(invoice.invoiceNumber)}; reject a copy, name the creditor as the receiver, or repay the right one with "bcos-ts invoice repay"`,
+  own: (invoice) => `this member owns ${nameOf(invoice)} itself; cancel it instead`,
+  similar: (invoice) =>
+    `${invoice.creditor.name} has no invoice with this number, but its open invoice ${JSON.stringify(invoice.invoiceNumber)} has this amount, so nothing was paid. Correct the number. If the payment is for another invoice`,
+}
