@@ -121,7 +121,10 @@ describe('a list', { concurrent: false }, () => {
     expect(text).toMatch(/^Line 2, 5.50 usd to bank-b, was paid on 2\d{3}-/)
     expect(text).toContain('4 rows: 1 paid, 3 paid before.')
     expect(await received()).toBe(10)
-    for (const batch of ['February', 'february']) await payList(changed, { batch })
+    const asked = await payList(changed, { batch: 'February' })
+    expect(await received()).toBe(0)
+    const [, batch] = /--batch (\d{4}-\S+\d)/.exec(asked.text) ?? []
+    for (let round = 0; round < 2; round++) await payList(changed, { batch })
     expect(await received()).toBe(35.5)
   })
 

@@ -28,7 +28,7 @@ async function using<T>(path: string, work: (journal: Journal) => Promise<T>): P
 
 async function storedIn(path: string): Promise<Record<string, string>> {
   const db = new ClassicLevel(path)
-  const { original: _, ...rest } = Object.fromEntries(await db.iterator().all())
+  const { original: _, stamp: __, ...rest } = Object.fromEntries(await db.iterator().all())
   await db.close()
   return rest
 }

@@ -3,12 +3,9 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Connection } from '../src/business/connection.ts'
-import { ensureShared } from '../src/business/shipped.ts'
 import { digestOf } from '../src/digest.ts'
 import { commands, type ServiceClient } from '../src/internal.ts'
-import { claimCount } from '../src/invoices/claims.ts'
-import { keptKey, sealTerms } from '../src/invoices/sealed-terms.ts'
+import { type ChainInvoices, chainInvoices } from './chain-invoices.ts'
 import { type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { expectBalance, write } from './support.ts'
@@ -16,7 +13,8 @@ import { expectBalance, write } from './support.ts'
 let members: Members
 let buyer: ServiceClient
 let token = ''
-const connections: Connection[] = []
+let chain: ChainInvoices
+const confirmedInvoice = (number: string, units: bigint) => chain.confirmed(number, units, token)
 const invoices = { named: 0, listed: 0, equal: 0, other: 0, ofBatch: 0, declared: 0 }
 const paidTogether: number[] = []
 
@@ -37,34 +35,6 @@ function payList(content: string) {
   return runCommand((desk) => commands.payList(desk, list), { client: buyer, folder })
 }
 
-async function onChain(name: string) {
-  connections.push(new Connection(members.initOf(name), 'http'))
-  const own = await connections.at(-1)!.group(1)
-  return { own, account: await own.writer('main') }
-}
-
-async function invoiceMaker() {
-  const [creditor, debtor] = [await onChain('seller'), await onChain('buyer')]
-  await ensureShared(creditor.own, 'Receivables', creditor.account)
-  const book = await ensureShared(creditor.own, 'InvoiceBook', creditor.account)
-  return async (invoiceNumber: string, units: bigint): Promise<number> => {
-    const terms = { invoiceNumber, dueDate: '2027-03-31', units, assetId: token }
-    const { debt, sealed, key } = sealTerms(creditor.own, terms, '11'.repeat(32))
-    const { handed } = await keptKey(creditor.own, key)
-    await creditor.own.contract(creditor.account, book).write({
-      signature: 'issue(address,bytes32,bytes32,bytes,bytes)',
-      values: [debtor.account.address, new Uint8Array(32), debt, sealed, handed],
-    })
-    const receivable = await claimCount(creditor.own)
-    await debtor.own.contract(debtor.account, book).write({
-      signature: 'confirm(uint256,bytes)',
-      values: [receivable, (await keptKey(debtor.own, key)).handed],
-    })
-    return receivable
-  }
-}
-let confirmedInvoice: Awaited<ReturnType<typeof invoiceMaker>>
-
 beforeAll(async () => {
   members = await startMembers(['bank', 'buyer', 'seller'])
   const bank = open('bank')
@@ -81,7 +51,7 @@ beforeAll(async () => {
   await payRow('bank', '30')
   await payRow('seller', '50', 'A-6')
   await payList('seller,40')
-  confirmedInvoice = await invoiceMaker()
+  chain = await chainInvoices(members)
   invoices.named = await confirmedInvoice('A-1', 10n)
   invoices.listed = await confirmedInvoice('A-2', 20n)
   invoices.other = await confirmedInvoice('A-3', 30n)
@@ -91,7 +61,7 @@ beforeAll(async () => {
   paidTogether.push(await confirmedInvoice('B-1', 7n), await confirmedInvoice('B-2', 8n))
 })
 afterAll(async () => {
-  for (const connection of connections) await connection.close()
+  await chain.close()
   await members.stop()
 })
 
@@ -151,7 +121,7 @@ it.each([
 )
 
 it('finds a prepayment to an address, in a batch, and in a journal that the chain has rebuilt', async () => {
-  await pay(`0x${(await onChain('seller')).account.address}`, '1', 'Q-301')
+  await pay(`0x${chain.seller.account.address}`, '1', 'Q-301')
   expect((await payList('to,amount,reference\nseller,2,Q-302')).exitCode).toBe(0)
   const prepaid = [await confirmedInvoice('Q-301', 9n), await confirmedInvoice('Q-302', 2n)]
   for (const one of prepaid) await expect(repay(one)).rejects.toThrow('may be paid already')

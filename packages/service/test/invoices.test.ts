@@ -492,7 +492,8 @@ describe('a payment that names an open invoice', () => {
       const { items } = await bank.service.call('listPayments', { group, limit: 1 })
       expect(items).toMatchObject([{ kind: 'repayment', amount: '100', invoice: { receivable } }])
       expect((await check(list)).rows).toMatchObject([{ status: 'paidBefore', receivable }])
-      expect((await check(list, { batch: 'next' })).refusals).toMatchObject([
+      const { stop } = await check(list, { batch: 'next' })
+      expect((await check(list, { batch: stop?.batch })).refusals).toMatchObject([
         { message: expect.stringContaining('has repaid') },
       ])
     })

@@ -269,6 +269,11 @@ describe('a workbook of LibreOffice', { concurrent: false }, () => {
   it.each([
     ['<v>37.5</v>', '', 'formula without a stored result'],
     ['>1250.1<', '>1250.10000000000000001<', 'too many decimals'],
+    [
+      /<c (r="\w+")[^>]*><v>1250.1<\/v><\/c>/,
+      '<c $1 t="inlineStr"><is><r><rPr><strike/></rPr><t>9</t></r><r><t>8</t></r></is></c>',
+      'partly struck',
+    ],
     ['<cols>', '<cols><col min="3" max="3" hidden="1"/>', 'hidden column'],
     ['</sheetData>', '<row r="999999"><c r="XFD999999"><v>1</v></c></row>$&', 'a sheet can use'],
     [/<\/row>/g, '', 'damaged'],

@@ -72,6 +72,8 @@ export interface Content {
   readonly rule?: Rule
   /** The invoice to confirm. */
   readonly invoice?: Invoice
+  /** The receivable in `debts` that the payment is for. Nobody has chosen to overpay it. */
+  readonly debt?: number
 }
 
 /** Something that somebody has asked for, with one idempotency key. */

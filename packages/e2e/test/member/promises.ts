@@ -7,6 +7,7 @@ import { sleep } from '@bcos-ts/common'
 import { everyItem } from '@bcos-ts/sdk'
 import type * as Api from '@bcos-ts/service/internal'
 import type { Report } from '../bank/findings.ts'
+import { checkOverpayments } from './invoice-rule.ts'
 import { type Asset, type GroupName, isOfHome, LIMIT, LINKED_ASSET, type Order } from './model.ts'
 import { demand, listOf } from './orders.ts'
 import { hasRightReference } from './statements.ts'
@@ -48,6 +49,7 @@ export class Promises {
       this.#doubts = []
       for (const group of model.groups) await this.#compareGroup(group)
       await this.#checkInvoices()
+      checkOverpayments(this.#world)
       await this.#checkRule()
       return this.#doubts.every(([, fault]) => findings.some((one) => one.fault === fault))
     }

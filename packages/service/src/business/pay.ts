@@ -7,6 +7,7 @@ import type { Terms } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { planRepayment } from '../invoices/endings.ts'
+import { hasLostDigits } from '../invoices/numbers.ts'
 import { payoutText } from '../transfers/texts.ts'
 import type { Actions } from './action.ts'
 import { moneyText } from './amounts.ts'
@@ -34,6 +35,13 @@ export const PAY: Actions<'pay'> = {
     approval: 'byAmount',
     spendsOwnBalance: true,
     check: async (request, scope) => {
+      if (hasLostDigits(request.invoiceNumber ?? ''))
+        fail(
+          'SERVICE_INVALID_REQUEST',
+          `invoiceNumber: a spreadsheet has rounded "${request.invoiceNumber}"; copy it from the invoice`,
+        )
+      if (request.owner !== undefined && request.invoiceNumber === undefined)
+        fail('SERVICE_INVALID_REQUEST', 'owner: it needs invoiceNumber')
       const to = await scope.group.parties.checked(request.to)
       const money = await checkMoney(scope, request)
       const invoice = await checkPayment(scope, { ...request, ...money, to })

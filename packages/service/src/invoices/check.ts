@@ -10,7 +10,7 @@ import { assetIdOf } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
 import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
 import { type FreeText, matcherOf } from './number-index.ts'
-import { foldedNumber, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
+import { foldedNumber, isDistinctive, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
 import { findRecord, type InvoiceRecord, largestFor, recordOf, sumFor, unitsFor } from './record.ts'
 import { stop } from './stops.ts'
 
@@ -144,18 +144,23 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
   }
   if (named.length > 0) return { keptInvoices: named.map(({ number }) => number) }
   if (keepsInvoiceOpen !== true && allowsOverpayment !== true)
-    await assertNotPrepaid(scope, payment)
+    for (const text of texts) await assertNotPrepaid(scope, payment, text)
   return {}
 }
 
-/** A reference can also name an invoice that has not arrived, and that a payment with this amount has named in its field. */
-async function assertNotPrepaid(scope: ActionScope, payment: CheckedPayment): Promise<void> {
-  const { to = '', amount, reference = '' } = payment
+/** A text can also name an invoice that has not arrived, and that a payment with this amount has named in its field. */
+async function assertNotPrepaid(
+  scope: ActionScope,
+  payment: CheckedPayment,
+  { text, isWeak }: FreeText,
+): Promise<void> {
+  const { to = '', amount } = payment
   const { invoices } = scope.store
   if (invoices.lengthMax === 0) return
   const creditor = (await membersOf(scope))(to)
-  for (const { folded, isClear } of numbersIn(reference, invoices.lengthMax)) {
-    const equal = (isClear ? invoices.paymentsNaming(creditor, folded) : []).find(
+  for (const { folded, isClear } of numbersIn(text, invoices.lengthMax)) {
+    const counts = isWeak === true ? isDistinctive(folded) : isClear
+    const equal = (counts ? invoices.paymentsNaming(creditor, folded) : []).find(
       ({ terms }) => terms.amount === amount,
     )
     if (equal === undefined) continue

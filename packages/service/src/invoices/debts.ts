@@ -5,7 +5,7 @@
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Terms } from '../api/types.ts'
-import type { Scope, ScopeWithNotes, ScopeWithStore } from '../business/action.ts'
+import type { Scope, ScopeWithStore } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt, DebtReading, Debts, OpenClaim } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
@@ -46,7 +46,7 @@ interface ClaimNote {
  * The answer is at most about a second old, and has every invoice that the service has shown. An invoice counts as soon as this
  * member can read its number. Throws `SERVICE_UNAVAILABLE` while the index is behind.
  */
-export function ownDebts(scope: ScopeWithNotes): Promise<Debts> {
+export function ownDebts(scope: ScopeWithStore): Promise<Debts> {
   return scope.group.invoices.debts.get('', async () => {
     const hasTerms = (await findShared(scope.group, 'InvoiceBook')) !== undefined
     const readings = hasTerms ? await readDebts(scope) : []
@@ -170,7 +170,7 @@ class DebtIndex implements Debts {
 }
 
 /** It reads only the claims that have changed, and those whose terms were missing. */
-async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]> {
+async function readDebts(scope: ScopeWithStore): Promise<readonly DebtReading[]> {
   const { clock, invoices } = scope.group
   const open = [...(await ownOpenClaims(scope))]
   const readings = new Map(
@@ -191,7 +191,7 @@ async function readDebts(scope: ScopeWithNotes): Promise<readonly DebtReading[]>
 }
 
 async function readDebt(
-  scope: ScopeWithNotes,
+  scope: ScopeWithStore,
   number: number,
   claim: OpenClaim,
   before: DebtReading | undefined,
@@ -204,7 +204,10 @@ async function readDebt(
     return { missing: { sinceMs, nextMs: nowMs + Math.min(nowMs - sinceMs, PAUSE_MS_MAX) } }
   }
   if (owed === undefined || owed.ending !== undefined) return {}
-  return { debt: await debtOf(scope, number, owed), folded: foldedNumber(owed.invoiceNumber) }
+  const [debt, folded] = [await debtOf(scope, number, owed), foldedNumber(owed.invoiceNumber)]
+  // The console can confirm an invoice too, and leaves no operation that would remember its number.
+  if (debt.isConfirmed) addNumber(scope.store.invoices, folded, [number, debt.amount])
+  return { debt, folded }
 }
 
 async function debtOf(
@@ -228,7 +231,7 @@ async function debtOf(
 
 /** Reading a claim and opening its terms take milliseconds, so the journal keeps both for the next start. */
 async function notedClaim(
-  { group, store }: ScopeWithNotes,
+  { group, store }: ScopeWithStore,
   number: number,
   { version }: OpenClaim,
 ): Promise<Omit<ClaimNote, 'version'>> {

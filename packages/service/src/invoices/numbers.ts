@@ -39,6 +39,10 @@ export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
 
+/** A spreadsheet keeps 15 digits of a number. It shows a longer one with an exponent, or with zeros for the lost digits. */
+export const hasLostDigits = (text: string): boolean =>
+  /^(?:\d(?:[.,]\d+)?E\+\d+|\d[.,]\d+E\d\d|[1-9]\d{14}0{4,}(?:[.,]0+)?)$/i.test(text)
+
 /** Whether a folded number is unlikely to be another number of a list, such as a quantity or a year. */
 export const isDistinctive = (folded: string): boolean =>
   folded.length >= 4 && !ORDINARY.test(folded)

@@ -100,11 +100,11 @@ const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> =
     `${endingText(invoice)} ${nameOf(invoice)}, so nothing was paid. To pay for it all the same`,
   overpaid: (invoice, record, { openAmount }) => {
     const hasOthers = record.payments.length + record.endings.length + record.mentions.length > 0
-    const open =
+    const cause =
       record.mentions.length > 0
-        ? 'may be open'
-        : `the open ${moneyText(openAmount, invoice.asset)}`
-    return `the amount is more than ${open} of ${nameOf(invoice)}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
+        ? `${nameOf(invoice)} may be paid already, in whole or in part`
+        : `the amount is more than the open ${moneyText(openAmount, invoice.asset)} of ${nameOf(invoice)}`
+    return `${cause}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
   },
   paidBefore: (invoice, record) => {
     const { number, isConfirmed, assetId } = invoice

@@ -64,7 +64,8 @@ async function checkRow(
   keepsInvoiceOpen?: true,
 ): Promise<{ readonly meaning: Meaning; readonly terms?: Terms }> {
   const { request, asset, invoice, remarks } = row
-  const given = { ...request, asset: asset.name, invoiceNumber: invoice || undefined }
+  const invoiceNumber = foldedNumber(invoice) === '' ? undefined : invoice
+  const given = { ...request, asset: asset.name, invoiceNumber }
   try {
     const payment = { ...given, asset: request.asset, remarks, keepsInvoiceOpen }
     const terms = { ...given, ...(await checkPayment(scope, payment)) }
@@ -74,7 +75,7 @@ async function checkRow(
     const { message, invoice: stop } = problemOf(error)
     if (mayInsist && stop?.choice === 'keepsInvoiceOpen') return checkRow(scope, row, false, true)
     // A choice for a whole list must not overpay any invoice in it.
-    const single = `remove the row, pay it singly, and ${choiceText('allowsOverpayment')}`
+    const single = `remove the row, make it a single payment, and ${choiceText('allowsOverpayment')}`
     const text = message.replace(choiceText('allowsOverpayment'), single)
     return { meaning: { refusal: { message: text, invoice: stop } } }
   }
@@ -89,10 +90,12 @@ function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
     return { kind: 'repayReceivable', request: repayment, receivable, invoiceNumber, owner }
   }
   const reference = terms.reference ?? (invoice || undefined)
-  const payment = { ...request, reference, invoiceNumber, keepsInvoiceOpen }
+  // A row is paid only to the receiver that its approver has seen.
+  const named = invoiceNumber === undefined ? {} : { invoiceNumber, owner }
+  const payment = { ...request, reference, ...named, keepsInvoiceOpen }
   return receivable === undefined
     ? { kind: 'pay', request: payment, invoiceNumber, keepsInvoiceOpen }
-    : { kind: 'pay', request: { ...payment, owner }, invoiceNumber, owner, isInstalment: true }
+    : { kind: 'pay', request: payment, invoiceNumber, owner, isInstalment: true }
 }
 
 /** The rows of a batch never change, so their indexes are found once. */

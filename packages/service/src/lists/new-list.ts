@@ -59,6 +59,16 @@ function isInWork(
   )
 }
 
+/** A name is also a label that a user types without a thought. So it does not declare the rows of a recent file to be new debts. */
+function isJustPaid({ file, nowMs }: History, list: Comparison): boolean {
+  // A lost journal leaves no batch, and a batch whose rows were all paid before leaves no payment.
+  const rows = list.payments.map(({ terms, timeMs }) => ({ edition: terms.list?.edition, timeMs }))
+  const orders = list.sharedCount === 0 ? [] : [...list.batches, ...rows]
+  return orders.some(
+    ({ edition, timeMs }) => edition === file.edition && nowMs - timeMs < RECENT_MS,
+  )
+}
+
 /** Similar rows are usual from month to month, so they count only for a short time. */
 function mayBeSameList(history: History, list: Comparison): boolean {
   const { file, nowMs } = history
@@ -67,6 +77,7 @@ function mayBeSameList(history: History, list: Comparison): boolean {
   // A copy has the same name with further words, such as "a (1)" and "Copy of a".
   const isCopy = last !== undefined && wordsOf(file.name).includes(wordsOf(last.file))
   const resembles = sharedCount + list.similar.length > 0
+  if (isJustPaid(history, list)) return true
   if (isInWork(history, list))
     return isNamed ? sharedCount > 0 || (isCopy && resembles) : isCopy || resembles
   if (list.isIncomplete && sharedCount > 0 && list.missing.length === 0) return true

@@ -47,7 +47,7 @@ export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<Li
     problem,
     ...(terms.receivable !== undefined && {
       invoiceNumber: terms.invoiceNumber,
-      ...(kind === 'pay'
+      ...(kind === 'pay' && terms.endsInvoice !== true
         ? { isInstalment: true, owner: terms.to }
         : { receivable: terms.receivable }),
     }),
@@ -102,10 +102,12 @@ export async function planOf(
       return { ...shownRow(row), key }
     }
     const { kind, request, ...invoice } = meaning
+    // The invoice can change the receiver and the reference, also when it arrives only while the row waits.
+    const hasInvoice = invoice.invoiceNumber !== undefined
     const place = {
       ...placeOf(parts, row, key),
-      ...(invoice.owner !== undefined && { to: row.request.to }),
-      ...(request.reference !== row.request.reference && {
+      ...(hasInvoice && { to: row.request.to }),
+      ...((hasInvoice || request.reference !== row.request.reference) && {
         reference: row.request.reference ?? '',
       }),
     }

@@ -5,12 +5,12 @@
 import { existsSync, rmSync } from 'node:fs'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import { fail } from '../errors.ts'
-import { exchangeFoldersOf, Journal } from './journal.ts'
+import { exchangeFoldersOf, Journal, STAMP } from './journal.ts'
 
 const ALL = { gt: '', lt: '\u{10FFFF}' }
 const WRITTEN_AT_ONCE = 2000
 /** They describe the files of a journal, and not its content. */
-const OWN_KEYS: ReadonlySet<string> = new Set(['format', 'original'])
+const OWN_KEYS: ReadonlySet<string> = new Set(['format', 'original', STAMP])
 
 const remove = (folder: string): void => rmSync(folder, { recursive: true, force: true })
 

@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isBcosError, messageOf, recordOf } from '@bcos-ts/common'
+import { isBcosError, messageOf, monotonicClock, recordOf } from '@bcos-ts/common'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import { NewerDataError } from '@bcos-ts/protocol'
 import { type MemberCipher, unlockFor } from '@bcos-ts/shell/internal/secrets'
@@ -13,8 +13,15 @@ import { ClassicLevel } from 'classic-level'
 import { fail, ServiceError } from '../errors.ts'
 import { makePrivateFolder, stampOf } from './files.ts'
 import { encryptedForm, type JournalForm, PLAIN } from './journal-form.ts'
+import { readStamp, renewStamp } from './journal-stamp.ts'
 
 const KEYS_AT_ONCE = 1000
+/** The stamp of the folder, and the id of the copy that has it. */
+export const STAMP = 'stamp'
+/** A write renews the stamp if that is older. */
+const STAMP_MS = 1000
+// oxlint-disable-next-line no-restricted-properties -- it only limits how often a file is created
+const nowMs = (): number => monotonicClock.nowMs()
 /** A release raises it in the same write as the first record that its predecessors would misread. Without the key `format`, it is 1. */
 const FORMAT = 2
 /** Only an encrypted journal has this key. Its value is the id of the data key. */
@@ -47,6 +54,8 @@ export class Journal {
   #waiting = new Map<string, string | undefined>()
   #writing = new Map<string, string | undefined>()
   #copyId: string | undefined
+  readonly #lockId: string
+  #stampedAtMs = -Infinity
   #last: Promise<void> = Promise.resolve()
 
   private constructor(
@@ -59,11 +68,13 @@ export class Journal {
     this.#files = files
     this.#form = form
     this.#onFailure = onFailure
-    // LevelDB never writes this file, so only a copy or a new journal changes these values.
+    // LevelDB never writes this file, so only a copy, a new journal or a change of metadata changes these values.
     const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
     this.#lockStamp = stampOf(join(db.location, 'LOCK'))
-    const id = `${ino}-${ctimeNs}`
-    this.#copyId = this.get('original') === id ? undefined : id
+    this.#lockId = `${ino}-${ctimeNs}`
+    const { stamp = '', copyId } = JSON.parse(this.get(STAMP) ?? '{}')
+    const isSame = stamp === readStamp(db.location)
+    if (this.get('original') !== this.#lockId) this.#copyId = isSame ? copyId : this.#lockId
   }
 
   /** `undefined` for the first journal of a service. Any other one is new or a copy, and may lack what was signed before. */
@@ -82,9 +93,9 @@ export class Journal {
 
   /** For a service that has never signed. */
   markAsOriginal(): Promise<void> {
-    const id = this.#copyId
+    const isCopy = this.#copyId !== undefined
     this.#copyId = undefined
-    return this.write(id === undefined ? [] : [['original', id]])
+    return this.write(isCopy ? this.#identity() : [])
   }
 
   /**
@@ -174,6 +185,9 @@ export class Journal {
   }
 
   async close(): Promise<void> {
+    // A copy from within the last second must not have the final stamp. A journal that was only read stays unchanged.
+    const isWritten = this.#stampedAtMs > -Infinity && this.#db.status === 'open'
+    if (isWritten && this.isInPlace) void this.write(this.#identity())
     await this.#last.catch(() => {})
     this.#files.stop()
     await this.#db.close()
@@ -191,8 +205,18 @@ export class Journal {
     })
   }
 
+  /** The records by which the next start knows this journal. Releases up to 0.4.0 read only `original`. */
+  #identity(): readonly Change[] {
+    const copyId = this.#copyId
+    this.#stampedAtMs = nowMs()
+    const stamp: Change = [STAMP, JSON.stringify({ stamp: renewStamp(this.#db.location), copyId })]
+    return copyId === undefined ? [stamp, ['original', this.#lockId]] : [stamp]
+  }
+
   async #flush(): Promise<void> {
     await new Promise(setImmediate)
+    if (nowMs() - this.#stampedAtMs >= STAMP_MS && this.isInPlace)
+      for (const [key, value] of this.#identity()) this.#waiting.set(key, value)
     this.#writing = this.#waiting
     this.#waiting = new Map()
     try {

@@ -1,10 +1,15 @@
 /**
- * Payments that name an open invoice of the member.
+ * Payments that name an invoice of the member.
  * @module
  */
-import type { Payment as ShownPayment, Problem } from '@bcos-ts/service/internal'
-import { LIMIT } from '../model.ts'
-import { demand, listOf, perform } from '../orders.ts'
+import type {
+  ListBatch,
+  ListCheck,
+  Payment as ShownPayment,
+  Problem,
+} from '@bcos-ts/service/internal'
+import { type Order, LIMIT } from '../model.ts'
+import { approve, demand, listOf, perform, request } from '../orders.ts'
 import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 import { end, expectListed, invoices, offerAndAccept, send } from './invoices.ts'
@@ -25,7 +30,57 @@ async function expectRefusal(
   return problem
 }
 
+const PLACES = ['field', 'reference', 'column', 'furtherColumn'] as const
+
+/** Two honest people pay a list of one row, unless the service stops them. */
+async function tryRow(world: World, order: Order, header: string, cells: string): Promise<void> {
+  const { office, model } = world
+  const { amount, asset } = order.payment!
+  const text = `Payee,Amount,Currency,${header}\nrival,${amount},${asset.name},${cells}`
+  const query = `name=${order.key}.csv&batch=${order.key}`
+  const { digest } = (await office.ask<ListCheck>('ann', `business/list-checks?${query}`, text))
+    .body
+  if (digest === undefined) return
+  for (const one of ['ann', 'bo'] as const) model.support(order, one)
+  const { body } = await office.ask<ListBatch>('ann', `business/list-batches?${query}`, text)
+  if (body.approvalId !== undefined)
+    await office.ask('bo', `business/operations/${body.approvalId}/approval`, {})
+  const batch = () => office.must<ListBatch>(`business/list-batches/${body.id}`)
+  await within(60, async () => (await batch()).outcome !== 'unknown')
+}
+
 export const DEBTS: Moves = {
+  /** A payment run names an invoice in any state, with more than is open of it. Nobody insists. */
+  payTooMuch: move({
+    needs: ['bill', 'endInvoice', 'payInParts'],
+    weights: { orders: 2, losses: 2 },
+    draw: (random) => ({ which: drawRecent(random), place: random.pick(PLACES) }),
+    async take(world, { which, place }) {
+      const { model } = world
+      const owed = (await invoices(world)).filter(
+        ({ number, debtor }) => debtor.isOwn && model.debts.has(number),
+      )
+      const { number: debt, invoiceNumber = '' } = recent(owed, which) ?? skip()
+      const { asset } = model.debts.get(debt)!
+      const amount = model.unique(2 * LIMIT)
+      const reference = place === 'reference' ? `Run, ${invoiceNumber}` : 'Cables'
+      const payment = { asset, from: 'home', to: 'rival', amount, reference }
+      const body = { to: 'rival', amount: String(amount), asset: asset.name, reference }
+      const named = place === 'field' ? { ...body, invoiceNumber } : body
+      if (place === 'column' || place === 'furtherColumn') {
+        const header = place === 'column' ? 'Memo,Invoice No' : 'Memo,Belegnummer'
+        const row = model.order('ann', { payment, debt })
+        return tryRow(world, row, header, `${reference},${invoiceNumber}`)
+      }
+      const order = model.order('ann', { payment, debt, request: ['payments', named] })
+      await request(world, order, 'ann')
+      if (order.shown !== undefined) await approve(world, order, 'bo')
+      // The staff does not repeat an order that an invoice has stopped.
+      order.isSent = order.isReported === true
+      return undefined
+    },
+  }),
+
   /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment confirms and repays it. */
   prepay: move({
     weights: { orders: 1, losses: 1 },
@@ -76,11 +131,12 @@ export const DEBTS: Moves = {
       await demand(world, 'pay an instalment', {
         payment: { asset, from: 'home', to: 'rival', amount, reference },
         request: ['payments', { ...body, amount: String(amount), keepsInvoiceOpen: true }],
+        debt: receivable,
       })
       await expectRefusal(world, 'repayments', { receivable }, 'other payments name')
       if (asset.token !== undefined) return end(world, invoice, true)
 
-      await offerAndAccept(world, receivable, true, model.unique(LIMIT))
+      await offerAndAccept(world, receivable, true, model.unique(LIMIT / 2))
       model.endedInvoices.add(receivable)
       const isNamed = async () =>
         (await listOf<ShownPayment>(world, 'business/payments')).some(

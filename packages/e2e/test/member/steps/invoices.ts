@@ -62,6 +62,7 @@ export async function offerAndAccept(
   await demand(world, 'make an offer', {
     payment: { asset, from: 'home', to: 'rival', amount },
     request: ['offers', body],
+    ...(isRepayment && { debt: receivable }),
   })
   await world.rival.must(`offer accept ${receivable} ${amount} hkd -g business`, TRIES)
 }
@@ -71,7 +72,11 @@ async function repay(world: World, invoice: Receivable): Promise<void> {
   if (!invoice.hasTerms) return offerAndAccept(world, receivable, true)
   const payment: Payment = { ...model.debts.get(receivable)!, from: debtor.name, to: owner.name }
   if (debtor.isOwn)
-    return demand(world, 'repay an invoice', { payment, request: ['repayments', { receivable }] })
+    return demand(world, 'repay an invoice', {
+      payment,
+      request: ['repayments', { receivable }],
+      debt: receivable,
+    })
   await rival.must(`invoice repay ${receivable} -g business`, TRIES)
   model.order('rival', { payment }).isReported = true
   return undefined

@@ -18,6 +18,7 @@ import {
   typedUnits,
 } from '../../business/typed-amount.ts'
 import { digestOf } from '../../digest.ts'
+import { hasLostDigits } from '../../invoices/numbers.ts'
 import { partyName } from '../../text.ts'
 import { comparable, isLasting, type RowContent } from '../keys.ts'
 import type { Refuse } from './columns.ts'
@@ -30,6 +31,8 @@ const REFERENCE_MAX = 200
 const REMARKS_MAX = 1000
 const ASSETS_MAX = 100
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
+/** These marks strike the character before them through. */
+const STRIKE = /[\u0335\u0336]/
 
 /** What the reader asks about the group. */
 export interface GroupNames {
@@ -155,7 +158,7 @@ function paymentOf(
     asset,
     units,
     serial: serialOf(row, file.serials, refuse),
-    invoice: row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX),
+    invoice: invoiceOf(row, refuse),
     period: digestOfCells([...row.occasion, file.title]),
     details: digestOfCells(row.details) || undefined,
     remarks: row.others
@@ -322,11 +325,21 @@ function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): stri
   return serial
 }
 
+/** A damaged number would make the row a prepayment, and its invoice would be paid again. */
+function invoiceOf(row: FileRow, refuse: Refuse): string {
+  const invoice = row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX)
+  if (hasLostDigits(invoice))
+    refuse(`the invoice number "${invoice}" has lost its digits; give its cell the format Text`)
+  if (STRIKE.test(invoice))
+    refuse('the cell of its invoice is partly struck through; remove the struck text')
+  return invoice
+}
+
 /** A reference that a spreadsheet has damaged would make a paid row look like a new one. */
 function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
   const reference = row.reference.replaceAll(/\s+/g, ' ')
   if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)
-  if (LOST_DIGITS.test(reference))
+  if (hasLostDigits(reference))
     refuse(`the reference "${reference}" has lost its digits; give its cell the format Text`)
   if (reference.includes('?'))
     refuse(

@@ -18,6 +18,8 @@ const OPEN_AND_SAVE = 'open the file in a spreadsheet, recalculate it, and save 
 const OUTDATED: CellFacts = {
   fault: `has a formula whose result the file marks as outdated; ${OPEN_AND_SAVE}`,
 }
+const STRUCK: CellFacts = { fault: 'is struck through; remove the row, or that format' }
+const PARTLY_STRUCK: CellFacts = { fault: 'is partly struck through; remove the struck text' }
 const TAG_REST = String.raw`(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`
 const ENTITIES: Readonly<Record<string, string>> = {
   quot: '"',
@@ -96,6 +98,10 @@ function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
   )
 }
 
+/** Takes a font, or a text whose runs have their own fonts. */
+const hasStrike = (xml: string): boolean =>
+  xml.includes('strike') && [...elementsOf(xml, 'strike')].some(([{ val = '1' }]) => isOn(val))
+
 function stylesOf(xml: string): readonly CellFacts[] {
   const formats = new Map<unknown, string | undefined>([
     ['9', '0%'],
@@ -103,12 +109,10 @@ function stylesOf(xml: string): readonly CellFacts[] {
   ])
   for (const [{ numFmtId, formatCode }] of childrenOf(xml, 'numFmts', 'numFmt'))
     formats.set(numFmtId, formatCode)
-  const struck = childrenOf(xml, 'fonts', 'font').map(([, font]) =>
-    [...elementsOf(font, 'strike')].some(([{ val = '1' }]) => isOn(val)),
-  )
+  const struck = childrenOf(xml, 'fonts', 'font').map(([, font]) => hasStrike(font))
   return childrenOf(xml, 'cellXfs', 'xf').map(([{ numFmtId, fontId }]) => ({
     format: formats.get(numFmtId),
-    fault: struck[Number(fontId)] ? 'is struck through; remove the row, or that format' : undefined,
+    fault: struck[Number(fontId)] ? STRUCK.fault : undefined,
   }))
 }
 
@@ -209,6 +213,22 @@ function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
   }
 }
 
+/** The library joins all runs of a text, so a struck 900 before 850 would be read as 900850. */
+function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
+  const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
+  const target = links.find(([link]) => link['Type']?.endsWith('/sharedStrings'))?.[0]['Target']
+  const shared = textOf(parts, posix.resolve('/xl', target ?? 'sharedStrings.xml').slice(1))
+  if (!shared.includes('strike') && !xml.includes('strike')) return
+  const isStruck = Array.from(elementsOf(shared, 'si'), ([, text]) => hasStrike(text))
+  for (const [{ r: address, t: type }, content] of elementsOf(xml, 'c')) {
+    const [[, value] = []] = elementsOf(content, 'v')
+    if (!(type === 's' ? isStruck[Number(value)] : hasStrike(content))) continue
+    const [line, column] = placeOf(address)
+    const { facts = [] } = looks.get(line) ?? {}
+    facts[column] = PARTLY_STRUCK
+  }
+}
+
 function markHiddenColumns(xml: string, looks: Looks): void {
   const isHidden = Array.from({ length: COLUMNS_MAX }, () => false)
   for (const [{ min, max, hidden, width }] of elementsOf(xml, 'col'))
@@ -271,6 +291,7 @@ async function sheetOf(
   const xml = withAddresses(textOf(parts, path))
   const looks = looksOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
   if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, looks, refuse)
+  markStruckRuns(xml, parts, looks)
   markHiddenColumns(xml, looks)
   markMergedRows(xml, looks, refuse)
   // The library gets only the parts that were checked above.

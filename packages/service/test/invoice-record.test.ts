@@ -1,0 +1,340 @@
+// @module-tag system
+/** The record of an invoice as a table: its state, the place of its number, the amount, and a change while a request waits. */
+import { rmSync } from 'node:fs'
+import { memberPath } from '@bcos-ts/shell/internal'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { problemOf } from '../src/errors.ts'
+import { type Problem, type Requests, ServiceClient } from '../src/internal.ts'
+import { type ChainInvoices, chainInvoices } from './chain-invoices.ts'
+import { GROUP as group, type Members, startMembers } from './members.ts'
+import { quickTime, write } from './support.ts'
+
+let members: Members
+let chain: ChainInvoices
+let [bank, buyer, seller] = [] as ServiceClient[] as [ServiceClient, ServiceClient, ServiceClient]
+let token = ''
+let count = 0
+
+const open = (name: string) => members.open(name, { parts: { time: quickTime } })
+
+beforeAll(async () => {
+  members = await startMembers(['bank', 'buyer', 'seller'])
+  ;[bank, buyer, seller] = [open('bank'), open('buyer'), open('seller')]
+  for (const one of [bank, buyer, seller]) await write(one, 'openAccount', { name: 'main' })
+  for (const name of ['cny', 'eur']) {
+    const asset = { name, decimals: 0, isPublic: name === 'eur' }
+    token = (await write(bank, 'createAsset', asset)).result!.address!
+    for (const one of [bank, buyer, seller])
+      await write(one, 'openAccount', { name: 'main', asset: name })
+    await write(bank, 'issue', { asset: name, amount: '100000000', to: 'buyer' })
+  }
+  chain = await chainInvoices(members)
+})
+afterAll(async () => {
+  await chain.close()
+  await members.stop()
+})
+
+interface Invoice {
+  readonly number: string
+  readonly amount: number
+  readonly asset: string
+  receivable: number
+}
+
+/** No two invoices have the same amount. */
+const newInvoice = (asset = 'eur'): Invoice => ({
+  number: `INV-${7000 + ++count}`,
+  amount: 1000 + 7 * count,
+  asset,
+  receivable: 0,
+})
+const shown = ({ receivable }: Invoice) => buyer.call('getReceivable', { group, receivable })
+const payment = ({ amount, asset }: Invoice, more: Partial<Requests['pay']>) => ({
+  to: 'seller',
+  amount: String(amount),
+  asset,
+  ...more,
+})
+const payByField = (invoice: Invoice, more: Partial<Requests['pay']> = {}) =>
+  write(buyer, 'pay', payment(invoice, { invoiceNumber: invoice.number, ...more }))
+
+async function arrive(invoice: Invoice, how: 'confirmed' | 'unconfirmed' = 'confirmed') {
+  const asset = invoice.asset === 'eur' ? token : 'hidden:cny'
+  invoice.receivable = await chain[how](invoice.number, BigInt(invoice.amount), asset)
+  await shown(invoice)
+}
+
+const CHANGES = {
+  absent: [],
+  prepaid: [(invoice) => payByField(invoice)],
+  unconfirmed: [(invoice) => arrive(invoice, 'unconfirmed')],
+  open: [(invoice) => arrive(invoice)],
+  partlyPaid: [(invoice) => arrive(invoice), (invoice) => payByField(invoice, { amount: '400' })],
+  sold: [(invoice) => arrive(invoice), ({ receivable }) => chain.sell(receivable), shown],
+  repaid: [
+    (invoice) => arrive(invoice),
+    ({ receivable }) => write(buyer, 'repayReceivable', { receivable }),
+  ],
+  rejected: [
+    (invoice) => arrive(invoice, 'unconfirmed'),
+    ({ receivable }) => write(buyer, 'rejectReceivable', { receivable }),
+  ],
+  cancelled: [
+    (invoice) => arrive(invoice),
+    ({ number }) => buyer.call('checkList', upload(`to,amount,invoice\nseller,1,${number}`)),
+    ({ receivable }) => write(seller, 'cancelReceivable', { receivable }),
+  ],
+  endedByRest: [
+    (invoice) => arrive(invoice),
+    async ({ receivable }) => {
+      const rest = { receivable, amount: '900', asset: 'cny', isRepayment: true }
+      await write(buyer, 'makeOffer', rest)
+      await write(seller, 'acceptOffer', rest)
+    },
+  ],
+} satisfies Record<string, readonly ((invoice: Invoice) => Promise<unknown>)[]>
+type State = keyof typeof CHANGES
+
+async function invoiceThatIs(state: State): Promise<Invoice> {
+  const invoice = newInvoice(state === 'endedByRest' ? 'cny' : 'eur')
+  for (const change of CHANGES[state]) await change(invoice)
+  return invoice
+}
+
+/** Each file has a serial number, so the comparison of lists takes its rows for new ones. */
+const upload = (text: string, asset = 'eur') => ({
+  group,
+  name: `list ${++count}`,
+  batch: `list ${count}`,
+  asset,
+  content: btoa(text),
+})
+
+const LISTS = {
+  column: (number: string) => [
+    'reference,Invoice No',
+    `Steel ${'abcdefghij'[count % 10]},${number}`,
+  ],
+  furtherColumn: (number: string) => ['Belegnummer', number],
+}
+type Place = 'field' | 'reference' | keyof typeof LISTS
+
+const reasonOf = ({ invoice, message }: Pick<Problem, 'invoice' | 'message'>) =>
+  invoice?.reason ?? message
+
+/** Starts a payment. The result waits for its end, and gives the reason of a stop. */
+async function begin(by: ServiceClient, invoice: Invoice, place: Place, amount: number) {
+  const { number, asset } = invoice
+  const key = `table-${++count}`
+  if (place === 'field' || place === 'reference') {
+    const named = place === 'field' ? { invoiceNumber: number } : { reference: `for ${number}` }
+    const request = payment({ ...invoice, amount }, named)
+    const end = () =>
+      write(by, 'pay', request, key).then(
+        () => undefined,
+        (error: unknown) => reasonOf(problemOf(error)),
+      )
+    return { end, stop: await end() }
+  }
+  const [header, cells] = LISTS[place](number)
+  const file = upload(
+    `to,amount,serial,${header}\nseller,${amount},${900_000 + count},${cells}`,
+    asset,
+  )
+  const { refusals, stop } = await by.call('checkList', file)
+  // The comparison of lists comes first, and also knows a recent single payment.
+  const refusal = refusals[0]
+    ? reasonOf(refusals[0])
+    : stop?.reason.replace('paidElsewhere', 'repeated')
+  if (refusal !== undefined) return { end: async () => refusal, stop: refusal }
+  const { id, state } = await by.call('payList', file, { key })
+  const end = async () => {
+    await expect
+      .poll(() => by.call('getBatch', { group, id }))
+      .not.toHaveProperty('outcome', 'unknown')
+    const [row] = (await by.call('listBatchRows', { group, id })).items
+    return row?.problem && reasonOf(row.problem)
+  }
+  return { end, stop: state === 'awaitingApproval' ? undefined : await end() }
+}
+
+const balanceOf = async (one: ServiceClient, asset: string) =>
+  Number((await one.call('listBalances', { group, asset })).items[0]?.amount)
+
+/** Who has got the amount and whether that has ended the invoice, or the reason of the stop. */
+async function outcomeOf(invoice: Invoice, amount: number, pay: () => Promise<string | undefined>) {
+  const balances = () => Promise.all([seller, bank].map((one) => balanceOf(one, invoice.asset)))
+  const before = await balances()
+  const stop = await pay()
+  const changes = (await balances()).map((now, at) => now - before[at]!)
+  expect(changes.toSorted((a, b) => a - b)).toEqual([0, stop === undefined ? amount : 0])
+  if (stop !== undefined) return stop
+  const hasEnded = invoice.receivable > 0 && (await shown(invoice)).state === 'repaid'
+  return `${changes[0] === 0 ? 'bank' : 'seller'}${hasEnded ? ', ends' : ''}`
+}
+
+const ENDED = ['ended', 'ended', 'ended']
+const STOPS = ['reference', 'reference', 'reference']
+const PAYS = ['seller', 'seller', 'seller']
+
+/** For a part, the whole amount, and more. */
+const TABLE: readonly (readonly [State, byField: string[], byText: string[]])[] = [
+  ['absent', PAYS, PAYS],
+  ['prepaid', ['seller', 'repeated', 'seller'], ['seller', 'repeated', 'seller']],
+  ['unconfirmed', ['seller', 'unconfirmed', 'overpaid'], STOPS],
+  ['open', ['seller', 'seller, ends', 'overpaid'], STOPS],
+  ['partlyPaid', ['seller', 'overpaid', 'overpaid'], STOPS],
+  ['sold', ['bank', 'bank, ends', 'overpaid'], STOPS],
+  ['repaid', ENDED, STOPS],
+  ['rejected', ENDED, STOPS],
+  ['cancelled', ENDED, STOPS],
+  ['endedByRest', ENDED, STOPS],
+]
+
+describe.each(TABLE)('an invoice that is %s', (state, byField, byText) => {
+  let unchanged: Invoice | undefined
+  it.each([
+    ['field', byField],
+    ['column', byField],
+    ['reference', byText],
+    ['furtherColumn', byText],
+  ] as const)('with its number in the %s', async (place, expected) => {
+    const outcomes: string[] = []
+    for (const extra of [-500, 0, 3]) {
+      const invoice = (unchanged ??= await invoiceThatIs(state))
+      const amount = invoice.amount + extra
+      const pay = async () => (await begin(buyer, invoice, place, amount)).stop
+      outcomes.push(await outcomeOf(invoice, amount, pay))
+      if (/^(?:seller|bank)/.test(outcomes.at(-1)!)) unchanged = undefined
+    }
+    expect(outcomes).toEqual(expected)
+  })
+})
+
+describe('the record', () => {
+  it('adds prepayments and instalments up, and lets only an explicit choice overpay', async () => {
+    const invoice = newInvoice()
+    await payByField(invoice, { amount: '100' })
+    await write(buyer, 'pay', payment(invoice, { amount: '5', reference: invoice.number }))
+    await arrive(invoice)
+    await payByField(invoice, { amount: '200', invoiceNumber: invoice.number.toLowerCase() })
+    const openAmount = String(invoice.amount - 300)
+    const sums = { paidAmount: '300', waitingAmount: '0', mentionedAmount: '5', openAmount }
+    expect(await shown(invoice)).toMatchObject(sums)
+    const rest = { amount: openAmount, keepsInvoiceOpen: true }
+    await expect(payByField(invoice, rest)).rejects.toThrow('may be paid already')
+    await payByField(invoice, { amount: openAmount, allowsOverpayment: true })
+    expect(await shown(invoice)).toMatchObject({ openAmount: '0', state: 'confirmed' })
+  })
+
+  it('lets no two payments at once exceed the amount', async () => {
+    for (const asset of ['eur', 'cny']) {
+      const invoice = newInvoice(asset)
+      await arrive(invoice)
+      const amounts = [1, 2, 3, 4].map((less) => String(invoice.amount - less))
+      await Promise.allSettled(amounts.map((amount) => payByField(invoice, { amount })))
+      expect(Number((await shown(invoice)).paidAmount)).toBeLessThan(invoice.amount)
+    }
+  })
+
+  it('adds up the rows of one file, and the open offer of a rest', async () => {
+    const invoice = newInvoice('cny')
+    await arrive(invoice)
+    const rows = [600, 300, invoice.amount - 899].map(
+      (amount) => `seller,${amount},${invoice.number}`,
+    )
+    const file = upload(['to,amount,invoice', ...rows].join('\n'), 'cny')
+    expect((await buyer.call('checkList', file)).refusals).toMatchObject([{ line: 4 }])
+    await payByField(invoice, { amount: '600' })
+    const rest = { receivable: invoice.receivable, asset: 'cny', isRepayment: true }
+    await expect(
+      write(buyer, 'makeOffer', { ...rest, amount: String(invoice.amount - 599) }),
+    ).rejects.toThrow('--overpay')
+    await write(buyer, 'makeOffer', { ...rest, amount: String(invoice.amount - 600) })
+    await expect(payByField(invoice, { amount: '1' })).rejects.toThrow('more than the open 0 cny')
+  })
+
+  it('pays the seller of a sold invoice by no option that keeps an invoice open', async () => {
+    const invoice = await invoiceThatIs('sold')
+    const part = { amount: '400', reference: invoice.number, keepsInvoiceOpen: true }
+    await expect(write(buyer, 'pay', payment(invoice, part))).rejects.toThrow('bank owns now')
+    expect((await payByField(invoice, part)).terms.to).toBe('bank')
+    expect((await payByField(invoice, { amount: '9', to: 'bank' })).terms.creditor).toBe('seller')
+  })
+
+  it('comes back from the chain after the loss of the journal', async () => {
+    const states = ['prepaid', 'partlyPaid', 'repaid', 'rejected', 'endedByRest'] as const
+    const invoices: Invoice[] = []
+    for (const state of states) invoices.push(await invoiceThatIs(state))
+    await buyer.gateway.close()
+    rmSync(memberPath(members.initOf('buyer').folder, 'journal'), { recursive: true })
+    buyer = open('buyer')
+    const stops = []
+    for (const one of invoices) stops.push((await begin(buyer, one, 'field', one.amount)).stop)
+    expect(stops).toEqual(['repeated', 'overpaid', 'ended', 'ended', 'ended'])
+  })
+})
+
+describe('a request that waits for approval', () => {
+  const people = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
+  const known = { knownActors: people }
+  const as = (at: number) => new ServiceClient(buyer.gateway, people[at]!)
+
+  async function approveAll(): Promise<void> {
+    for (const { id } of (await buyer.call('listOperations', { group, unfinished: true })).items)
+      await as(1)
+        .call('approveOperation', { group, id }, { key: id, ...known })
+        .catch(problemOf)
+  }
+
+  beforeAll(async () => {
+    const rule = { group, people: ['ann', 'bo'], limits: [] }
+    await as(0).call('setApprovalRule', rule, { key: 'rule', ...known })
+  })
+
+  const sell = ({ receivable }: Invoice) => chain.sell(receivable)
+  const MEANWHILE = {
+    arrives: (invoice: Invoice) => arrive(invoice),
+    'arrives and is sold': (invoice: Invoice) => arrive(invoice).then(() => sell(invoice)),
+    'is sold': sell,
+    'is cancelled': ({ receivable }: Invoice) => write(seller, 'cancelReceivable', { receivable }),
+  }
+
+  it.each([
+    ['absent', 'arrives', 'field', -500, 'seller'],
+    ['absent', 'arrives', 'column', -500, 'seller'],
+    ['absent', 'arrives', 'field', 0, 'arrived'],
+    ['absent', 'arrives', 'column', 0, 'seller, ends'],
+    ['absent', 'arrives', 'column', 3, 'overpaid'],
+    ['absent', 'arrives', 'reference', -500, 'reference'],
+    ['absent', 'arrives and is sold', 'field', -500, 'ownerChanged'],
+    ['absent', 'arrives and is sold', 'column', 0, 'ownerChanged'],
+    ['open', 'is sold', 'field', -500, 'ownerChanged'],
+    ['open', 'is sold', 'column', -500, 'ownerChanged'],
+    ['open', 'is sold', 'field', 0, 'bank, ends'],
+    ['open', 'is sold', 'column', 0, 'bank, ends'],
+    ['open', 'is cancelled', 'field', 0, 'ended'],
+    ['open', 'is cancelled', 'column', -500, 'ended'],
+  ] as const)('for an %s invoice that %s, by %s with %i more: %s', async (...row) => {
+    const [state, change, place, extra, expected] = row
+    const invoice = await invoiceThatIs(state)
+    const amount = invoice.amount + extra
+    const { stop, end } = await begin(as(0), invoice, place, amount)
+    expect(stop).toBeUndefined()
+    await MEANWHILE[change](invoice)
+    expect(await outcomeOf(invoice, amount, () => approveAll().then(end))).toBe(expected)
+  })
+
+  it.each(['field', 'column'] as const)(
+    'stops a repayment, if it has the number in the %s',
+    async (place) => {
+      const invoice = newInvoice()
+      await begin(as(0), invoice, place, 400)
+      await arrive(invoice)
+      expect(await shown(invoice)).toMatchObject({ waitingAmount: '400' })
+      const { receivable } = invoice
+      await expect(write(as(0), 'repayReceivable', { receivable })).rejects.toThrow('(unfinished)')
+    },
+  )
+})
