@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 import { expect, it } from 'vitest'
 import { createTestMember } from '../../shell/test/encrypted-member.ts'
+import { InvoiceIndex } from '../src/operations/invoice-index.ts'
 import { encryptJournal } from '../src/store/encrypt-journal.ts'
 import { below, Journal } from '../src/store/journal.ts'
 
@@ -46,6 +47,19 @@ async function plainJournal(): Promise<string> {
 }
 
 const encrypt = (path: string): Promise<void> => encryptJournal(path, () => {})
+
+it('shows no number or amount of an invoice in its keys', async () => {
+  const path = await plainJournal()
+  await encrypt(path)
+  await using(path, async (journal) => {
+    const index = new InvoiceIndex(journal, 1, () => undefined)
+    const terms = { to: 'supplier', invoiceNumber: 'QX-884422', amount: '991177', receivable: 3 }
+    for (const kind of ['pay', 'repayReceivable']) index.index({ id: 'ab', kind, terms })
+    await journal.write([])
+    expect(index.entriesAt('QX884422')).toEqual([[3, '991177']])
+  })
+  expect(Object.keys(await storedIn(path)).join()).not.toMatch(/884422|991177|supplier/)
+})
 
 it('answers as before, and shows no amount, reference or digest of one', async () => {
   const path = await plainJournal()

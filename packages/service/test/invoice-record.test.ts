@@ -255,6 +255,16 @@ describe('the record', () => {
     await expect(payByField(invoice, { amount: '1' })).rejects.toThrow('more than the open 0 cny')
   })
 
+  it('pays two equal rows for an invoice outside the chain, if their list insists', async () => {
+    const file = {
+      ...upload('to,amount,invoice\nseller,77,X-9\nseller,77,X-9'),
+      keepsInvoiceOpen: true,
+    }
+    const payList = () => buyer.call('payList', file, { key: 'twins' })
+    await expect.poll(payList).not.toHaveProperty('outcome', 'unknown')
+    expect(await payList()).toMatchObject({ counts: { paid: 2 } })
+  })
+
   it('pays the seller of a sold invoice by no option that keeps an invoice open', async () => {
     const invoice = await invoiceThatIs('sold')
     const part = { amount: '400', reference: invoice.number, keepsInvoiceOpen: true }

@@ -4,10 +4,11 @@
  * @module
  */
 import type { Terms } from '../api/types.ts'
-import type { ActionScope } from '../business/action.ts'
+import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { unitsOf } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
+import { fail } from '../errors.ts'
 import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
 import { type FreeText, matcherOf } from './number-index.ts'
 import { foldedNumber, isDistinctive, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
@@ -28,9 +29,9 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
   const choices = { keepsInvoiceOpen, allowsOverpayment }
   const number = namedNumberOf(payment) ?? ''
   if (foldedNumber(number) === '') return { ...choices, ...(await checkTexts(scope, payment)) }
-  const known =
-    payment.receivable === undefined ? undefined : await findDebt(scope, payment.receivable)
-  const record = await (known ? recordOf(scope, known) : findRecord(scope, creditor, number))
+  const record = await (payment.receivable === undefined
+    ? findRecord(scope, creditor, number)
+    : recordOf(scope, await knownDebt(scope, payment.receivable)))
   if (record.invoice !== undefined)
     return { ...choices, ...(await checkForInvoice(scope, payment, record, record.invoice)) }
   const kept = await checkTexts(scope, payment)
@@ -45,9 +46,19 @@ export async function assertStillPayable(scope: ActionScope, terms: Terms): Prom
   const owner = terms.endsInvoice === true ? undefined : terms.to
   const now = await checkPayment(scope, { ...terms, owner })
   if (now.endsInvoice !== true || terms.endsInvoice === true) return
-  const invoice = await findDebt(scope, now.receivable ?? 0)
-  if (invoice !== undefined) stop('arrived', await recordOf(scope, invoice))
+  stop('arrived', await recordOf(scope, await knownDebt(scope, now.receivable ?? 0)))
 }
+
+const knownDebt = async (scope: ActionScope, receivable: number): Promise<Debt> =>
+  (await findDebt(scope, receivable)) ??
+  fail('SERVICE_NOT_READY', `this member cannot read receivable ${receivable}`)
+
+const insists = ({ keepsInvoiceOpen, allowsOverpayment }: Terms): boolean =>
+  keepsInvoiceOpen === true || allowsOverpayment === true
+
+/** A caller who has insisted on a second equal payment wants the first one too, which may be signed later. */
+const repeats = (scope: ActionScope, payment: Terms, { terms }: InvoicePayment): boolean =>
+  terms.amount === payment.amount && !(scope.operation !== undefined && insists(terms))
 
 async function checkForInvoice(
   scope: ActionScope,
@@ -114,8 +125,8 @@ async function checkPrepayment(
   payment: CheckedPayment,
   record: InvoiceRecord,
 ): Promise<void> {
-  if (payment.keepsInvoiceOpen === true || payment.allowsOverpayment === true) return
-  const isEqual = ({ terms }: { readonly terms: Terms }): boolean => terms.amount === payment.amount
+  if (insists(payment)) return
+  const isEqual = (other: InvoicePayment): boolean => repeats(scope, payment, other)
   const [payments, mentions] = [record.payments.filter(isEqual), record.mentions.filter(isEqual)]
   if (payments.length + mentions.length > 0 && /\d/.test(record.invoiceNumber))
     stop('repeated', { ...record, payments, mentions }, 'keepsInvoiceOpen')
@@ -143,8 +154,7 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
       )
   }
   if (named.length > 0) return { keptInvoices: named.map(({ number }) => number) }
-  if (keepsInvoiceOpen !== true && allowsOverpayment !== true)
-    for (const text of texts) await assertNotPrepaid(scope, payment, text)
+  if (!insists(payment)) for (const text of texts) await assertNotPrepaid(scope, payment, text)
   return {}
 }
 
@@ -154,14 +164,14 @@ async function assertNotPrepaid(
   payment: CheckedPayment,
   { text, isWeak }: FreeText,
 ): Promise<void> {
-  const { to = '', amount } = payment
+  const { to = '' } = payment
   const { invoices } = scope.store
   if (invoices.lengthMax === 0) return
   const creditor = (await membersOf(scope))(to)
   for (const { folded, isClear } of numbersIn(text, invoices.lengthMax)) {
     const counts = isWeak === true ? isDistinctive(folded) : isClear
-    const equal = (counts ? invoices.paymentsNaming(creditor, folded) : []).find(
-      ({ terms }) => terms.amount === amount,
+    const equal = (counts ? invoices.paymentsNaming(creditor, folded) : []).find((other) =>
+      repeats(scope, payment, other),
     )
     if (equal === undefined) continue
     const record = await findRecord(scope, creditor, namedNumberOf(equal.terms) ?? '')

@@ -32,10 +32,6 @@ export interface InvoiceRecord {
   readonly mentions: readonly InvoicePayment[]
 }
 
-/** A member confirms each number of a creditor once, so a confirmed invoice comes before any copy of it. */
-const rankOf = ({ isConfirmed, ending }: Debt): number =>
-  2 * Number(!isConfirmed) + Number(ending !== undefined)
-
 /** `receiver` is the creditor, or the owner of a confirmed invoice. */
 export async function findRecord(
   scope: ActionScope,
@@ -43,6 +39,13 @@ export async function findRecord(
   invoiceNumber: string,
 ): Promise<InvoiceRecord> {
   const debts = await debtsWithNumber(scope, receiver, invoiceNumber)
+  const memberOf = await membersOf(scope)
+  // A member confirms each number of a creditor once, so a confirmed invoice comes before any copy of it.
+  // A creditor can give its invoice to any member. That member's own invoice comes before it.
+  const rankOf = ({ isConfirmed, ending, creditor }: Debt): number =>
+    4 * Number(!isConfirmed) +
+    2 * Number(ending !== undefined) +
+    Number(memberOf(creditor.address) !== memberOf(receiver))
   const [invoice, next] = debts.toSorted((a, b) => rankOf(a) - rankOf(b) || b.number - a.number)
   if (invoice === undefined) return collect(scope, receiver, invoiceNumber, undefined)
   const isRival =
@@ -78,7 +81,7 @@ async function collect(
   }
   if (invoice !== undefined) {
     add('mentions', await formerPaymentOf(scope, invoice))
-    for await (const order of ordersInto(scope, subject)) add(roleOf(order), order)
+    for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
   }
   if (scope.operation === undefined)
     for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
@@ -109,14 +112,19 @@ async function* candidatesOf(
   }
   for (const name of new Set([creditor, party]))
     yield* invoices.paymentsNaming(name, foldedNumber(invoiceNumber))
-  yield* invoices.paymentsMentioning(receiversOf(subject, await membersOf(scope)), invoiceNumber)
+  const receivers = receiversOf(subject, await membersOf(scope))
+  yield* invoices.paymentsMentioning([...receivers, party], invoiceNumber)
 }
 
 /** The transfers that this member has ordered in other groups, for the creditor in this group. */
-async function* ordersInto(scope: ActionScope, subject: Subject): AsyncGenerator<InvoicePayment> {
+async function* ordersInto(
+  scope: ActionScope,
+  subject: Subject,
+  party: string,
+): AsyncGenerator<InvoicePayment> {
   const { group } = scope
   if (linkAccountsOf(group, await group.parties.members()).length === 0) return
-  const receivers = receiversOf(subject, await membersOf(scope))
+  const receivers = [...receiversOf(subject, await membersOf(scope)), party]
   const { accounts } = await group.parties.self()
   for (const number of new Set(accounts.flatMap((one) => one.group ?? []))) {
     const other = number === group.number ? undefined : await scope.otherScope(String(number))

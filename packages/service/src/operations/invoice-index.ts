@@ -121,12 +121,12 @@ export class InvoiceIndex implements NumberStore {
     return this.#operationsIn(below(`kept/${this.#group}/${receivable}/`))
   }
 
-  /** The payments to these members, or to any address, whose texts may name this invoice. */
+  /** The payments to these members whose texts may name this invoice. An address among the receivers stands for all addresses. */
   async *paymentsMentioning(
     receivers: readonly string[],
     invoiceNumber: string,
   ): AsyncGenerator<OperationRecord> {
-    for (const receiver of new Set([...receivers.map(receiverKey), ''])) {
+    for (const receiver of new Set(receivers.map(receiverKey))) {
       const prefix = `mention/${this.#group}/${receiver} ${searchTermOf(invoiceNumber)}/`
       for await (const record of this.#operationsIn({ gt: prefix, lt: prefix + ONLY_OWN_NUMBER }))
         if (isOwnPayment(record)) yield record
