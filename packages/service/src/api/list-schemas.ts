@@ -161,6 +161,9 @@ export const ListCheck: z.ZodType<Api.ListCheck> = named(
     stop: ListStop.optional(),
     totals,
     notes: list(z.string()).describe('How the file was read.'),
+    header: list(z.string())
+      .describe('The cells of the header, or else of the fullest line at the top of the file.')
+      .optional(),
     needsApproval: z.boolean(),
     replacedRows: count('Rows of an earlier version that wait, and that this file cancels.'),
   }),

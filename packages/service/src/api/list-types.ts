@@ -102,6 +102,7 @@ export interface ListCheck extends Optional<{
   digest: string
   list: string
   resumes: string
+  header: readonly string[]
 }> {
   readonly rows: readonly ListRow[]
   readonly refusals: readonly (Optional<{ line: number; invoice: InvoiceStop }> & {

@@ -105,6 +105,7 @@ export async function checkList(
     stop,
     totals,
     notes: reading.notes,
+    header: reading.header,
     needsApproval:
       resumed === undefined ? allowed === undefined : resumed.state === 'awaitingApproval',
     replacedRows: replaced.reduce((sum, { record }) => sum + record.counts.notStarted, 0),
@@ -113,11 +114,12 @@ export async function checkList(
 }
 
 /** The answer for a file with wrong rows, which is not compared with the past. */
-export const refusedCheck = ({ payments, refusals, notes }: Reading): ListCheck => ({
+export const refusedCheck = ({ payments, refusals, notes, header }: Reading): ListCheck => ({
   rows: payments.map(shownRow),
   refusals,
   totals: [],
   notes,
+  header,
   needsApproval: false,
   replacedRows: 0,
 })

@@ -45,6 +45,8 @@ export interface ReadingOptions {
   readonly decimalMark?: DecimalMark | undefined
   /** A line that names a receiver is never taken for a total or a remark. */
   readonly isReceiver?: (text: string) => boolean
+  /** Gets the cells that tell the columns apart, also of a file that is then refused. */
+  readonly onHeader?: (cells: readonly string[]) => void
 }
 
 /** The texts of one payment. `damage` says why they cannot be trusted. */
@@ -124,11 +126,13 @@ function withoutSkipped(lines: readonly Line[], option: string | undefined): rea
 function findHeader(
   lines: readonly Line[],
   named: NamedColumns,
-  { isReceiver }: ReadingOptions,
+  { isReceiver, onHeader }: ReadingOptions,
   refuse: Refuse,
 ): number {
   const top = lines.slice(0, TITLES_MAX).map(({ cells }) => cells)
   const known = top.findIndex((cells) => isHeader(cells, named))
+  const filled = (cells: readonly string[]): number => cells.filter(Boolean).length
+  onHeader?.(top[known] ?? top.toSorted((a, b) => filled(b) - filled(a))[0] ?? [])
   if (known >= 0 || top.length === 0) return known
   const hasReceiver = (cells: readonly string[]): boolean => cells.some((one) => isReceiver?.(one))
   if (named.length > 0) {

@@ -29,6 +29,7 @@ const RECEIVERS_SHOWN = 20
 const REFERENCE_MAX = 200
 const REMARKS_MAX = 1000
 const ASSETS_MAX = 100
+const HEADER_CELLS_MAX = 99
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
 
 /** What the reader asks about the group. */
@@ -40,7 +41,7 @@ export interface GroupNames {
 }
 
 /** `payments` are the rows without a fault. */
-export interface Reading extends Pick<ListCheck, 'refusals' | 'notes'> {
+export interface Reading extends Pick<ListCheck, 'refusals' | 'notes' | 'header'> {
   readonly payments: readonly ListedPayment[]
 }
 
@@ -95,12 +96,17 @@ export async function readPayments(
   for (const { name, address } of parties)
     receivers.set(partyName(name), partyName(name)).set(address, partyName(name))
   const isReceiver = (text: string): boolean => receivers.has(partyName(text))
+  let header: Reading['header']
+  const onHeader = (cells: readonly string[]): void => {
+    header = cells.slice(0, HEADER_CELLS_MAX).map((cell) => cell.slice(0, REFERENCE_MAX))
+  }
+  const options = { ...request, isReceiver, onHeader }
   let list: ListFile
   try {
-    list = await openList(request.name, Buffer.from(content, 'base64'), { ...request, isReceiver })
+    list = await openList(request.name, Buffer.from(content, 'base64'), options)
   } catch (error) {
     const message = usageTextOf(error).replace(`${request.name}: `, '')
-    return { payments: [], refusals: [{ message }], notes: [] }
+    return { payments: [], refusals: [{ message }], notes: [], header }
   }
   const rows = list.rows.map((row) => ({
     ...row,
@@ -123,6 +129,7 @@ export async function readPayments(
     payments,
     refusals: problems.map(refusalOf),
     notes: list.notes,
+    header,
   }
 }
 
