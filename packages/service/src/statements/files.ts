@@ -3,6 +3,7 @@
  * @module
  */
 import { csvHead, csvLine } from '@bcos-ts/common'
+import { csvText } from '@bcos-ts/common/internal'
 import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
@@ -30,8 +31,6 @@ const COLUMNS = [
   'creditor',
   'invoice',
 ]
-/** A spreadsheet would drop the zeros of `007`, round a long number, or read `17-3` as a date. */
-const ALTERED = /^(?![1-9]\d{0,10}$)[\d\s.,:/eE%+-]+$/
 
 /** Reads a statement in parts, and joins them. */
 export async function wholeStatement(
@@ -89,11 +88,11 @@ function csvOf({
         ...shared,
         ...one,
         party: otherPartyOf(one),
-        reference: one.reference?.replace(ALTERED, "'$&"),
+        reference: csvText(one.reference),
         note: noteOf(one),
         receivable: one.invoice && String(one.invoice.receivable),
         creditor: one.invoice && partyText(one.invoice.creditor),
-        invoice: one.invoice?.invoiceNumber?.replace(ALTERED, "'$&"),
+        invoice: csvText(one.invoice?.invoiceNumber),
       }),
     ),
     balanceLine(end, 'closing balance', closing),
