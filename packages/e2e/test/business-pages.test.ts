@@ -13,11 +13,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
+import { confirmInvoices, payInParts, paySoldInvoice, prepay } from './business-pages/invoices.ts'
 import {
   cancelWorkbook,
-  confirmInvoices,
+  chooseColumns,
   Month,
-  payInParts,
   payList,
   readStatement,
   repeatList,
@@ -52,6 +52,10 @@ async function confirm(page: Page, outcome = 'Done.', button = 'Confirm'): Promi
 /** A form loads its assets after it has appeared, and cannot be sent before. This waits for them. */
 async function chooseCny(form: Locator): Promise<void> {
   await form.getByLabel('Asset').selectOption({ label: 'cny, issued by Harbour Bank' })
+}
+
+async function showAllInvoices(page: Page): Promise<void> {
+  await panel(page, 'Invoices').getByLabel('Show').selectOption('All of the group, also to buy')
 }
 
 async function enterPayment(page: Page, amount: string): Promise<void> {
@@ -239,16 +243,14 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       await confirm(supplier)
 
       const buyer = await logIn('buyer', 'zhao')
-      await press(panel(buyer, 'Our open invoices'), name)
+      await press(panel(buyer, 'Invoices'), name)
       await sees(dialog(buyer), '1,200 battery packs')
       const saving = buyer.waitForEvent('download')
       await dialog(buyer).getByRole('link', { name: 'Save the file' }).click()
       expect((await saving).suggestedFilename()).toBe(name)
       expect(readFileSync(await (await saving).path(), 'utf8')).toBe(INVOICE)
       await press(dialog(buyer), 'Close')
-      await panel(buyer, 'Our open invoices')
-        .getByLabel('Show')
-        .selectOption('Awaiting our confirmation')
+      await panel(buyer, 'Invoices').getByLabel('Show').selectOption('Awaiting our confirmation')
       await press(buyer, 'Confirm the debt')
       await sees(dialog(buyer), /48,300,000.00\scny.*2026-07-16/)
       await check(buyer, 'web-debt')
@@ -257,13 +259,14 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     })
 
     it('buys the receivable with the approval of a second person', async () => {
+      await showAllInvoices(clerk)
       await press(clerk, 'Buy')
       await chooseCny(dialog(clerk))
       await dialog(clerk).getByLabel('Price').fill('47,318,642.57')
       await press(dialog(clerk), 'Continue')
       await sees(
         dialog(clerk),
-        /You pay47,318,642.57\scnyYou receivereceivable 1, which River Motors/,
+        /You pay47,318,642.57\scnyYou receiveinvoice 2026-0417, which River Motors/,
       )
       await check(clerk, 'web-buy')
       await confirm(clerk, 'It waits for a second person.')
@@ -272,9 +275,8 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
 
       const second = await logIn('bank', 'wu')
       await sees(panel(second, 'Waiting for a second person'), /Offer 47,318,642.57\scny to Delta/)
-      await sees(panel(second, 'Receivables'), 'invoice-2026-0417.txt')
       await sees(panel(second, 'Recent payments'), '125,000.50')
-      await check(second, 'web-clerk')
+      await check(second, 'web-approval')
       await press(second, 'Approve')
       await confirm(second, 'Done.', 'Approve')
       await second.close()
@@ -283,13 +285,13 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       await sees(supplier, 'Open offers to you: 1')
       await check(supplier, 'web-overview-offer')
       await supplier.getByRole('link', { name: 'Decide' }).click()
-      await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for receivable 1/)
+      await sees(supplier, /Harbour Bank offers 47,318,642.57\scny for invoice 2026-0417/)
       await check(supplier, 'web-offer')
       await press(supplier, 'Sell')
-      await sees(dialog(supplier), /You givereceivable 1.*You receive47,318,642.57\scny/)
+      await sees(dialog(supplier), /You giveinvoice 2026-0417.*You receive47,318,642.57\scny/)
       await confirm(supplier)
       await sees(panel(supplier, 'Balances'), '47,318,642.57 cny')
-      await sees(panel(clerk, 'Receivables'), 'River Motors owes Harbour Bank')
+      await sees(clerk.getByRole('table', { name: 'Invoices to collect' }), 'River Motors')
       await Promise.all([clerk.close(), supplier.close()])
     })
 
@@ -299,7 +301,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       await sees(page, /sold receivable 1.* for a hidden amount of cny/)
       await press(page, 'Unlock')
       await sees(page, sale)
-      await sees(panel(page, 'Receivables'), 'invoice-2026-0417.txt')
+      await sees(panel(page, 'Invoices'), 'invoice-2026-0417.txt')
       await check(page, 'web-auditor')
       await page.getByRole('row', { name: sale }).getByRole('link').first().click()
       await sees(page.locator('.headline'), sale)
@@ -375,14 +377,15 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       await machines.get('bank')?.do('pay', 'buyer', '900000', 'cny')
       const page = await logIn('buyer', 'zhao')
       await sees(panel(page, 'Balances'), '48,351,643.07 cny')
-      await sees(panel(page, 'Our open invoices'), 'you owe Harbour Bank')
+      await sees(page.getByRole('table', { name: 'Invoices to pay' }), 'Harbour Bank')
       await check(page, 'web-owed')
       await press(page, 'Repay')
       await press(dialog(page), 'Continue')
-      await sees(dialog(page), /You pay48,300,000.00\scny/)
+      await sees(dialog(page), /You pay48,300,000.00\scnyReceiverHarbour Bank/)
       await check(page, 'web-repay')
       await confirm(page)
-      await sees(panel(page, 'Receivables'), 'Repaid')
+      await showAllInvoices(page)
+      await sees(panel(page, 'Invoices'), 'Repaid')
       await follow(page, 'Overview')
       await sees(page, /repaid receivable 1.* to Harbour Bank/)
       await page.close()
@@ -402,22 +405,26 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
 
     beforeAll(async () => {
       await (treasury ??= setUpTreasury())
-      const [own, approver, creditor] = await Promise.all([
+      const [own, approver, creditor, financier] = await Promise.all([
         logIn('bank', 'chen'),
         logIn('bank', 'wu'),
         logIn('supplier', 'li'),
+        logIn('buyer', 'zhao'),
       ])
-      month = await Month.begin(language, { clerk: own, approver, creditor })
+      month = await Month.begin(language, { clerk: own, approver, creditor, financier })
     })
 
     afterAll(() => month.end())
 
     it('begins with the own open invoices', () => confirmInvoices(month))
     it('ends an invoice with an instalment and a smaller last amount', () => payInParts(month))
+    it('shows a prepayment at its invoice', () => prepay(month))
     it('pays a corrected list after one approval', () => payList(month))
+    it('takes the columns of a file from menus', () => chooseColumns(month))
     it('pays no row of that list again', () => repeatList(month))
     it('cancels the rows of a workbook', () => cancelWorkbook(month))
-    it('ends with a statement that names the invoices', () => readStatement(month))
+    it('has a statement that names the invoices', () => readStatement(month))
+    it('pays the buyer of a sold invoice', () => paySoldInvoice(month))
 
     it('has shown no error in any browser', () => {
       // The test has caused these refusals and losses itself.

@@ -3,7 +3,6 @@ import { Buffer } from 'node:buffer'
 import { expect, it } from 'vitest'
 import { type GroupNames, readPayments } from '../../service/src/lists/reading/payments.ts'
 import { listCauseText } from '../src/app/parts/lists/causes.ts'
-import { zh } from '../src/app/texts/lists-zh.ts'
 
 const HEADER = 'receiver,amount,asset,reference\n'
 const USD = { name: 'usd', decimals: 2, isHidden: false }
@@ -15,10 +14,7 @@ const NAMES: GroupNames = {
   assets: async () => [USD],
 }
 
-const inChinese = (text: string): string =>
-  listCauseText(text, (name, values) =>
-    zh[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => String(values[key])),
-  ) ?? text
+const inChinese = (text: string): string => listCauseText(text, 'zh') ?? text
 
 it.each([
   [`${HEADER}nobody,5,usd`, '“nobody”既不是成员'],
@@ -54,4 +50,15 @@ it.each([
   expect([...refusals.map(({ message }) => message), ...notes].map(inChinese).join('')).toContain(
     expected,
   )
+})
+
+it('gets the header of a refused file, whose columns the page then names by number', async () => {
+  const content = Buffer.from('March\nwho,note,how much\nbank-b,rent,5').toString('base64')
+  const upload = { name: 'list.csv', asset: 'usd', content }
+  expect(await readPayments(upload, NAMES)).toMatchObject({
+    payments: [],
+    header: ['who', 'note', 'how much'],
+  })
+  const { payments } = await readPayments({ ...upload, columns: 'receiver=1,amount=3' }, NAMES)
+  expect(payments).toMatchObject([{ request: { to: 'bank-b', amount: '5.00' } }])
 })

@@ -3,6 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -17,23 +18,26 @@ interface People {
   readonly approver: Page
   /** The clerk of the supplier. */
   readonly creditor: Page
+  /** The clerk of the member that buys an invoice. */
+  readonly financier: Page
 }
 
 /** It has the sheets "Bonus" and "奖金", each with a title, three rows without an asset, and a total. */
 const WORKBOOK = join(import.meta.dirname, 'bonus.xlsx')
-const OWN_INVOICES: Text = ['Our open invoices', '本机构未结清的发票']
-const CONTINUE: Text = ['Continue', '下一步']
-const CONFIRM: Text = ['Confirm', '确认']
+const INVOICES: Text = ['Invoices', '发票']
+export const CONTINUE: Text = ['Continue', '下一步']
+export const CONFIRM: Text = ['Confirm', '确认']
 const CLOSE: Text = ['Close', '关闭']
-const DONE: Text = ['Done.', '已完成。']
-const APPROVE: Text = ['Approve', '批准']
+export const WAITS: Text = ['It waits for a second person.', '等待复核。']
+export const DONE: Text = ['Done.', '已完成。']
+export const APPROVE: Text = ['Approve', '批准']
 const ASK: Text = ['Ask for approval', '提交复核']
-const AMOUNT: Text = ['Amount', '金额']
-const ASSET: Text = ['Asset', '资产']
+export const AMOUNT: Text = ['Amount', '金额']
+export const ASSET: Text = ['Asset', '资产']
 const PROGRESS: Text = ['Progress', '进度']
 const TO_PAY: Text = ['To pay', '本次应付']
 
-/** The three people of a month, whose steps name each text in both languages. */
+/** The people of a month, whose steps name each text in both languages. */
 export class Month {
   readonly #language: Language
   readonly people: People
@@ -62,12 +66,12 @@ export class Month {
   /** Both months have the same total and no equal row, because an equal row would stop the second list. */
   csv(buyer: string): string {
     return this.say([
-      `receiver,amount,asset,reference,invoice\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,Fleet,\nsupplier,1250.50,cny,Chargers,\n`,
-      `收款方,金额,资产,备注,发票\nsupplier,46000,cny,,${this.listed}\n${buyer},1218000,cny,车队,\nsupplier,1250.50,cny,充电器,\n`,
+      `receiver,amount,asset,reference,invoice\nsupplier,64000,cny,,${this.listed}\n${buyer},1200000,cny,Fleet,\nsupplier,1250.50,cny,=Chargers,\n`,
+      `收款方,金额,资产,备注,发票\nsupplier,46000,cny,,${this.listed}\n${buyer},1218000,cny,车队,\nsupplier,1250.50,cny,=充电器,\n`,
     ])
   }
 
-  async sendInvoice(number: string, amount: string): Promise<void> {
+  async sendInvoice(number: string, amount: string, reader?: string): Promise<void> {
     const { creditor } = this.people
     await this.press(creditor, ['Send an invoice', '发送发票'])
     await dialog(creditor)
@@ -78,6 +82,7 @@ export class Month {
     await this.field(creditor, ASSET).selectOption('cny')
     await this.field(creditor, AMOUNT).fill(amount)
     await this.field(creditor, ['Due date', '到期日']).fill('2027-02-15')
+    if (reader !== undefined) await dialog(creditor).getByRole('checkbox', { name: reader }).check()
     await this.press(dialog(creditor), CONTINUE)
     await this.confirm(creditor)
   }
@@ -99,13 +104,14 @@ export class Month {
     await this.press(dialog(page), CLOSE)
   }
 
-  /** Each check covers both languages, so one month does them. */
+  /** The checks of the layout cover both languages, so one month does them. */
   async check(page: Page, name: string): Promise<void> {
+    await assertPlain(page, this.#language)
     if (this.#language === 'en') await check(page, name)
   }
 
   invoice(page: Page, number: string): Locator {
-    return this.panel(page, OWN_INVOICES).getByRole('listitem').filter({ hasText: number })
+    return this.panel(page, INVOICES).getByRole('row').filter({ hasText: number })
   }
 
   field(page: Page, label: Text): Locator {
@@ -129,59 +135,6 @@ export class Month {
   }
 }
 
-export async function confirmInvoices(month: Month): Promise<void> {
-  const { clerk, approver } = month.people
-  await month.sendInvoice(month.listed, month.say(['64,000', '46,000']))
-  await month.sendInvoice(month.split, '5,000')
-  expect(await clerk.locator('main h2').first().textContent()).toBe(month.say(OWN_INVOICES))
-  for (const number of [month.listed, month.split]) {
-    const invoice = month.invoice(clerk, number)
-    await month.sees(invoice, ['asks you to confirm a debt', '请本机构确认债务'])
-    await month.press(invoice, ['Confirm the debt', '确认债务'])
-    await month.confirm(clerk, ['It waits for a second person.', '等待复核。'])
-    await month.press(approver, APPROVE)
-    await month.confirm(approver, DONE, APPROVE)
-    await month.sees(invoice, ['you owe Delta Batteries', '本机构应付 Delta Batteries'])
-  }
-  await month.check(clerk, 'web-invoices')
-}
-
-export async function payInParts(month: Month): Promise<void> {
-  const { clerk, creditor } = month.people
-  await month.press(clerk, ['Pay', '付款'])
-  await month.field(clerk, ['Receiver', '收款方']).selectOption('supplier')
-  await month.field(clerk, ASSET).selectOption('cny')
-  await month.field(clerk, AMOUNT).fill('2,000')
-  await month.field(clerk, ['Reference', '备注']).fill(month.split)
-  await month.press(dialog(clerk), CONTINUE)
-  await month.press(dialog(clerk), CONFIRM)
-  await month.sees(dialog(clerk), ['A payment does not end an invoice.', '普通付款不会结清发票。'])
-  await month.sees(dialog(clerk), ['Repay the invoice', '偿还这张发票'])
-  await month.check(clerk, 'web-named-invoice')
-  await month.press(dialog(clerk), ['Pay as an instalment', '作为分期付款支付'])
-  await month.sees(dialog(clerk), ['and keep the invoice open', '发票保持未结清'])
-  await month.confirm(clerk)
-
-  await month.press(month.invoice(clerk, month.split), ['Repay', '还款'])
-  await month.press(dialog(clerk), CONTINUE)
-  await month.confirm(clerk, [
-    'Other payments name this invoice: 2,000.00',
-    '注明了这张发票：2,000.00',
-  ])
-  await month.press(month.invoice(clerk, month.split), ['Repay', '还款'])
-  await month.field(clerk, ['A smaller last amount', '较少的尾款']).check()
-  await dialog(clerk).locator('[name=amount]').fill('3,000')
-  await month.check(clerk, 'web-rest')
-  await month.press(dialog(clerk), CONTINUE)
-  await month.confirm(clerk)
-
-  await sees(month.panel(creditor, ['Offers', '要约']), /5,000.00\scny/)
-  await month.press(creditor, ['Accept the repayment', '接受还款'])
-  for (const money of [/^3,000.00\scny/, /^5,000.00\scny/]) await sees(dialog(creditor), money)
-  await month.confirm(creditor)
-  await month.invoice(clerk, month.split).waitFor({ state: 'detached' })
-}
-
 export async function payList(month: Month): Promise<void> {
   const { clerk, approver } = month.people
   await month.openLists()
@@ -191,6 +144,10 @@ export async function payList(month: Month): Promise<void> {
   await month.sees(month.panel(clerk, ['Refused rows', '被拒绝的行']), [
     'Write “buyer” if you mean',
     '请填写“buyer”',
+  ])
+  await month.sees(month.panel(clerk, ['The rows as they were read', '读取到的各行']), [
+    'Refused',
+    '被拒绝',
   ])
   await month.check(clerk, 'web-list-refused')
   await month.choose(month.fileName, month.csv('buyer'))
@@ -211,16 +168,40 @@ export async function payList(month: Month): Promise<void> {
   const waiting = month.panel(approver, ['Waiting for a second person', '等待复核'])
   await sees(waiting, /1,265,250.50\scny/)
   expect(await waiting.getByRole('listitem').count()).toBe(1)
+  await sees(waiting, /River Motors.* 1,2\d\d,000.00\scny.*Delta Batteries/)
   await waiting.getByRole('link', { name: month.say(['Read the rows', '查看各行']) }).click()
   await approver.getByRole('cell', { name: month.say(['1,200,000.00', '1,218,000.00']) }).waitFor()
   expect(approver.url()).toBe(clerk.url())
   await month.check(approver, 'web-batch-waiting')
   await month.press(approver, APPROVE)
+  await month.sees(dialog(approver).getByRole('row', { name: 'Delta' }), ['65,250.50', '47,250.50'])
+  await month.check(approver, 'web-batch-approval')
   await month.confirm(approver, ['The list is approved', '清单已批准'], APPROVE)
   await month.sees(month.panel(clerk, PROGRESS), ['All paid', '全部已付'])
   const paid = clerk.getByRole('table').getByText(month.say(['Paid', '已支付']), { exact: true })
   await expect.poll(() => paid.count()).toBe(3)
+  await sees(month.panel(clerk, PROGRESS), /1,265,250.50\scny/)
   await month.check(clerk, 'web-batch')
+
+  await clerk.getByRole('main').getByRole('searchbox').fill('1,250.5')
+  const saving = clerk.waitForEvent('download')
+  await month.press(clerk, ['Save as CSV (1)', '保存为 CSV（1 行）'])
+  expect(readFileSync(await (await saving).path(), 'utf8')).toContain(
+    `supplier,1250.50,cny,${month.say(["'=Chargers,,Paid", "'=充电器,,已支付"])},`,
+  )
+}
+
+export async function chooseColumns(month: Month): Promise<void> {
+  const { clerk } = month.people
+  await month.openLists()
+  await month.choose('export.csv', `P,Q,R,S\nsupplier,cny,12.5,${month.listed}\n`)
+  await month.sees(clerk, ['No header with a receiver', '找不到包含收款方'])
+  const menus = clerk.locator('[name=columns]')
+  for (const [at, role] of ['receiver', 'asset', 'amount', 'invoice'].entries())
+    await menus.nth(at).selectOption(`${role}=${at + 1}`)
+  await month.press(clerk, ['Check again', '重新检查'])
+  await month.sees(clerk.getByRole('row', { name: '12.50' }), ['has ended', '已经终止'])
+  await month.check(clerk, 'web-list-columns')
 }
 
 export async function repeatList(month: Month): Promise<void> {
@@ -244,9 +225,9 @@ export async function cancelWorkbook(month: Month): Promise<void> {
   const { clerk } = month.people
   await clerk.locator('input[type=file]').setInputFiles(WORKBOOK)
   await sees(clerk, '"Bonus", "奖金"')
-  await clerk.getByLabel('--sheet').fill(month.say(['Bonus', '奖金']))
-  await clerk.getByLabel('--asset').selectOption('cny')
-  await clerk.getByLabel('--batch').fill(month.say(['<b>bonus</b>', '年终奖']))
+  await clerk.locator('[name=sheet]').selectOption(month.say(['Bonus', '奖金']))
+  await clerk.locator('[name=asset]').selectOption('cny')
+  await clerk.locator('[name=batch]').fill(month.say(['<b>bonus</b>', '年终奖']))
   await month.press(clerk, ['Check again', '重新检查'])
   await month.sees(clerk, ['The rows agree with the total in line 6.', '各行与第 6 行的合计一致。'])
   await month.check(clerk, 'web-list-workbook')
@@ -261,7 +242,7 @@ export async function cancelWorkbook(month: Month): Promise<void> {
 export async function readStatement(month: Month): Promise<void> {
   const { clerk } = month.people
   await follow(clerk, month.say(['Desk', '工作台']))
-  await month.sees(month.panel(clerk, OWN_INVOICES), ['You owe no invoice', '没有未结清的'])
+  await month.sees(month.panel(clerk, INVOICES), ['You owe no invoice', '没有未结清的'])
   await month.sees(month.panel(clerk, ['Recent lists', '最近的付款清单']), [
     '3 of 3 paid',
     '已付 3 行，共 3 行',
@@ -286,7 +267,20 @@ export async function readStatement(month: Month): Promise<void> {
         .count(),
     ).toBe(1)
   expect(await lines(month.say(['Fleet', '车队'])).count()).toBe(1)
+  expect(
+    await lines(month.say(['Locked for an offer', '要约锁定']))
+      .filter({ hasText: month.say(['64,000', '46,000']) })
+      .count(),
+  ).toBe(0)
+  await month.sees(clerk, ['Money out', '支出合计'])
   await month.check(clerk, 'web-statement')
+}
+
+/** The page names no command, and has no English sentence in Chinese. */
+async function assertPlain(page: Page, language: Language): Promise<void> {
+  const text = await page.locator('body').innerText()
+  expect(text).not.toMatch(/bcos-ts [a-z]|--[a-z]|\u202E/)
+  if (language === 'zh') expect(text).not.toMatch(/[a-z]+ [a-z]+ [a-z]+/)
 }
 
 const fileOf = (name: string, text: string) => ({

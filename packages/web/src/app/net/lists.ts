@@ -2,11 +2,17 @@
  * The routes of lists and their batches.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
-import type { ListBatch, ListCheck, ListRequest, ListRow, Page } from '@bcos-ts/service/internal'
+import type {
+  ListBatch,
+  ListCheck,
+  ListRequest,
+  ListRow,
+  Page,
+  Problem,
+} from '@bcos-ts/service/internal'
+import { type Refusal, refusalOf } from '../state/causes.ts'
 import { leavesOutcomeOpen } from './orders.ts'
-import { memberOf } from './server.ts'
-import { fetchService, type Query, serviceUrl } from './service.ts'
+import { fetchService, type Query, readAllPages, refusalIn, serviceUrl } from './service.ts'
 
 const PAGE_ROWS_MAX = 2000
 
@@ -19,7 +25,7 @@ export interface Upload {
 /** The batch after a write, or why there is none. */
 export type BatchAnswer =
   | { readonly batch: ListBatch }
-  | { readonly outcome: 'never' | 'unknown'; readonly cause: string }
+  | { readonly outcome: 'never' | 'unknown'; readonly cause: Refusal }
 
 const postOf = (body: ArrayBuffer | null, key?: string): RequestInit => ({
   method: 'POST',
@@ -36,12 +42,12 @@ const batchUrl = (groupId: number, id: string, rest = '', query?: Query): string
 async function write(url: string, request: RequestInit): Promise<BatchAnswer> {
   try {
     const response = await fetch(url, request)
-    const batch: ListBatch = await response.json()
+    const batch: ListBatch & Partial<Problem> = await response.json()
     if (response.ok) return { batch }
-    const cause = memberOf(batch, 'message') || memberOf(batch, 'reason')
+    const cause = refusalIn(batch)
     return { outcome: leavesOutcomeOpen(response) ? 'unknown' : 'never', cause }
   } catch (error) {
-    return { outcome: 'unknown', cause: messageOf(error) }
+    return { outcome: 'unknown', cause: refusalOf(error) }
   }
 }
 
@@ -71,17 +77,9 @@ export async function readBatch(groupId: number, id: string): Promise<ListBatch>
   return (await fetchService(batchUrl(groupId, id))).json()
 }
 
-export async function readRows(groupId: number, id: string, query: Query): Promise<Page<ListRow>> {
-  return (await fetchService(batchUrl(groupId, id, '/rows', query))).json()
-}
-
-export async function readAllRows(groupId: number, id: string): Promise<readonly ListRow[]> {
-  const rows: ListRow[] = []
-  let cursor: string | undefined
-  do {
-    const { items, next } = await readRows(groupId, id, { cursor, limit: PAGE_ROWS_MAX })
-    rows.push(...items)
-    cursor = next
-  } while (cursor !== undefined)
-  return rows
+export function readAllRows(groupId: number, id: string): Promise<Page<ListRow>> {
+  return readAllPages<ListRow>(async (cursor) => {
+    const url = batchUrl(groupId, id, '/rows', { cursor, limit: PAGE_ROWS_MAX })
+    return (await fetchService(url)).json()
+  })
 }

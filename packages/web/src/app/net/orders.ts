@@ -2,10 +2,9 @@
  * Writes to the service that the user has confirmed. Each keeps its idempotency key until its outcome has been seen.
  * @module
  */
-import { messageOf, recordOf } from '@bcos-ts/common'
 import type { Operation, Problem, Terms } from '@bcos-ts/service/internal'
-import { memberOf } from './server.ts'
-import { type Query, readService, serviceUrl } from './service.ts'
+import { type Refusal, refusalOf } from '../state/causes.ts'
+import { type Query, readService, refusalIn, serviceUrl } from './service.ts'
 
 /** How long one request waits for the outcome. */
 const WAIT_SECONDS = 10
@@ -43,9 +42,7 @@ export interface OrderProgress {
   readonly outcome: 'done' | 'waiting' | 'unknown' | 'never'
   readonly operation?: Operation | undefined
   /** What the service or the browser has said. */
-  readonly cause?: string | undefined
-  /** The open invoice that a refused payment names. */
-  readonly receivable?: number | undefined
+  readonly cause?: Refusal | undefined
   readonly isFileLost?: boolean
 }
 
@@ -53,12 +50,7 @@ function progressOf(operation: Operation): OrderProgress {
   const { state, outcome, problem } = operation
   if (state === 'succeeded') return { outcome: 'done', operation }
   if (state === 'awaitingApproval') return { outcome: 'waiting', operation }
-  return {
-    outcome: outcome === 'unknown' ? outcome : 'never',
-    operation,
-    cause: problem?.message,
-    receivable: problem?.receivable,
-  }
+  return { outcome: outcome === 'unknown' ? outcome : 'never', operation, cause: problem }
 }
 
 /** The operation of a key, if the service has one. */
@@ -87,12 +79,12 @@ async function write(groupId: number, request: Write, isRepeated: boolean): Prom
   const answer: Operation & Partial<Problem> & { readonly operation?: Operation } =
     await response.json()
   if (response.ok) return progressOf(answer)
-  const cause = memberOf(answer, 'message') || memberOf(answer, 'reason')
+  const cause = refusalIn(answer)
   if (leavesOutcomeOpen(response)) return { outcome: 'unknown', cause }
-  const isOther = recordOf(answer)['code'] === 'SERVICE_KEY_REUSED'
+  const isOther = answer.code === 'SERVICE_KEY_REUSED'
   const known = answer.operation ?? (isRepeated ? await findOperation(groupId, key) : undefined)
   return known === undefined || isOther
-    ? { outcome: 'never', cause, receivable: answer.receivable }
+    ? { outcome: 'never', cause }
     : { ...progressOf(known), cause }
 }
 
@@ -127,7 +119,7 @@ export async function sendOrder(
     const query = { wait: WAIT_SECONDS, retry: isRetry }
     return await write(groupId, { path, key, query, body }, isRepeated)
   } catch (error) {
-    return { outcome: 'unknown', cause: messageOf(error) }
+    return { outcome: 'unknown', cause: refusalOf(error) }
   }
 }
 
@@ -141,6 +133,6 @@ export async function awaitOperation(
     return progressOf(await readService(groupId, `operations/${operation.id}`, query))
   } catch (error) {
     // The service may have lost the operation with its journal, so the request itself is repeated next.
-    return { outcome: 'unknown', cause: messageOf(error) }
+    return { outcome: 'unknown', cause: refusalOf(error) }
   }
 }

@@ -2,7 +2,9 @@
  * The service of the member, below `/api/v1`.
  * @module
  */
-import type { Api } from '@bcos-ts/service/internal'
+import { BcosError } from '@bcos-ts/common'
+import type { Api, Page, Problem } from '@bcos-ts/service/internal'
+import type { Refusal } from '../state/causes.ts'
 import { memberOf } from './server.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
@@ -35,12 +37,19 @@ export function serviceUrl(groupId: number, path: string, parameters: Query = {}
   return `api/v1/groups/${groupId}/${path}?${query}`
 }
 
+/** The service has a `message`, and the console before it a `reason`. */
+export const refusalIn = (body: Partial<Problem>): Refusal => ({
+  message: body.message ?? memberOf(body, 'reason'),
+  code: body.code,
+  invoice: body.invoice,
+})
+
 /** Throws an error with the cause of a refusal. */
 export async function fetchService(url: string, request?: RequestInit): Promise<Response> {
   const response = await fetch(url, request)
   if (response.ok) return response
-  const body: unknown = await response.json().catch(() => ({}))
-  throw new Error(memberOf(body, 'message') || `status ${response.status}`)
+  const { message, code = '' } = refusalIn(await response.json().catch(() => ({})))
+  throw new BcosError(code, message || `status ${response.status}`, { details: {} })
 }
 
 export async function readService<TPath extends keyof Reads>(
@@ -49,4 +58,15 @@ export async function readService<TPath extends keyof Reads>(
   parameters?: Query,
 ): Promise<Reads[TPath]> {
   return (await fetchService(serviceUrl(groupId, path, parameters))).json()
+}
+
+export async function readAllPages<T>(
+  read: (cursor: string | undefined) => Promise<Page<T>>,
+): Promise<Page<T>> {
+  const pages = [await read(undefined)]
+  while (pages.at(-1)?.next !== undefined) pages.push(await read(pages.at(-1)?.next))
+  return {
+    items: pages.flatMap(({ items }) => items),
+    gaps: [...new Set(pages.flatMap(({ gaps = [] }) => gaps))],
+  }
 }

@@ -1,33 +1,27 @@
-import type { ListBatch, RowStatus } from '@bcos-ts/service/internal'
+import type { ListBatch, ListRow, RowStatus } from '@bcos-ts/service/internal'
 import { useContext } from 'preact/hooks'
-import { cancelBatch, readAllRows, readBatch, readRows } from '../net/lists.ts'
+import { cancelBatch, readBatch } from '../net/lists.ts'
 import { BatchBadge, progressOf } from '../parts/business/batches.tsx'
-import { CursorPager, Gaps, usePaging } from '../parts/business/list.tsx'
+import { AuditorNotice, Waiting } from '../parts/business/cause.tsx'
+import { UserText } from '../parts/business/list.tsx'
 import { Decision } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
 import { useWords } from '../parts/business/words.ts'
 import { cut } from '../parts/chain-lists.tsx'
-import { AuditorNotice, Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { Badge, Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { BatchButton } from '../parts/lists/batch-button.tsx'
-import { PAGE_ROWS, Paged, ROW_TONES, RowsTable, Totals } from '../parts/lists/rows.tsx'
+import { BatchRowsPanel, STATUSES, useBatchRows } from '../parts/lists/batch-rows.tsx'
+import { ROW_TONES, Totals } from '../parts/lists/rows.tsx'
 import { ListCause, useListText } from '../parts/lists/words.tsx'
 import type { PageProps } from '../shell/page-props.ts'
+import { sumsBy } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { useFormats } from '../state/language.ts'
 import { ChangesContext, useHasRight } from '../state/service.ts'
 import { COMMAND_USER, useSession } from '../state/session.ts'
-import { useAnswer, useRepeatedAnswer } from '../state/use-answer.ts'
+import { useRepeatedAnswer } from '../state/use-answer.ts'
 
 const REFRESH_MS = 2000
-const STATUSES: readonly RowStatus[] = [
-  'paid',
-  'paidBefore',
-  'unknown',
-  'notStarted',
-  'awaitingApproval',
-  'noEffect',
-  'cancelled',
-]
 
 interface Props {
   readonly batch: ListBatch
@@ -56,20 +50,41 @@ function Batch({ id }: { readonly id: string }) {
       <PageTitle
         title={batch === undefined ? l('list') : l('listNamed', { name: cut(batch.name) })}
       />
-      <Loading error={error} isQuiet={batch !== undefined} />
-      {batch !== undefined && (
-        <>
-          <div class="columns">
-            <ProgressPanel batch={batch} onChange={reload} />
-            <OrderPanel batch={batch} />
-          </div>
-          {batch.outcome === 'incomplete' && progressOf(batch).all > PAGE_ROWS && (
-            <UnpaidPanel batch={batch} />
-          )}
-          <RowsPanel batch={batch} />
-        </>
-      )}
+      <Waiting error={error} isQuiet={batch !== undefined} />
+      {batch !== undefined && <Panels batch={batch} onChange={reload} />}
     </>
+  )
+}
+
+function Panels({ batch, onChange }: Props & { readonly onChange: () => void }) {
+  const answer = useBatchRows(batch)
+  return (
+    <>
+      <div class="columns">
+        <ProgressPanel {...{ batch, onChange }} rows={answer.value?.items} />
+        <OrderPanel batch={batch} />
+      </div>
+      <BatchRowsPanel {...{ batch, answer }} />
+    </>
+  )
+}
+
+function Sums({ rows }: { readonly rows: readonly ListRow[] }) {
+  const l = useListText()
+  const { b, list, money } = useWords()
+  const sumOf = (...statuses: readonly RowStatus[]): string => {
+    const counted = rows.filter(({ status }) => statuses.includes(status))
+    const sums = sumsBy(counted, ({ asset }) => asset)
+    return list(sums.map(({ first: { asset }, amount }) => money({ amount, asset })))
+  }
+  return (
+    <Facts
+      facts={[
+        [l('sumPaid'), sumOf('paid') || b('nothing')],
+        [l('sumPaidBefore'), sumOf('paidBefore')],
+        [l('sumUnpaid'), sumOf('notStarted', 'awaitingApproval', 'noEffect', 'cancelled')],
+      ]}
+    />
   )
 }
 
@@ -86,12 +101,7 @@ function OrderPanel({ batch }: Props) {
       ))}
       <Facts
         facts={[
-          [
-            l('file'),
-            <bdi key="file" class="long">
-              {file}
-            </bdi>,
-          ],
+          [l('file'), <UserText key="file" text={file} />],
           [b('ownAccount'), account !== 'main' && account],
           [b('requestedBy'), user(requestedBy)],
           [l('requestedAt'), formats.time(Date.parse(time))],
@@ -103,7 +113,11 @@ function OrderPanel({ batch }: Props) {
   )
 }
 
-function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => void }) {
+function ProgressPanel({
+  batch,
+  rows,
+  onChange,
+}: Props & { readonly rows: readonly ListRow[] | undefined; readonly onChange: () => void }) {
   const l = useListText()
   const { b } = useWords()
   const { groupId } = useChain()
@@ -127,9 +141,10 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
             ),
         )}
       </div>
+      {rows !== undefined && <Sums rows={rows} />}
       {problem !== undefined && (
         <div class="notice bad">
-          <ListCause text={problem.message} />
+          <ListCause {...problem} />
         </div>
       )}
       {outcome !== 'paid' && (
@@ -157,45 +172,6 @@ function ProgressPanel({ batch, onChange }: Props & { readonly onChange: () => v
         >
           <p>{l('aboutCancelling')}</p>
         </BatchButton>
-      )}
-    </Panel>
-  )
-}
-
-function RowsPanel({ batch: { id, state, outcome } }: Props) {
-  const l = useListText()
-  const { groupId } = useChain()
-  const paging = usePaging(PAGE_ROWS)
-  const { value, error } = useRepeatedAnswer(
-    () => readRows(groupId, id, paging.query),
-    [paging.query.cursor, state, outcome],
-    REFRESH_MS,
-  )
-  return (
-    <Panel title={l('rows')}>
-      <Loading error={error} isQuiet={value !== undefined} />
-      <Gaps gaps={value?.gaps} />
-      {value !== undefined && <RowsTable label={l('rows')} rows={value.items} />}
-      <CursorPager label={l('rows')} paging={paging} next={value?.next} />
-    </Panel>
-  )
-}
-
-/** Nobody would find these rows among the pages of a long list. */
-function UnpaidPanel({ batch: { id, counts } }: Props) {
-  const l = useListText()
-  const { groupId } = useChain()
-  const { value, error } = useAnswer(() => readAllRows(groupId, id), [JSON.stringify(counts)])
-  const unpaid = value?.filter(({ status }) => status !== 'paid' && status !== 'paidBefore')
-  return (
-    <Panel title={l('unpaidRows')}>
-      <Loading error={error} isQuiet={value !== undefined} />
-      {unpaid !== undefined && (
-        <Paged
-          label={l('unpaidRows')}
-          items={unpaid}
-          show={(rows) => <RowsTable label={l('unpaidRows')} rows={rows} />}
-        />
       )}
     </Panel>
   )

@@ -1,10 +1,10 @@
 import { BatchesPanel } from '../parts/business/batches.tsx'
 import { FormButton } from '../parts/business/fields.tsx'
 import { InvoiceForm, PayForm } from '../parts/business/forms.tsx'
-import { BalancesPanel, DocumentsPanel, PaymentsPanel } from '../parts/business/money-panels.tsx'
+import { InvoicesPanel } from '../parts/business/invoices.tsx'
+import { BalancesPanel, PaymentsPanel } from '../parts/business/money-panels.tsx'
 import { ApprovalsPanel, OperationsPanel } from '../parts/business/operation-panels.tsx'
 import { Orders } from '../parts/business/orders.tsx'
-import { OwnInvoicesPanel, ReceivablesPanel } from '../parts/business/receivables.tsx'
 import { RedeemForm } from '../parts/business/redemptions.tsx'
 import { OffersPanel } from '../parts/business/trade-panels.tsx'
 import { TransferButton, TransfersPanel } from '../parts/business/transfers.tsx'
@@ -18,7 +18,7 @@ import { linkTo } from '../state/route.ts'
 
 const LISTED = 5
 
-/** The first page of a clerk: the open invoices, the money, the offers and the lists of the organisation. */
+/** The first page of a clerk: what waits for a decision, the money, the invoices, and what was done lately. */
 export function DeskPage() {
   const [t, { b }, hasDocuments] = [useText(), useWords(), useHasDocuments()]
   const chain = useChain()
@@ -47,20 +47,18 @@ export function DeskPage() {
   )
   return (
     <Orders title={title}>
-      {hasDocuments && <OwnInvoicesPanel mayAct={mayAct} size={2 * LISTED} />}
-      <BalancesPanel />
       <ApprovalsPanel />
       <OffersPanel />
+      <BalancesPanel />
+      {hasDocuments && <InvoicesPanel mayAct={mayAct} />}
       <TransfersPanel size={LISTED} />
       <div class="columns">
         <div>
-          {hasDocuments && <ReceivablesPanel mayAct={mayAct} size={2 * LISTED} />}
           <PaymentsPanel size={LISTED} />
+          <BatchesPanel size={LISTED} />
         </div>
         <div>
-          <BatchesPanel size={LISTED} />
           <OperationsPanel size={LISTED} />
-          {hasDocuments && <DocumentsPanel size={LISTED} />}
         </div>
       </div>
     </Orders>

@@ -1,14 +1,16 @@
-import { messageOf } from '@bcos-ts/common'
-import type { ListRequest } from '@bcos-ts/service/internal'
+import { withoutBidi } from '@bcos-ts/common'
+import type { ListCheck, ListRequest } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { checkList } from '../net/lists.ts'
 import { useWords } from '../parts/business/words.ts'
 import { PageTitle, Panel } from '../parts/layout.tsx'
+import { sheetsIn } from '../parts/lists/causes.ts'
 import { type Checked, CheckView } from '../parts/lists/check.tsx'
-import { ListFields, requestIn } from '../parts/lists/fields.tsx'
+import { type FileParts, ListFields, requestIn } from '../parts/lists/fields.tsx'
 import type { StopChoice } from '../parts/lists/stop.tsx'
 import { ListCause, type ListText, useListText } from '../parts/lists/words.tsx'
+import { type Refusal, refusalOf } from '../state/causes.ts'
 import { useChain } from '../state/chain.ts'
 
 const FILE_BYTES_MAX = 4 * 1024 * 1024
@@ -16,7 +18,8 @@ const FILE_BYTES_MAX = 4 * 1024 * 1024
 interface Reading {
   readonly notice?: ListText
   /** Why the service cannot read the file at all. */
-  readonly cause?: string
+  readonly cause?: Refusal
+  readonly header?: ListCheck['header']
   readonly checked?: Checked
 }
 
@@ -30,9 +33,10 @@ async function read(groupId: number, file: File, request: ListRequest): Promise<
     const check = await checkList(groupId, upload)
     const [first] = check.refusals
     const isUnread = first !== undefined && first.line === undefined && check.rows.length === 0
-    return isUnread ? { cause: first.message } : { checked: { upload, check } }
+    const { header } = check
+    return isUnread ? { header, cause: first } : { header, checked: { upload, check } }
   } catch (error) {
-    return { cause: messageOf(error) }
+    return { cause: refusalOf(error) }
   }
 }
 
@@ -58,7 +62,7 @@ export function ListPage() {
       </button>
       {file !== undefined && (
         <strong class="long">
-          <bdi>{file.name}</bdi>
+          <bdi>{withoutBidi(file.name)}</bdi>
         </strong>
       )}
     </div>
@@ -93,6 +97,7 @@ function ChosenFile({
   const { groupId } = useChain()
   const form = useRef<HTMLFormElement>(null)
   const [{ notice, cause, checked }, setReading] = useState<Reading>({})
+  const [parts, setParts] = useState<FileParts>({ sheets: [], header: [] })
   const turn = useRef(0)
   /** Drops the shown check and the one on its way, so that nobody pays what the fields no longer say. */
   const reset = (reason: ListText): number => {
@@ -102,17 +107,21 @@ function ChosenFile({
   const check = async (choice?: StopChoice): Promise<void> => {
     const own = reset('checking')
     const reading = await read(groupId, file, { ...requestIn(form.current, file.name), ...choice })
-    if (own === turn.current)
-      setReading({
-        ...(choice &&
-          reading.checked && {
-            notice: choice.batch === undefined ? 'chosen_continue' : 'chosen_batch',
-          }),
-        ...reading,
-      })
+    if (own !== turn.current) return
+    setParts(({ sheets, header }) => ({
+      sheets: sheetsIn(reading.cause?.message ?? '') ?? sheets,
+      header: reading.header ?? header,
+    }))
+    setReading({
+      ...(choice &&
+        reading.checked && {
+          notice: choice.batch === undefined ? 'chosen_continue' : 'chosen_batch',
+        }),
+      ...reading,
+    })
   }
   useEffect(() => void check(), [file])
-  const causes = checked?.check.refusals.map(({ message }) => message) ?? [cause ?? '']
+  const causes = checked?.check.refusals.map(({ message }) => message) ?? [cause?.message ?? '']
   const isBad = notice === 'fileTooLarge' || notice === 'fileChanged'
   return (
     <>
@@ -127,7 +136,7 @@ function ChosenFile({
             void check()
           }}
         >
-          <ListFields causes={causes} />
+          <ListFields causes={causes} {...parts} />
           <button type="submit" class={notice === 'fieldsChanged' ? 'main' : undefined}>
             {l('checkAgain')}
           </button>
@@ -137,7 +146,7 @@ function ChosenFile({
           {cause !== undefined && (
             <div class="notice bad">
               <strong>{l('notRead')}</strong>
-              <ListCause text={cause} />
+              <ListCause {...cause} />
             </div>
           )}
         </div>

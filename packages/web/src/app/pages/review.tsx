@@ -1,6 +1,6 @@
 import { UnlockBar } from '../parts/auditor-key.tsx'
+import { InvoicesPanel } from '../parts/business/invoices.tsx'
 import { DocumentsPanel } from '../parts/business/money-panels.tsx'
-import { ReceivablesPanel } from '../parts/business/receivables.tsx'
 import { PageTitle } from '../parts/layout.tsx'
 import { RecentSentences } from '../parts/overview/recent.tsx'
 import { useChain } from '../state/chain.ts'
@@ -28,10 +28,10 @@ export function ReviewPage() {
         link={<a href={linkTo(groupId, 'audit')}>{t('allPayments')}</a>}
       />
       {hasDocuments && isUnlocked && (
-        <div class="columns">
-          <ReceivablesPanel mayAct={false} size={LISTED} />
+        <>
+          <InvoicesPanel mayAct={false} isOfGroup />
           <DocumentsPanel size={LISTED} />
-        </div>
+        </>
       )}
     </>
   )

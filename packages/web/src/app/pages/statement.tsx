@@ -2,15 +2,16 @@ import { systemClock } from '@bcos-ts/common'
 import type { Holding, Movement, Statement } from '@bcos-ts/service/internal'
 import { useContext, useState } from 'preact/hooks'
 import { fetchService, type Query, readService, serviceUrl } from '../net/service.ts'
+import { Waiting } from '../parts/business/cause.tsx'
 import { assetChoices, Choice, CHOICES_MS, partyChoices } from '../parts/business/fields.tsx'
 import { Gaps } from '../parts/business/list.tsx'
 import { Reference } from '../parts/business/money-panels.tsx'
 import { assetText, invoiceText, partText, useWords } from '../parts/business/words.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
-import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { Facts, Field, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionLink } from '../parts/references.tsx'
 import { Pager, Table } from '../parts/table.tsx'
-import { groupedAmount } from '../state/amounts.ts'
+import { groupedAmount, isPositive, sumOf } from '../state/amounts.ts'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
 import { translatorOf, useText, WordingContext } from '../state/language.ts'
@@ -84,7 +85,7 @@ export function StatementPage() {
             {s('show')}
           </button>
         </Form>
-        <Loading error={parties.error ?? assets.error} isQuiet />
+        <Waiting error={parties.error ?? assets.error} isQuiet />
       </Panel>
       {query !== undefined && <Answer key={query} query={query} />}
     </>
@@ -127,8 +128,9 @@ function Answer({ query }: { readonly query: Query }) {
         </span>
       }
     >
-      <Loading error={saving.error ?? error} isQuiet={value !== undefined} />
+      <Waiting error={saving.error ?? error} isQuiet={value !== undefined} />
       <Gaps gaps={value?.gaps} />
+      {value !== undefined && <Sums {...value} />}
       {value !== undefined && <Movements {...value} />}
       {value !== undefined && (
         <p class="note">
@@ -181,7 +183,33 @@ function UnderWay({ transfers = [] }: { readonly transfers: Statement['underWay'
   )
 }
 
-function Movements({ start, end, opening, movements, closing, timeZone, underWay }: Statement) {
+/** A repayment first locks its money. That lock says nothing once the repayment is in the statement too. */
+function withoutSpentLocks(movements: readonly Movement[]): readonly Movement[] {
+  const spent = new Set(
+    movements.filter(({ kind }) => kind === 'repayment').map((one) => one.offer),
+  )
+  return movements.filter(({ kind, offer }) => kind !== 'lock' || !spent.has(offer))
+}
+
+function Sums({ movements, asset }: Statement) {
+  const [s, { money }] = [useStatementText(), useWords()]
+  const changes = movements.map(({ change }) => change)
+  const sum = (amounts: readonly string[]): string =>
+    money({ amount: groupedAmount(sumOf(amounts), asset.decimals), asset: asset.name })
+  const spent = changes.filter((one) => one.startsWith('-')).map((one) => one.slice(1))
+  return (
+    <Facts
+      facts={[
+        [s('moneyIn'), sum(changes.filter(isPositive))],
+        [s('moneyOut'), sum(spent)],
+      ]}
+    />
+  )
+}
+
+function Movements(statement: Statement) {
+  const { start, end, opening, closing, timeZone, underWay } = statement
+  const movements = withoutSpentLocks(statement.movements)
   const [t, s, { b, exactParty }] = [useText(), useStatementText(), useWords()]
   const [first, setFirst] = useState(0)
   const balanceRow = (key: 'opening' | 'closing', time: string, { balance, locked }: Holding) => ({

@@ -1,7 +1,8 @@
-import { messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common'
 import type { ComponentChildren } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useContext, useEffect } from 'preact/hooks'
 import { useText } from '../state/language.ts'
+import { RoleContext } from '../state/role.tsx'
 
 /** Heading of a page. It can receive the focus: see `CurrentPage`. */
 export function PageTitle({
@@ -80,10 +81,12 @@ export function Loading({
   readonly isQuiet?: boolean
 }) {
   const t = useText()
+  // Only operators can use the English details of a lost connection.
+  const isBrief = useContext(RoleContext) === 'clerk' && isBcosError(error, 'SDK_NO_CONNECTION')
   if (error !== undefined) {
     return (
       <p class="notice bad" role="alert">
-        {messageOf(error)}
+        {isBrief ? t('noConnection') : messageOf(error)}
       </p>
     )
   }
@@ -104,15 +107,5 @@ export function Field(props: {
       </span>
       {children}
     </label>
-  )
-}
-
-/** What a payer must know about the auditor of an asset. */
-export function AuditorNotice({ text }: { readonly text: string | undefined }) {
-  if (text === undefined) return null
-  return (
-    <p class="notice warning long" lang="en">
-      {text}
-    </p>
   )
 }

@@ -23,7 +23,7 @@ import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { type Role, useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
-import { useHasRight } from '../state/service.ts'
+import { useApprovals, useHasRight } from '../state/service.ts'
 import { useSession } from '../state/session.ts'
 import { Icon, type IconName } from './icons.tsx'
 import type { PageProps } from './page-props.ts'
@@ -167,6 +167,13 @@ export function Navigation({ route }: { readonly route: Route }) {
   // Only a phone folds the entries away.
   const [isOpen, setOpen] = useState(false)
   const hasDocuments = useHasDocuments()
+  const approvals = useApprovals()
+  const waiting = approvals > 0 ? t('approvalsWait', { n: approvals }) : undefined
+  const count = approvals > 0 && (
+    <span class="badge warning" aria-hidden>
+      {approvals}
+    </span>
+  )
   const entry = (name: string) => {
     const title = pageOf(name)?.title
     if (title === undefined || !isOffered(name) || (name === 'documents' && !hasDocuments))
@@ -176,19 +183,22 @@ export function Navigation({ route }: { readonly route: Route }) {
         <a
           href={linkTo(groupId, name === first ? '' : name)}
           aria-current={name === current ? 'page' : undefined}
+          title={name === 'desk' ? waiting : undefined}
           onClick={() => setOpen(false)}
         >
           <Icon name={title} />
           {t(title)}
+          {name === 'desk' && count}
         </a>
       </li>
     )
   }
   return (
     <nav class="pages" aria-label={t('pages')}>
-      <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button type="button" aria-expanded={isOpen} title={waiting} onClick={() => setOpen(!isOpen)}>
         <Icon name="pages" />
         {t('pages')}
+        {count}
       </button>
       <div class="sections">
         {menu === undefined ? (

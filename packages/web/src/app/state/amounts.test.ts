@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { groupedAmount, readAmount } from './amounts.ts'
+import { differenceOf, groupedAmount, readAmount, sumOf } from './amounts.ts'
 
 it.each([
   ['47318642.57', 2, '47318642.57'],
@@ -34,4 +34,10 @@ it('shows separators and the usual decimals', () => {
   expect(groupedAmount('47318642.5', 2)).toBe('47,318,642.50')
   expect(groupedAmount('1000.12345', 18)).toBe('1,000.12345')
   expect(groupedAmount('-100000')).toBe('-100,000')
+})
+
+it('adds and subtracts amounts exactly', () => {
+  expect(sumOf([])).toBe('0')
+  expect(sumOf(['0.1', '0.20', '90071992547409931'])).toBe('90071992547409931.30')
+  expect(differenceOf('0.25', '1')).toBe('-0.75')
 })

@@ -38,3 +38,34 @@ export function readAmount(typed: string, decimals: number): TypedAmount {
   const fraction = given.replace(/0+$/, '').padEnd(decimals > PADDED_MAX ? 0 : decimals, '0')
   return { amount: digits + (fraction && `.${fraction}`) }
 }
+
+export const isPositive = (amount: string | undefined): boolean => /^[0.]*[1-9]/.test(amount ?? '')
+
+/** The exact sum of decimal texts, with as many decimals as the longest has. */
+export function sumOf(amounts: readonly string[]): string {
+  const parts = amounts.map((one) => one.split('.'))
+  const decimals = parts.reduce((most, [, fraction = '']) => Math.max(most, fraction.length), 0)
+  const units = parts.reduce(
+    (sum, [whole = '', fraction = '']) => sum + BigInt(whole + fraction.padEnd(decimals, '0')),
+    0n,
+  )
+  const digits = String(units < 0n ? -units : units).padStart(decimals + 1, '0')
+  const text = decimals === 0 ? digits : `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`
+  return units < 0n ? `-${text}` : text
+}
+
+/** `less` has no sign. */
+export const differenceOf = (amount: string, less: string): string => sumOf([amount, `-${less}`])
+
+/** The sum of the items of each key, with the first of them. */
+export function sumsBy<T extends { readonly amount: string }>(
+  items: readonly T[],
+  keyOf: (item: T) => string,
+): readonly { readonly first: T; readonly count: number; readonly amount: string }[] {
+  const sums = new Map<string, { first: T; count: number; amount: string }>()
+  for (const item of items) {
+    const { first = item, count = 0, amount = '0' } = sums.get(keyOf(item)) ?? {}
+    sums.set(keyOf(item), { first, count: count + 1, amount: sumOf([amount, item.amount]) })
+  }
+  return [...sums.values()]
+}

@@ -1,3 +1,4 @@
+import { withoutBidi } from '@bcos-ts/common'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import * as access from '../texts/access.ts'
@@ -59,7 +60,7 @@ export function translatorOf<TName extends string>(
   return (name, values = {}) =>
     texts[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => {
       const value = values[key]
-      return typeof value === 'string' ? value : formats.format(value ?? 0)
+      return typeof value === 'string' ? withoutBidi(value) : formats.format(value ?? 0)
     })
 }
 

@@ -7,6 +7,7 @@ import { useSession } from './session.ts'
 import { type Answer, useRepeatedAnswer } from './use-answer.ts'
 
 const REFRESH_MS = 3000
+const APPROVALS_MS = 5000
 /** Without a new block, only one of so many turns asks the service. */
 const IDLE_TURNS = 4
 /** These change without a block. */
@@ -20,6 +21,17 @@ export function useHasRight(right: Right): boolean {
   const { names, groupId } = useChain()
   const isInternal = names.groups.some((one) => one.number === groupId && one.isInternal)
   return useSession().serviceRights.includes(right) && !isInternal
+}
+
+/** The number of operations that wait for a second person, for users who can be that person. */
+export function useApprovals(): number {
+  const [{ groupId }, mayPay] = [useChain(), useHasRight('pay')]
+  const count = async (): Promise<number> => {
+    if (!mayPay) return 0
+    const { items } = await readService(groupId, 'operations', { unfinished: true, limit: 200 })
+    return items.filter(({ state }) => state === 'awaitingApproval').length
+  }
+  return useRepeatedAnswer(count, [groupId, mayPay], APPROVALS_MS).value ?? 0
 }
 
 /** An answer of the service that stays up to date. */

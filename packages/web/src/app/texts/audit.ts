@@ -16,7 +16,7 @@ export const en = {
   gapBehind: 'The index has not reached them yet.',
   gapBlocks: 'Blocks {from} to {to}:',
   gapCalls:
-    'Payments in the coin and in hidden assets may be missing, and balances of the coin are not shown. The command bcos-ts index rebuild finds them.',
+    'Payments in the coin and in hidden assets may be missing, and balances of the coin are not shown. Your operator finds them by rebuilding the index.',
   gapDeposits:
     'A token has events Deposit or Withdrawal that are not listed and not counted, because its code does not show a wrapped coin. Ask the token for the balances.',
   gapFees: 'Fees for gas are not listed. The page Audit can list them.',
@@ -48,7 +48,7 @@ export const en = {
   eventArgument: 'Argument',
   eventWithoutAbi: '(no ABI)',
   exportTooLong:
-    'A browser exports at most {n} lines. Choose a shorter period, or use the command bcos-ts index.',
+    'A browser exports at most {n} lines. Choose a shorter period, or ask your operator for an export of the index.',
   exportedLines: 'Exported lines: {n}',
   filterInAudit: 'Filter in the audit',
   find: 'Find',
@@ -139,8 +139,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   feesNotListed: '不列出',
   gapBehind: '索引尚未处理到这些区块。',
   gapBlocks: '区块 {from} 至 {to}：',
-  gapCalls:
-    '可能缺少原生币和隐匿资产的转账，原生币余额也不予显示。运行 bcos-ts index rebuild 可补齐。',
+  gapCalls: '可能缺少原生币和隐匿资产的转账，原生币余额也不予显示。运维人员重建索引后即可补齐。',
   gapDeposits:
     '某个通证的 Deposit 或 Withdrawal 事件未列出，也未计入余额，因为无法从其代码确认它是封装币。请向通证合约查询余额。',
   gapFees: '未列出 gas 手续费。可在“审计”页面列出。',
@@ -168,7 +167,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   deployment: '部署',
   eventArgument: '参数',
   eventWithoutAbi: '（无 ABI）',
-  exportTooLong: '浏览器最多导出 {n} 行。请缩短时间范围，或使用 bcos-ts index 命令。',
+  exportTooLong: '浏览器最多导出 {n} 行。请缩短时间范围，或请运维人员从索引导出。',
   exportedLines: '已导出 {n} 行',
   filterInAudit: '在审计中筛选',
   find: '查找',

@@ -3,72 +3,28 @@ export const en = {
   aboutCancelling:
     'Rows that have not begun are not paid. Rows that have begun are finished, and no payment is taken back.',
   aboutFiles:
-    'A row with a number in the column “invoice” repays that invoice. A file can have 20,000 rows and 4 MiB.',
+    'A row with a number in the column “invoice” pays that invoice: in advance, in part or in full. A file can have 20,000 rows and 4 MiB.',
   acceptAuditor: 'I have read who can see these payments, and accept it',
+  adviceInvoiceColumn: 'To pay this invoice, write its number in a column “invoice”.',
+  advice_allowsOverpayment: 'To pay it all the same, remove the row, and use “Pay” on the Desk.',
   advice_changedPayment:
     'Nothing is paid. The payments below were ordered with an earlier version of this list, and this file changes or lacks them. Restore these rows as they were paid, and choose the file again. Settle a difference with a row of its own.',
+  advice_keepsInvoiceOpen:
+    'If it is another payment, tick “Pay rows that only resemble invoices” above.',
   advice_paidElsewhere:
     'Nothing is paid. The rows below look like payments that were made outside this list. If they are those payments, remove the rows, and choose the file again.',
   advice_sameOrNew:
     'Nothing is paid until you choose. This file looks like a list that was ordered before, and only you know whether these are the same debts.',
   advice_serial:
-    'A serial number is paid only once. Remove the rows that are paid, and give each new debt a new number. If every export repeats the numbers, enter ignore= and their header in “Columns”.',
+    'A serial number is paid only once. Remove the rows that are paid, and give each new debt a new number. If every export repeats the numbers, choose “Ignore” for their column under “Columns”.',
+  allRows: 'All rows',
   approvedBy: 'Approved by',
   asInFile: 'As the file says',
   askForApproval: 'Ask for approval',
+  automatic: 'Automatic',
   balance: 'your balance: {money}',
   cancelRows: 'Cancel the remaining rows',
   cancelRowsOf: 'Cancel the remaining rows of “{name}”',
-  causeAmbiguous: 'The amount “{cell}” has two readings. Choose the “Decimal mark” above.',
-  causeAsset: 'The group has no asset “{cell}”.',
-  causeColumn:
-    'The column {cell} is not understood, and could change what is paid. Remove the rows that are not owed. Then fill in “Columns” above, as in receiver=B,amount=D. For a column that changes nothing, add ignore=E.',
-  causeCount: 'This line counts {stated} payments, but the list has {n}.',
-  causeDecimals: 'The amount “{cell}” has too many decimals. {asset} has {n}.',
-  causeDisplayName:
-    '“{cell}” is a display name, which any member could choose. Write “{name}” if you mean that member.',
-  causeEmpty: 'The file has no payment.',
-  causeEncoding: 'The characters of this row cannot be read. Save the file as “CSV UTF-8”.',
-  causeFormat: 'Save the file as “CSV UTF-8”, or as .xlsx without a password.',
-  causeFormula:
-    'A formula in this row has no current result. Open the file in a spreadsheet, recalculate it, and save it.',
-  causeHeader:
-    'No header with a receiver and an amount was found. Fill in “Columns” above with headers or letters, as in receiver=B,amount=D.',
-  causeHidden:
-    'This row is hidden or filtered out. Show it to pay it, or enter it in “Lines to skip” above.',
-  causeInvoice:
-    'The reference names the open invoice {cell}, and a payment would not end it. To repay it, write its number in a column “invoice”. For an instalment, tick “Pay instalments” above.',
-  causeInvoiceAmount:
-    'The invoice “{cell}” is for exactly {money}. Correct the row, or tick “Pay instalments” above.',
-  causeInvoiceTwice: 'Line {n} already repays the invoice “{cell}”.',
-  causeLine:
-    'Line {n} may be a payment or a total, and is not understood. If it does not concern the payments, enter it in “Lines to skip” above.',
-  causeLostDigits:
-    'The spreadsheet has dropped digits of “{cell}”. Give its cell a format that shows them all, and enter it again.',
-  causeNoAsset: 'This row names no asset. Choose the “Asset” above.',
-  causeNoInvoice:
-    '{name} has no open invoice “{cell}”. Correct the number. If the invoice is not on the chain, tick “Pay instalments” above.',
-  causeNoNumber: 'The amount “{cell}” is no number. Write it as 1250.50.',
-  causeNoPayment:
-    '“{cell}” is no member. If this line is no payment, enter it in “Lines to skip” above.',
-  causeNoReceiver: 'This row has no receiver. If it is a total, write “Total” in that cell.',
-  causeNotPositive: 'The amount “{cell}” must be above 0.',
-  causeOtherInvoice:
-    '{name} has no open invoice “{cell}”, but its open invoice “{other}” has this amount. Correct the number. If the invoice is not on the chain, tick “Pay instalments” above.',
-  causeOutdated:
-    'The file would now pay something else than the page shows. Close this box, and press “Check again”.',
-  causeReceiver: '“{cell}” is no member and no named account. There are: {names}.',
-  causeSerial: 'Line {n} has the same serial number “{cell}”. Correct one of them.',
-  causeSheets: 'The workbook has these sheets: {names}. Enter one of them in “Sheet” above.',
-  causeSplit:
-    '“{cell}” may be one amount that its comma has split. Write it as 1250.00. If these are two cells, fill in “Columns” above.',
-  causeStruck: 'This row is struck through. Remove the row, or that format.',
-  causeTooLow: 'The balance of {asset} is too low for the remaining rows.',
-  causeTotal: 'This line states a total of {stated}, but the rows add up to {sum}.',
-  causeUnconfirmed:
-    'The invoice “{cell}” is not confirmed. First press “Confirm the debt” on the Desk.',
-  causeUnit:
-    'The amount “{cell}” has a unit that does not stand for {asset}. Write only the number.',
   checkAgain: 'Check again',
   checking: 'Reading the file …',
   chooseAgain: 'Choose a corrected or another file',
@@ -79,6 +35,7 @@ export const en = {
   chosen_batch: 'You have called this a new list.',
   chosen_continue: 'You have chosen to continue the earlier list.',
   columnAs: '{header} as {role}',
+  columnNumber: 'Column {n}',
   doubt_changed: 'This line could be that payment, changed.',
   doubt_equal: 'The two are equal.',
   doubt_missing: 'The file lacks this payment.',
@@ -91,14 +48,12 @@ export const en = {
   endedBy: 'Cancelled by',
   example: 'receiver,amount,asset,reference\nacme,1250.00,cny,Rent for March',
   example_batch: 'optional, such as Wages March',
-  example_columns: 'such as receiver=B,amount=D',
-  example_sheet: 'its name in the workbook',
   example_skipLines: 'such as 2,40-42',
   field_asset: 'Asset',
   field_batch: 'Name of the list',
   field_columns: 'Columns',
   field_decimalMark: 'Decimal mark',
-  field_instalments: 'Pay instalments, and invoices that are not on the chain',
+  field_resembling: 'Pay rows that only resemble invoices',
   field_sheet: 'Sheet',
   field_skipLines: 'Lines to skip',
   fieldsChanged: 'You have changed a field. Press “Check again”.',
@@ -106,13 +61,15 @@ export const en = {
   fileChanged: 'The file has changed since you chose it. Choose it again.',
   fileTooLarge:
     'This file has more than 4 MiB. Save only the sheet with the payments as “CSV UTF-8”, or split the list.',
+  forInvoice: 'For invoice {number}',
   formerList: 'list of release 0.2.0',
   funding_short:
     'The account has {money}. That does not cover these rows and the lists that are being paid, so no row is paid.',
   funding_uncertain:
     'The account has {money}. Whether that is enough depends on payments that have begun.',
+  ignore: 'Ignore',
   inThisFile: 'In this file',
-  instalment: 'An instalment; the invoice stays open',
+  instalment: 'An instalment of invoice {number}, which stays open',
   introduction:
     'Choose a CSV file or a workbook (.xlsx) with one payment in each row. You see the rows and their total before anything is paid.',
   likeness: 'Comparison',
@@ -120,6 +77,7 @@ export const en = {
   lineNumber: 'line {n}',
   list: 'List of payments',
   listNamed: 'List “{name}”',
+  mainAccount: 'Main account',
   markComma: 'Comma, as in 1.234,50',
   markPoint: 'Point, as in 1,234.50',
   meaning_batch:
@@ -138,10 +96,6 @@ export const en = {
     'To pay the other rows, choose the same or a corrected file under “Pay a list” on the Desk. Paid rows are not paid again.',
   next_replaced: 'A later version of the file has taken the place of the rows that had not begun.',
   next_unknown: 'You can close this page. The payments go on without it.',
-  noteDates: 'All rows are paid now, whatever their dates are.',
-  noteRead: 'Read {names}.',
-  noteTotal: 'The rows agree with the total in line {n}.',
-  noteUnread: 'Not part of a payment: {names}.',
   nothingDue:
     'Every row of this file is paid, or has begun. If these are new debts, enter a new name of the list above.',
   notRead: 'The file was not read.',
@@ -154,9 +108,12 @@ export const en = {
   refusals: 'Refused rows',
   refusalsAdvice:
     'No row is paid while one is refused. Correct the file and choose it again, or change the fields above.',
-  repays: 'Repays invoice {number} (receivable {n})',
+  refused: 'Refused',
+  repays: 'Repays invoice {number}',
   replacesRows: 'This file cancels the waiting rows of its earlier version: {n}.',
   requestedAt: 'Requested on',
+  resembles: 'Paid although it resembles a payment for an invoice',
+  results: 'results',
   resumes: 'This list is ordered already, and has not ended.',
   role_amount: 'amount',
   role_asset: 'asset',
@@ -174,6 +131,8 @@ export const en = {
   row_unknown: 'Being paid',
   rows: 'Rows',
   rowsAsRead: 'The rows as they were read',
+  saveRows: 'Save as CSV ({n})',
+  search: 'Search',
   serial: 'Serial number',
   singlePayment: 'single payment',
   state: 'State',
@@ -181,7 +140,12 @@ export const en = {
   stop_changedPayment: 'A paid row has changed',
   stop_paidElsewhere: 'Were these rows paid already?',
   stop_sameOrNew: 'The same list, or a new one?',
+  sumPaid: 'Sum paid',
+  sumPaidBefore: 'Sum paid before',
+  sumUnpaid: 'Sum not paid',
+  time: 'Time',
   toPay: 'To pay',
+  transaction: 'Transaction',
   unknownCancellation: 'Try again, or close this box and look at the progress.',
   unknownPayment:
     'Try again, or look under “Recent lists” on the Desk. The same file pays no row twice.',

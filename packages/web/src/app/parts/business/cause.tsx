@@ -1,34 +1,54 @@
 /**
- * The service words its causes in English. The frequent ones have a translation.
+ * Shows what the service has refused, or warns of.
  * @module
  */
-import { type Causes, translatedCause } from '../../state/causes.ts'
+import { withoutBidi } from '@bcos-ts/common'
+import { type Refusal, refusalOf } from '../../state/causes.ts'
+import { useHasRole } from '../../state/role.tsx'
 import { COMMAND_USER } from '../../state/session.ts'
-import { type BusinessText, useWords } from './words.ts'
+import { codeText } from '../../texts/code-causes.ts'
+import { Loading } from '../layout.tsx'
+import { causeText, namesCommand } from './cause-text.ts'
+import { useWords } from './words.ts'
 
-const CAUSES: Causes<BusinessText> = [
-  [/^the account has only (?<value>.+)/, 'causeBalance'],
-  [/^(?<value>\S+) has no account in .+ yet/, 'causeNoAccount'],
-  [/^no open offer has this price/, 'causeNoOffer'],
-  [/^the reference names the open invoice .*? \(no\. (?<value>".*?"), /, 'causeNamedInvoice'],
-  [/^the reference names invoice (?<value>\d+), which this member has repaid/, 'causeRepaid'],
-  [/^other payments name receivable \d+: (?<value>.+?)\. To pay all/, 'causeInstalments'],
-  [/^the rest of receivable \d+ must be less than (?<value>.+?), and/, 'causeNoRest'],
-  [/^another person must approve/, 'causeOwnRequest'],
-  [/^only these users decide.*?: (?<value>.+)/, 'causeNotListed'],
-  [/^(?<value>.+) has declined it$/, 'causeDeclined'],
-  [/^(?<value>.+) has cancelled the batch$/, 'causeCancelled'],
-  [/^(?<value>.+) has replaced the batch$/, 'causeReplaced'],
-  [/^Failed to fetch|^NetworkError|^Load failed/, 'causeNoAnswer'],
-]
-
-/** A page that has further causes passes its own `translation`. */
-export function Cause(props: { readonly text: string; readonly translation?: string | undefined }) {
-  const { b, user } = useWords()
-  const { text, translation = translatedCause(text, CAUSES, b) } = props
+/** A page that has further causes passes its own `translation`. `fallback` stands for a cause that no page knows. */
+export function Cause(
+  props: Refusal & { readonly translation?: string | undefined; readonly fallback?: string },
+) {
+  const words = useWords()
+  const { b, user, language } = words
+  const isAdministrator = useHasRole('administrator')
+  const { code, translation = causeText(words, props), fallback = codeText(code, language) } = props
+  if (translation !== undefined)
+    return <p class="cause">{translation.replaceAll(COMMAND_USER, user)}</p>
+  const message = withoutBidi(props.message)
+  const isReadable = language === 'en' && !namesCommand(message)
   return (
-    <p class="cause" lang={translation === undefined ? 'en' : undefined}>
-      {(translation ?? text).replaceAll(COMMAND_USER, user)}
-    </p>
+    <div class="cause">
+      <p>{isReadable ? `${fallback} (${message})` : fallback}</p>
+      {!isReadable && isAdministrator && (
+        <details>
+          <summary>{b('technicalCause')}</summary>
+          <p lang="en">{message}</p>
+        </details>
+      )}
+    </div>
   )
+}
+
+/** Shows why the service has not answered, or that its answer is loading. */
+export function Waiting({ error, isQuiet = false }: Parameters<typeof Loading>[0]) {
+  if (error === undefined) return <Loading {...{ error, isQuiet }} />
+  return (
+    <div class="notice bad" role="alert">
+      <Cause {...refusalOf(error)} />
+    </div>
+  )
+}
+
+/** What a payer must know about the auditor of an asset. It is shown even if no page knows its words. */
+export function AuditorNotice({ text }: { readonly text: string | undefined }) {
+  const words = useWords()
+  if (text === undefined) return null
+  return <p class="notice warning long">{causeText(words, { message: text }) ?? text}</p>
 }

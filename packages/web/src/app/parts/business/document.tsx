@@ -10,14 +10,14 @@ import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { useAnswer } from '../../state/use-answer.ts'
 import { SHOWN_BYTES_MAX, textOf } from '../documents/text.ts'
-import { Loading } from '../layout.tsx'
+import { Waiting } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
 import { useWords } from './words.ts'
 
 export function DocumentById({ id }: { readonly id: string }) {
   const { groupId } = useChain()
   const { value, error } = useAnswer(() => readService(groupId, `documents/${id}`), [id])
-  if (value === undefined) return <Loading error={error} isQuiet />
+  if (value === undefined) return <Waiting error={error} isQuiet />
   return <DocumentButton {...value} />
 }
 
@@ -53,7 +53,7 @@ function Content({ id }: { readonly id: string }) {
   return (
     <>
       {value === undefined ? (
-        <Loading error={error} />
+        <Waiting error={error} />
       ) : (
         <>
           <p class="note">

@@ -9,6 +9,7 @@ import type { Draft } from '../../net/orders.ts'
 import { readAmount } from '../../state/amounts.ts'
 import { Form, type FormValues } from '../form.tsx'
 import { Field, Loading } from '../layout.tsx'
+import { Waiting } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
 import { useConfirm } from './draft-button.tsx'
 import { assetText, useWords, type Words } from './words.ts'
@@ -37,7 +38,8 @@ export function DraftForm(props: {
   return (
     <Form class="stack" onSend={send}>
       {props.children}
-      <Loading error={problem ?? props.error} isQuiet />
+      <Loading error={problem} isQuiet />
+      <Waiting error={props.error} isQuiet />
       <div class="row">
         <button type="submit" class="main">
           {b('continue')}

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Asset, Balance, Receivable, Terms } from '@bcos-ts/service/internal'
-import { useRef, useState } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
@@ -18,11 +18,11 @@ import {
   moneyIn,
   partyChoices,
 } from './fields.tsx'
-import { durationText, owedTerms, repaymentOf, termsLine } from './terms.tsx'
+import { paymentFor } from './invoice-drafts.ts'
+import { durationText, owedTerms } from './terms.tsx'
 import { accountOf, useWords, type Words } from './words.ts'
 
 const OFFER_MINUTES = [1440, 60, 3 * 1440, 7 * 1440, 29 * 1440]
-const WAYS = ['whole', 'instalment', 'rest', 'inFull'] as const
 
 interface FormProps {
   readonly onDone: () => void
@@ -56,7 +56,10 @@ export function PayForm({ onDone }: FormProps) {
   const hasAccounts = all?.some(({ isOwn, name }) => isOwn && name.includes('/')) === true
   const draftOf = (values: FormValues): Draft => {
     const body = { to: values.text('to'), ...moneyIn(words, values, assets), ...noted(values) }
-    return { kind: 'pay', path: 'payments', body, terms: body }
+    const invoiceNumber = values.text('invoiceNumber').trim()
+    return invoiceNumber === ''
+      ? { kind: 'pay', path: 'payments', body, terms: body }
+      : paymentFor({ creditor: body.to, invoiceNumber }, body)
   }
   return (
     <DraftForm {...{ draftOf, onDone }} error={parties.error ?? balances.error}>
@@ -71,6 +74,9 @@ export function PayForm({ onDone }: FormProps) {
       <Choice label={b('asset')} name="asset" choices={assetChoices(words, assets)} />
       <AmountField label={b('amount')} />
       <AccountField balances={balances.value?.items} />
+      <Field label={b('invoiceNumber')} hint={b('invoiceHint')}>
+        <input name="invoiceNumber" maxLength={64} autoComplete="off" />
+      </Field>
       <Field label={b('reference')} hint={b('referenceHint')}>
         <input name="reference" maxLength={100} autoComplete="off" />
       </Field>
@@ -128,7 +134,7 @@ export function InvoiceForm({ onDone }: FormProps) {
   )
 }
 
-type ReceivableProps = FormProps & { readonly receivable: Receivable }
+export type ReceivableProps = FormProps & { readonly receivable: Receivable }
 
 export function ShareForm({ onDone, receivable: { number, owner } }: ReceivableProps) {
   const words = useWords()
@@ -145,7 +151,7 @@ export function ShareForm({ onDone, receivable: { number, owner } }: ReceivableP
   )
 }
 
-function offerOf(
+export function offerOf(
   receivable: Receivable,
   values: FormValues,
   offered: Pick<Terms, 'amount' | 'asset' | 'isRepayment'>,
@@ -156,7 +162,7 @@ function offerOf(
   return { kind: 'makeOffer', path: 'offers', body, terms }
 }
 
-function ValidityField() {
+export function ValidityField() {
   const { b } = useWords()
   return (
     <Field label={b('validFor')}>
@@ -168,60 +174,6 @@ function ValidityField() {
         ))}
       </select>
     </Field>
-  )
-}
-
-/** Pays an invoice with terms, in one of four ways. */
-export function RepaymentForm({ onDone, receivable }: ReceivableProps) {
-  const words = useWords()
-  const { b } = words
-  const { value, error } = useService('balances', {}, CHOICES_MS)
-  const [way, setWay] = useState<(typeof WAYS)[number]>('whole')
-  const { asset, invoiceNumber, owner } = receivable
-  const owed = value?.items.find((one) => one.asset.name === asset)?.asset
-  const isPart = way === 'instalment' || way === 'rest'
-  const draftOf = (values: FormValues): Draft => {
-    if (!isPart)
-      return repaymentOf(receivable, {
-        ...noted(values),
-        paysInFull: way === 'inFull' || undefined,
-      })
-    const money = moneyIn(words, values, owed && [owed])
-    if (way === 'rest') return offerOf(receivable, values, { ...money, isRepayment: true })
-    // The reference lets the service count this payment for the invoice.
-    const body = {
-      to: owner.name,
-      ...money,
-      ...noted(values),
-      reference: invoiceNumber,
-      keepsInvoiceOpen: true,
-    }
-    return { kind: 'pay', path: 'payments', body, terms: { ...owedTerms(receivable), ...body } }
-  }
-  // Only a hidden asset has offers.
-  const ways = WAYS.filter((one) => one !== 'rest' || owed?.isHidden)
-  return (
-    <DraftForm {...{ draftOf, onDone, error }}>
-      <p class="long">{termsLine(words, receivable)}</p>
-      <fieldset class="boxes ways">
-        <legend>{b('repayWay')}</legend>
-        {ways.map((one) => (
-          <label key={one}>
-            <input type="radio" name="way" checked={one === way} onChange={() => setWay(one)} />
-            {b(`way_${one}`)}
-          </label>
-        ))}
-      </fieldset>
-      <input type="hidden" name="asset" value={asset} />
-      {isPart && <AmountField label={b('amount')} />}
-      {way === 'rest' && <ValidityField />}
-      <AccountField balances={value?.items} />
-      {!isPart && (
-        <Field label={b('reference')} hint={b('referenceHint')}>
-          <input name="reference" defaultValue={invoiceNumber} maxLength={100} autoComplete="off" />
-        </Field>
-      )}
-    </DraftForm>
   )
 }
 

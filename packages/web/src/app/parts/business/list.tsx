@@ -1,10 +1,13 @@
+import { withoutBidi } from '@bcos-ts/common'
 import type { Page } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { useText } from '../../state/language.ts'
 import type { Answer } from '../../state/use-answer.ts'
-import { Loading, Panel } from '../layout.tsx'
+import { Panel } from '../layout.tsx'
 import { Pager } from '../table.tsx'
+import { Cause, Waiting } from './cause.tsx'
+import { useWords } from './words.ts'
 
 interface Paging {
   readonly query: { readonly limit: number; readonly cursor: string | undefined }
@@ -45,22 +48,21 @@ export function CursorPager(props: {
 
 /** What an answer of the service may lack. */
 export function Gaps({ gaps = [] }: { readonly gaps: readonly string[] | undefined }) {
-  const t = useText()
+  const { b } = useWords()
   return (
     <>
-      {gaps.map((gap) =>
-        gap.startsWith('this answer may be out of date') ? (
-          <p key={gap} class="notice warning" title={gap}>
-            {t('outdated')}
-          </p>
-        ) : (
-          <p key={gap} class="notice warning" lang="en">
-            {gap}
-          </p>
-        ),
-      )}
+      {gaps.map((gap) => (
+        <div key={gap} class="notice warning">
+          <Cause message={gap} fallback={b('gap')} />
+        </div>
+      ))}
     </>
   )
+}
+
+/** A text that somebody has typed. It cannot change the direction of its own characters, or of those around it. */
+export function UserText({ text }: { readonly text: string | undefined }) {
+  return text === undefined ? null : <bdi class="long">{withoutBidi(text)}</bdi>
 }
 
 /** A list of the service in a panel. Without `empty`, an empty list is left out. */
@@ -80,7 +82,7 @@ export function ListPanel<T>(props: {
   if (empty === undefined && isEmpty && answer.error === undefined) return null
   return (
     <Panel title={title} actions={props.actions}>
-      <Loading error={answer.error} isQuiet={answer.value !== undefined} />
+      <Waiting error={answer.error} isQuiet={answer.value !== undefined} />
       <Gaps gaps={gaps} />
       {items.length > 0 && <ul class={props.class ?? 'items'}>{items.map(row)}</ul>}
       {answer.value !== undefined && isEmpty && <p class="empty">{empty}</p>}

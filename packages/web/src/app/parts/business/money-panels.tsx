@@ -10,8 +10,9 @@ import { linkTo } from '../../state/route.ts'
 import { useService } from '../../state/service.ts'
 import { filled } from '../filled.ts'
 import { Ago, TransactionLink } from '../references.tsx'
+import { Cause } from './cause.tsx'
 import { DocumentButton } from './document.tsx'
-import { Item, ListPanel, usePaging } from './list.tsx'
+import { Item, ListPanel, usePaging, UserText } from './list.tsx'
 import { assetText, type BusinessText, invoiceText, partText, useWords } from './words.ts'
 
 export function BalancesPanel() {
@@ -44,9 +45,9 @@ export function BalancesPanel() {
             <small>{b('lockedInOffers', { money: money({ amount: locked, asset }) })}</small>
           )}
           {problem !== undefined && (
-            <p class="bad" lang="en">
-              {problem}
-            </p>
+            <div class="bad">
+              <Cause message={problem} fallback={b('unreadBalance')} />
+            </div>
           )}
         </li>
       )}
@@ -72,7 +73,7 @@ export function Reference({
   const { b } = useWords()
   if (referenceProblem !== undefined)
     return <span class="problem">{b(`reference_${referenceProblem}`)}</span>
-  return reference === undefined ? null : <bdi class="long">{reference}</bdi>
+  return <UserText text={reference} />
 }
 
 export function PaymentsPanel({ size }: { readonly size: number }) {

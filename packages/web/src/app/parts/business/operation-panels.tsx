@@ -7,12 +7,14 @@ import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { COMMAND_USER, useSession } from '../../state/session.ts'
 import { cut } from '../chain-lists.tsx'
+import { filled } from '../filled.ts'
 import { Badge } from '../layout.tsx'
 import { Ago, TransactionLink } from '../references.tsx'
 import { BatchLink, People } from './batches.tsx'
 import { Cause } from './cause.tsx'
 import { DraftButton } from './draft-button.tsx'
-import { Item, ListPanel, usePaging } from './list.tsx'
+import { Item, ListPanel, usePaging, UserText } from './list.tsx'
+import { BatchReceivers, PresentOwner, repaidInvoiceOf } from './receivers.tsx'
 import { operationText, useWords } from './words.ts'
 
 const UNFINISHED_LISTED = 100
@@ -47,7 +49,7 @@ function Details({ operation }: { readonly operation: Operation }) {
       {(terms.account ?? 'main') !== 'main' && (
         <span>{b('inAccount', { account: terms.account ?? '' })}</span>
       )}
-      {terms.reference !== undefined && <bdi>{terms.reference}</bdi>}
+      <UserText text={terms.reference} />
       {operation.result?.isReferencePrivate === true && <span>{b('referenceNotSent')}</span>}
     </>
   )
@@ -82,23 +84,34 @@ export function Decision(
   )
 }
 
-export function ApprovalsPanel() {
+/** The sentence of a waiting operation, with its receivers. */
+function Request({ operation }: { readonly operation: Operation }) {
   const words = useWords()
-  const { b } = words
+  const [{ batch }, repaid] = [operation.terms, repaidInvoiceOf(operation)]
+  return (
+    <>
+      {operationText(words, operation, words.exactParty)}
+      {batch !== undefined && <BatchReceivers id={batch.id} isBrief />}
+      {repaid !== undefined && (
+        <p>{filled(words.b, 'toReceivers', { receivers: <PresentOwner receivable={repaid} /> })}</p>
+      )}
+    </>
+  )
+}
+
+const approvalItem = (one: Operation) => (
+  <Item key={one.id} text={<Request operation={one} />} details={<Details operation={one} />}>
+    <Decision {...one} approvalId={one.approvalId ?? one.id} />
+  </Item>
+)
+
+export function ApprovalsPanel() {
+  const { b } = useWords()
   const paging = usePaging(UNFINISHED_LISTED)
   const { value, ...rest } = useService('operations', { ...paging.query, unfinished: true })
   const items = value?.items.filter(({ state }) => state === 'awaitingApproval') ?? []
-  const row = (one: Operation) => (
-    <Item
-      key={one.id}
-      text={operationText(words, one, words.exactParty)}
-      details={<Details operation={one} />}
-    >
-      <Decision {...one} approvalId={one.approvalId ?? one.id} />
-    </Item>
-  )
   const answer = { ...rest, value: value && { ...value, items } }
-  return <ListPanel title={b('approvals')} {...{ answer, paging, row }} />
+  return <ListPanel title={b('approvals')} row={approvalItem} {...{ answer, paging }} />
 }
 
 /**
@@ -151,7 +164,7 @@ function OperationItem({ operation }: { readonly operation: Operation }) {
       details={
         <>
           <Details operation={operation} />
-          {problem !== undefined && <Cause text={problem.message} />}
+          {problem !== undefined && <Cause {...problem} />}
         </>
       }
     >

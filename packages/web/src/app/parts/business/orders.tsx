@@ -21,8 +21,8 @@ import { useSession } from '../../state/session.ts'
 import { TransactionLink } from '../references.tsx'
 import { Cause } from './cause.tsx'
 import { CloseButton, Dialog } from './dialog.tsx'
-import { ConfirmContext } from './draft-button.tsx'
-import { NamedInvoice } from './named-invoice.tsx'
+import { ConfirmContext, DraftButton } from './draft-button.tsx'
+import { waysOn } from './invoice-drafts.ts'
 import { TermsList } from './terms.tsx'
 import { type BusinessText, operationText, useWords } from './words.ts'
 
@@ -142,21 +142,26 @@ function OrderDialog(props: DialogProps) {
     if (isSeen.current) kept.drop(order)
     props.onClose()
   }
-  const named = namedInvoiceOf(order, stage)
-  const button = named === undefined ? buttonOf(order, stage) : undefined
+  const refusal = typeof stage === 'object' && outcome === 'never' ? stage.cause : undefined
+  const button = buttonOf(order, stage)
   return (
     <Dialog title={operationText(words, order, words.exactParty)} onClose={close}>
       <TermsList {...order} />
       <div role="status" class="outcome">
         {stage !== 'asking' && <OutcomeNotice stage={stage} kind={order.kind} />}
       </div>
-      {named !== undefined && <NamedInvoice number={named} payment={order} />}
       <div class="row">
         {button !== undefined && (
           <button type="button" class="main" onClick={send}>
             {b(button)}
           </button>
         )}
+        {refusal !== undefined &&
+          waysOn(order, refusal).map(({ text, draft, isMain }) => (
+            <DraftButton key={text} {...{ draft, isMain }}>
+              {b(text, { owner: words.party(draft.terms.to) })}
+            </DraftButton>
+          ))}
         <CloseButton
           text={stage === 'asking' || stage === 'notArrived' ? b('cancel') : t('close')}
         />
@@ -165,17 +170,16 @@ function OrderDialog(props: DialogProps) {
   )
 }
 
-/** The invoice that has stopped a payment of this user. */
-const namedInvoiceOf = ({ path }: Order, stage: Stage): number | undefined =>
-  path === 'payments' && typeof stage === 'object' ? stage.receivable : undefined
-
 function buttonOf({ decision }: Order, stage: Stage): BusinessText | undefined {
   if (stage === 'asking' || stage === 'notArrived') {
     if (decision === undefined) return 'confirm'
     return decision.isApproved ? 'approveIt' : 'declineIt'
   }
   const isOver = typeof stage === 'object' && stage.outcome === 'never' && stage.isFileLost !== true
-  return isOver && decision === undefined ? 'tryAgain' : undefined
+  // An invoice would stop the same order again.
+  return isOver && decision === undefined && stage.cause?.invoice === undefined
+    ? 'tryAgain'
+    : undefined
 }
 
 const AFTER_DONE: Partial<Record<Order['kind'], 'allowed' | 'ordered'>> = {
@@ -201,7 +205,7 @@ function OutcomeNotice({
       {operation?.transaction !== undefined && outcome !== 'unknown' && (
         <TransactionLink hash={operation.transaction}>{b('showTransaction')}</TransactionLink>
       )}
-      {cause !== undefined && <Cause text={cause} />}
+      {cause !== undefined && <Cause {...cause} />}
     </div>
   )
 }

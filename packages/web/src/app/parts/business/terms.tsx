@@ -1,13 +1,25 @@
+import { withoutBidi } from '@bcos-ts/common'
 import type { Asset, Receivable, Terms } from '@bcos-ts/service/internal'
+import type { ComponentChild } from 'preact'
 import type { Draft } from '../../net/orders.ts'
 import { useService } from '../../state/service.ts'
 import { cut } from '../chain-lists.tsx'
-import { AuditorNotice, Facts } from '../layout.tsx'
-import { assetText, dueText, type BusinessText, useWords, type Words } from './words.ts'
+import { Facts } from '../layout.tsx'
+import { AuditorNotice } from './cause.tsx'
+import { BatchReceivers, PresentOwner, repaidInvoiceOf } from './receivers.tsx'
+import {
+  assetText,
+  dueText,
+  invoiceName,
+  type BusinessText,
+  useWords,
+  type Words,
+} from './words.ts'
 
 const ASSETS_MS = 30_000
+const CHOICES = ['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull'] as const
 
-type Fact = readonly [name: BusinessText, value: string | undefined]
+type Fact = readonly [name: BusinessText, value: ComponentChild]
 
 /** An invoice in a draft that does not pay its amount. */
 export function owedTerms(receivable: Receivable): Terms {
@@ -21,16 +33,6 @@ export function termsLine({ b, money }: Words, receivable: Receivable): string {
   return number === undefined
     ? b('termsHidden')
     : b('termsLine', { number, money: money(receivable), date })
-}
-
-/** The repayment of an invoice with terms. */
-export function repaymentOf(
-  { number, amount, asset, invoiceNumber, dueDate, documentName: name }: Receivable,
-  others: Pick<Terms, 'account' | 'reference' | 'paysInFull'>,
-): Draft {
-  const body = { receivable: number, amount, asset, ...others }
-  const terms = { ...body, invoiceNumber, dueDate, name }
-  return { kind: 'repayReceivable', path: 'repayments', body, terms }
 }
 
 function batchFacts(words: Words, { batch }: Terms): readonly Fact[] {
@@ -47,21 +49,32 @@ function batchFacts(words: Words, { batch }: Terms): readonly Fact[] {
   ]
 }
 
-function invoiceFacts({ money }: Words, terms: Terms): readonly Fact[] {
-  const { invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset } = terms
+function invoiceFacts({ money, exactParty }: Words, terms: Terms): readonly Fact[] {
+  const { invoiceNumber, dueDate, owedAmount: amount, owedAsset: asset, creditor, to } = terms
   return [
     ['invoiceNumber', invoiceNumber],
+    ['creditor', creditor !== to && exactParty(creditor)],
     ['invoiceAmount', amount && money({ amount, asset })],
     ['dueDate', dueDate],
+    ['receivableNumber', terms.receivable?.toString()],
     ['lostUpTo', terms.lostUpTo?.toString()],
   ]
 }
 
 /** What the member gives and gets. */
-function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): readonly Fact[] {
-  const { to, buyer, debtor, receivable, name, minutes, amount, isRepayment } = terms
-  const claim = b('claimOwedBy', { n: String(receivable), debtor: exactParty(debtor) })
+function exchangeOf(words: Words, { kind, terms }: Draft): readonly Fact[] {
+  const { b, money, exactParty } = words
+  const { to, buyer, debtor, name, minutes, amount, isRepayment } = terms
+  const claim = b('claimOwedBy', { invoice: invoiceName(words, terms), debtor: exactParty(debtor) })
   const invoice: Fact = ['invoiceName', name && cut(name)]
+  const repaid = repaidInvoiceOf({ kind, terms })
+  if (repaid !== undefined)
+    return [
+      ['youPay', money(terms)],
+      ['receiver', <PresentOwner key="owner" receivable={repaid} />],
+      ['youReceive', b('endOfDebt')],
+      invoice,
+    ]
   const exchanges: Partial<Record<Draft['kind'], readonly Fact[]>> = {
     pay: [
       ['youPay', money(terms)],
@@ -101,7 +114,6 @@ function exchangeOf({ b, money, exactParty }: Words, { kind, terms }: Draft): re
       ['youPay', b('nothing')],
       ['invoiceAmount', amount && money(terms)],
     ],
-    repayReceivable: [['youPay', money(terms)], ['youReceive', b('endOfDebt')], invoice],
     rejectReceivable: [['creditor', exactParty(to)], invoice],
     cancelReceivable: [['youGive', claim], ['youReceive', b('nothing')], invoice],
     call: [['contractAddress', terms.address]],
@@ -131,7 +143,9 @@ const NOTES: Partial<Record<Draft['kind'], BusinessText>> = {
 }
 
 function noteOf({ kind, terms }: Draft): BusinessText | undefined {
-  if (terms.keepsInvoiceOpen) return 'noteInstalment'
+  if (terms.endsInvoice) return 'noteRepayment'
+  if (kind === 'pay' && terms.invoiceNumber !== undefined && !terms.allowsOverpayment)
+    return terms.receivable === undefined ? 'noteForInvoice' : 'noteInstalment'
   if (!terms.isRepayment) return NOTES[kind]
   if (terms.owedAmount === undefined) return 'noteOfferedRepayment'
   return kind === 'acceptOffer' ? 'noteAcceptedRest' : 'noteOfferedRest'
@@ -144,7 +158,7 @@ const noticesOf = ({ notice, batch }: Terms, asset: Asset | undefined) =>
 export function TermsList(draft: Draft) {
   const words = useWords()
   const { b, exactParty, list } = words
-  const { asset, account, reference, arguments: values } = draft.terms
+  const { asset, account, reference, batch, arguments: values } = draft.terms
   const known = useService('assets', {}, ASSETS_MS).value?.items.find(({ name }) => name === asset)
   const issuer = exactParty(draft.terms.issuer ?? known?.issuer?.name) || undefined
   const facts: readonly Fact[] = [
@@ -167,11 +181,17 @@ export function TermsList(draft: Draft) {
           b(name),
           value && (
             <bdi key={name} class={name.startsWith('you') ? 'exchanged' : undefined}>
-              {value}
+              {typeof value === 'string' ? withoutBidi(value) : value}
             </bdi>
           ),
         ])}
       />
+      {batch?.id && <BatchReceivers id={batch.id} />}
+      {CHOICES.filter((one) => draft.terms[one]).map((one) => (
+        <p key={one} class="notice warning">
+          {b(`warn_${one}`)}
+        </p>
+      ))}
       {notices.map((notice) => (
         <AuditorNotice key={notice} text={notice} />
       ))}

@@ -12,7 +12,7 @@ import { Badge } from '../layout.tsx'
 import { DraftButton } from './draft-button.tsx'
 import { Item, ListPanel } from './list.tsx'
 import { owedTerms, termsLine } from './terms.tsx'
-import { accountOf, useWords } from './words.ts'
+import { accountOf, invoiceName, useWords } from './words.ts'
 
 function sentenceOf({ isRepayment, to, receivable }: Offer) {
   if (isRepayment) return receivable?.hasTerms ? 'restOffer' : 'repaymentOffer'
@@ -35,7 +35,10 @@ export function OffersPanel() {
             <bdi class="code long">{cut(one.delivery)}</bdi>
           ) : (
             b('claimOwedBy', {
-              n: String(one.receivable.number),
+              invoice: invoiceName(words, {
+                ...owedTerms(one.receivable),
+                receivable: one.receivable.number,
+              }),
               debtor: party(one.receivable.debtor.name),
             })
           ),

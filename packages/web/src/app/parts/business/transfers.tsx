@@ -8,6 +8,7 @@ import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
 import { Field } from '../layout.tsx'
 import { Ago } from '../references.tsx'
+import { Cause } from './cause.tsx'
 import {
   AmountField,
   assetChoices,
@@ -18,7 +19,7 @@ import {
   moneyIn,
 } from './fields.tsx'
 import { AccountField, noted } from './forms.tsx'
-import { Item, ListPanel, usePaging } from './list.tsx'
+import { Item, ListPanel, usePaging, UserText } from './list.tsx'
 import { useWords } from './words.ts'
 
 export function TransferButton() {
@@ -85,11 +86,11 @@ export function TransfersPanel({ size }: { readonly size: number }) {
         <>
           {one.reason && <span class="problem">{b(`returned_${one.reason}`)}</span>}
           {one.problem && (
-            <span class="problem" lang="en">
-              {one.issuer.name} {one.problem}
-            </span>
+            <div class="problem">
+              <Cause message={one.problem} fallback={b('transferLate')} />
+            </div>
           )}
-          {one.reference && <bdi class="long">{one.reference}</bdi>}
+          <UserText text={one.reference} />
         </>
       }
     >

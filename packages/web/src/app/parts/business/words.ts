@@ -14,20 +14,30 @@ import type {
 import { useContext } from 'preact/hooks'
 import { groupedAmount } from '../../state/amounts.ts'
 import { useChain } from '../../state/chain.ts'
-import { type Translate, translatorOf, WordingContext } from '../../state/language.ts'
+import {
+  type Language,
+  type Translate,
+  translatorOf,
+  WordingContext,
+} from '../../state/language.ts'
 import { displayNameOf } from '../../state/names.ts'
 import { COMMAND_USER } from '../../state/session.ts'
 import { zh } from '../../texts/business-zh.ts'
 import { en } from '../../texts/business.ts'
+import * as invoices from '../../texts/invoices.ts'
 import { cut } from '../chain-lists.tsx'
 import { shortText } from '../references.tsx'
 
-export type BusinessText = keyof typeof en
+export type BusinessText = keyof typeof en | keyof typeof invoices.en
 
-const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
+const TRANSLATORS = {
+  en: translatorOf({ ...en, ...invoices.en }, 'en'),
+  zh: translatorOf({ ...zh, ...invoices.zh }, 'zh'),
+}
 const isAddress = (name: string): boolean => /^0x[0-9a-f]{40}$/.test(name)
 
 export interface Words {
+  readonly language: Language
   readonly b: (name: BusinessText, values?: Parameters<Translate>[1]) => string
   /** The display name of a member, with the name of its account. */
   readonly party: (name: string | undefined) => string
@@ -50,6 +60,7 @@ export function useWords(): Words {
       : [displayNameOf(names, member), ...account].join(' · ')
   }
   return {
+    language,
     b,
     party,
     exactParty: (name = '') =>
@@ -92,6 +103,19 @@ export function invoiceText({ b, party }: Words, invoice: PaidInvoice): string {
   return number === undefined ? b('receivableOf', names) : b('invoiceOf', { ...names, number })
 }
 
+/** An invoice by its own number, or else by that of its receivable. */
+export const invoiceName = ({ b }: Words, { invoiceNumber, receivable }: Terms): string =>
+  invoiceNumber === undefined
+    ? b('receivableNamed', { n: String(receivable) })
+    : b('invoiceNamed', { number: invoiceNumber })
+
+function paymentVariantOf(terms: Terms): BusinessText | false {
+  const { invoiceNumber, receivable, endsInvoice, allowsOverpayment } = terms
+  if (endsInvoice === true) return 'do_repayReceivable'
+  if (receivable !== undefined && allowsOverpayment !== true) return 'do_payPart'
+  return invoiceNumber !== undefined && 'do_payForInvoice'
+}
+
 /** The sentence of an operation of a transfer or a link, if its terms need another one than its kind has. */
 function transferVariantOf({
   kind,
@@ -119,7 +143,7 @@ function variantOf({
         issue: terms.to !== undefined && 'do_issueTo',
         acceptOffer: terms.buyer !== undefined && 'do_sellTo',
         openAccount: terms.asset !== undefined && 'do_openInAsset',
-        pay: terms.keepsInvoiceOpen === true && 'do_payInstalment',
+        pay: paymentVariantOf(terms),
         repayReceivable: terms.paysInFull === true && 'do_repayInFull',
       }
   return variants[kind]
@@ -144,23 +168,13 @@ export function operationText(
 ): string {
   const { b, money, list } = words
   if (kind === 'setApprovalRule') return ruleText(words, terms.rule, terms.renewed)
-  const {
-    to,
-    buyer,
-    debtor,
-    batch,
-    name = batch?.name,
-    receivable,
-    decimals,
-    account,
-    contract,
-  } = terms
+  const { to, buyer, debtor, batch, name = batch?.name, decimals, account, contract } = terms
   return b(variantOf({ kind, terms }) || transferVariantOf({ kind, terms }) || `do_${kind}`, {
     money: money(terms),
     to: list((to ?? buyer ?? '').split(',').map(party)),
     debtor: party(debtor),
     name: cut(name ?? '…'),
-    n: String(receivable),
+    invoice: invoiceName(words, terms),
     asset: assetText(terms.asset ?? ''),
     decimals: String(decimals),
     account: String(account),

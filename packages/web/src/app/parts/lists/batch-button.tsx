@@ -63,7 +63,7 @@ export function BatchButton(props: Props) {
               <div class={`notice ${failure.outcome === 'never' ? 'bad' : 'warning'}`}>
                 <strong>{b(`order_${failure.outcome}`)}</strong>{' '}
                 {failure.outcome === 'never' ? b('after_never') : l(props.advice)}
-                <ListCause text={failure.cause} />
+                <ListCause {...failure.cause} />
               </div>
             )}
           </div>

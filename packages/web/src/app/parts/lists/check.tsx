@@ -8,14 +8,16 @@ import { payList, type Upload } from '../../net/lists.ts'
 import { useChain } from '../../state/chain.ts'
 import { linkTo } from '../../state/route.ts'
 import { BatchLink } from '../business/batches.tsx'
+import { AuditorNotice } from '../business/cause.tsx'
+import { ReceiversTable } from '../business/receivers.tsx'
 import { TermsList } from '../business/terms.tsx'
 import { operationText, useWords } from '../business/words.ts'
-import { AuditorNotice, Panel } from '../layout.tsx'
+import { Panel } from '../layout.tsx'
 import { Table } from '../table.tsx'
 import { BatchButton } from './batch-button.tsx'
-import { Paged, RowsTable, Totals } from './rows.tsx'
+import { Paged, RowsTable, type ShownRow, Totals } from './rows.tsx'
 import { type StopChoice, StopPanel } from './stop.tsx'
-import { ListCause, useListText } from './words.tsx'
+import { ListCause, RowCause, useListText } from './words.tsx'
 
 export interface Checked {
   readonly upload: Upload
@@ -28,9 +30,9 @@ function RefusalsPanel({ refusals }: Pick<ListCheck, 'refusals'>) {
     <Table
       label={l('refusals')}
       columns={[{ title: l('line'), kind: 'number' }, { title: l('reason') }]}
-      rows={shown.map(({ line, message }, key) => ({
+      rows={shown.map(({ line, ...refusal }, key) => ({
         key,
-        cells: [line ?? false, <ListCause key="cause" text={message} />],
+        cells: [line ?? false, <RowCause key="cause" {...refusal} />],
       }))}
     />
   )
@@ -88,6 +90,7 @@ function PayButton({ upload, check, digest }: Checked & { readonly digest: strin
         onDone={({ id }) => location.assign(linkTo(groupId, 'batch', id))}
       >
         <TermsList {...draft} />
+        <ReceiversTable rows={check.rows} />
         <Effects check={check} />
       </BatchButton>
     </>
@@ -123,6 +126,13 @@ function TotalsPanel({ upload, check }: Checked) {
   )
 }
 
+function withRefusals({ rows, refusals }: ListCheck): readonly ShownRow[] {
+  const lines = new Map<number, ShownRow>(rows.map((row) => [row.line, row]))
+  for (const { line, ...refusal } of refusals)
+    if (line !== undefined) lines.set(line, { ...lines.get(line), line, refusal })
+  return [...lines.values()].toSorted((a, b) => a.line - b.line)
+}
+
 export function CheckView({
   upload,
   check,
@@ -142,13 +152,13 @@ export function CheckView({
           {notes.length > 0 && (
             <div class="note long">
               {notes.map((note) => (
-                <ListCause key={note} text={note} />
+                <ListCause key={note} message={note} />
               ))}
             </div>
           )}
           <Paged
             label={l('rowsAsRead')}
-            items={rows}
+            items={withRefusals(check)}
             show={(shown) => <RowsTable label={l('rows')} rows={shown} isUndecided={isUndecided} />}
           />
         </Panel>

@@ -1,38 +1,101 @@
 /**
- * The fields that say how a file is read. Each names the option by which the service's causes call it.
+ * The fields that say how a file is read.
  * @module
  */
+import { withoutBidi } from '@bcos-ts/common'
 import type { ListRequest } from '@bcos-ts/service/internal'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { useService } from '../../state/service.ts'
 import { assetChoices, CHOICES_MS } from '../business/fields.tsx'
 import { useWords } from '../business/words.ts'
+import { cut } from '../chain-lists.tsx'
 import { Field } from '../layout.tsx'
+import { ROLES } from './causes.ts'
 import { useListText } from './words.tsx'
 
-const RARE_OPTIONS = /--(?:columns|sheet|skip-lines|decimal-mark|keep-invoice-open)/
+const RARE_OPTIONS = /--(?:columns|sheet|skip-lines|decimal-mark|keep-invoice-open)|by its letter/
+
+/** What the checks of a file have told about it. */
+export interface FileParts {
+  readonly sheets: readonly string[]
+  readonly header: readonly string[]
+}
 
 export function requestIn(form: HTMLFormElement | null, name: string): ListRequest {
   const data = new FormData(form ?? undefined)
-  const text = (field: keyof ListRequest): string | undefined => {
-    const value = data.get(field)
-    return (typeof value === 'string' && value.trim()) || undefined
-  }
+  const texts = (field: keyof ListRequest): readonly string[] =>
+    data.getAll(field).flatMap((value) => (typeof value === 'string' && value) || [])
+  const text = (field: keyof ListRequest): string | undefined =>
+    texts(field)[0]?.trim() || undefined
   return {
     name,
     batch: text('batch'),
     asset: text('asset'),
     account: text('account'),
-    sheet: text('sheet'),
-    columns: text('columns'),
+    sheet: texts('sheet')[0],
+    columns: texts('columns').join(',') || undefined,
     skipLines: text('skipLines')?.replaceAll(/[，、]/g, ','),
     decimalMark: (['.', ','] as const).find((mark) => mark === text('decimalMark')),
     keepsInvoiceOpen: data.has('keepsInvoiceOpen') || undefined,
   }
 }
 
+function TextField({ name }: { readonly name: 'batch' | 'skipLines' }) {
+  const l = useListText()
+  return (
+    <Field label={l(`field_${name}`)}>
+      <input name={name} placeholder={l(`example_${name}`)} autoComplete="off" />
+    </Field>
+  )
+}
+
+function SheetMenu({ sheets }: Pick<FileParts, 'sheets'>) {
+  const [l, { b }] = [useListText(), useWords()]
+  if (sheets.length === 0) return null
+  return (
+    <Field label={l('field_sheet')}>
+      <select name="sheet">
+        <option value="">{b('choose')}</option>
+        {sheets.map((one) => (
+          <option key={one} value={one}>
+            {withoutBidi(one)}
+          </option>
+        ))}
+      </select>
+    </Field>
+  )
+}
+
+/** A menu for each column. Its values name the column by its number, because two columns can have one header. */
+function ColumnMenus({ header }: Pick<FileParts, 'header'>) {
+  const l = useListText()
+  if (header.length === 0) return null
+  return (
+    <fieldset class="boxes column-menus">
+      <legend>{l('field_columns')}</legend>
+      {header.map((cell, at) => (
+        <Field key={at} label={cut(cell)} hint={l('columnNumber', { n: at + 1 })}>
+          <select name="columns">
+            <option value="">{l('automatic')}</option>
+            {ROLES.map((role) => (
+              <option key={role} value={`${role}=${at + 1}`}>
+                {l(`role_${role}`)}
+              </option>
+            ))}
+            <option value={`ignore=${at + 1}`}>{l('ignore')}</option>
+          </select>
+        </Field>
+      ))}
+    </fieldset>
+  )
+}
+
 /** The rare fields unfold when one of the `causes` names one of them. */
-export function ListFields({ causes }: { readonly causes: readonly string[] }) {
+export function ListFields({
+  causes,
+  sheets,
+  header,
+}: FileParts & { readonly causes: readonly string[] }) {
   const l = useListText()
   const words = useWords()
   const balances = useService('balances', {}, CHOICES_MS).value?.items ?? []
@@ -44,16 +107,11 @@ export function ListFields({ causes }: { readonly causes: readonly string[] }) {
   useLayoutEffect(() => {
     if (isNeeded) rare.current?.setAttribute('open', '')
   }, [isNeeded])
-  const textField = (name: 'batch' | 'sheet' | 'columns' | 'skipLines', option: string) => (
-    <Field label={l(`field_${name}`)} hint={option}>
-      <input name={name} placeholder={l(`example_${name}`)} autoComplete="off" />
-    </Field>
-  )
   return (
     <>
       <div class="list-fields">
-        {textField('batch', '--batch')}
-        <Field label={l('field_asset')} hint="--asset">
+        <TextField name="batch" />
+        <Field label={l('field_asset')}>
           <select name="asset">
             <option value="">{l('asInFile')}</option>
             {assetChoices(
@@ -66,10 +124,11 @@ export function ListFields({ causes }: { readonly causes: readonly string[] }) {
             ))}
           </select>
         </Field>
+        <SheetMenu sheets={sheets} />
         {accounts.length > 0 && (
           <Field label={words.b('ownAccount')}>
             <select name="account">
-              <option value="">main</option>
+              <option value="">{l('mainAccount')}</option>
               {accounts.map((one) => (
                 <option key={one}>{one}</option>
               ))}
@@ -79,11 +138,10 @@ export function ListFields({ causes }: { readonly causes: readonly string[] }) {
       </div>
       <details ref={rare}>
         <summary>{l('moreFields')}</summary>
+        <ColumnMenus header={header} />
         <div class="list-fields">
-          {textField('sheet', '--sheet')}
-          {textField('columns', '--columns')}
-          {textField('skipLines', '--skip-lines')}
-          <Field label={l('field_decimalMark')} hint="--decimal-mark">
+          <TextField name="skipLines" />
+          <Field label={l('field_decimalMark')}>
             <select name="decimalMark">
               <option value="">{l('asInFile')}</option>
               <option value=".">{l('markPoint')}</option>
@@ -92,9 +150,7 @@ export function ListFields({ causes }: { readonly causes: readonly string[] }) {
           </Field>
           <label class="tick">
             <input type="checkbox" name="keepsInvoiceOpen" />
-            <span>
-              {l('field_instalments')} <small>--keep-invoice-open</small>
-            </span>
+            {l('field_resembling')}
           </label>
         </div>
       </details>

@@ -5,12 +5,14 @@
 import type { ListRow, ListTotal, RowStatus } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
+import type { Refusal } from '../../state/causes.ts'
 import { useFormats, useText } from '../../state/language.ts'
+import { UserText } from '../business/list.tsx'
 import { useWords } from '../business/words.ts'
 import { Badge } from '../layout.tsx'
 import { TransactionLink } from '../references.tsx'
 import { Pager, Table } from '../table.tsx'
-import { ListCause, useListText } from './words.tsx'
+import { ListCause, RowCause, useListText } from './words.tsx'
 
 export const PAGE_ROWS = 100
 
@@ -32,8 +34,9 @@ export function Paged<T>(props: {
 }) {
   const t = useText()
   const { label, items, show } = props
-  const [first, setFirst] = useState(0)
-  const last = Math.floor((items.length - 1) / PAGE_ROWS) * PAGE_ROWS
+  const [wanted, setFirst] = useState(0)
+  const last = Math.max(0, Math.floor((items.length - 1) / PAGE_ROWS) * PAGE_ROWS)
+  const first = Math.min(wanted, last)
   const to = Math.min(first + PAGE_ROWS, items.length)
   return (
     <>
@@ -65,41 +68,57 @@ function Result({ row }: { readonly row: ListRow }) {
           </TransactionLink>
         )}
       </span>
-      {problem !== undefined && <ListCause text={problem.message} />}
+      {problem !== undefined && <ListCause {...problem} />}
       {isReferencePrivate === true && <p class="note">{b('referenceNotSent')}</p>}
     </>
   )
 }
 
+function InvoiceNote({ row }: { readonly row: ListRow }) {
+  const l = useListText()
+  const { b, exactParty } = useWords()
+  const { to, owner = to, receivable, invoiceNumber: number, isInstalment, keepsInvoiceOpen } = row
+  const open = isInstalment === true ? 'instalment' : 'forInvoice'
+  const notes = [
+    number !== undefined && l(receivable === undefined ? open : 'repays', { number }),
+    owner !== to && b('invoicedBy', { from: exactParty(to) }),
+    keepsInvoiceOpen === true && l('resembles'),
+  ]
+  return <>{notes.filter(Boolean).join(' · ') || undefined}</>
+}
+
+/** A line of a file: a payment, a refused payment, or a refused line that could not be read. */
+export type ShownRow = (ListRow | Pick<ListRow, 'line'>) & {
+  readonly refusal?: Refusal | undefined
+}
+
 export function RowsTable(props: {
   readonly label: string
-  readonly rows: readonly ListRow[]
+  readonly rows: readonly ShownRow[]
   /** The service does not know what is paid while a file is refused or stopped. */
   readonly isUndecided?: boolean
 }) {
   const { label, rows, isUndecided = false } = props
   const l = useListText()
   const { b, exactParty, money } = useWords()
-  const hasSerials = rows.some(({ serial }) => serial !== undefined)
-  const cellsOf = (row: ListRow) => [
-    row.line,
-    hasSerials && <bdi class="long">{row.serial?.toUpperCase()}</bdi>,
-    <bdi key="to" class="long">
-      {exactParty(row.owner ?? row.to)}
-    </bdi>,
+  const paymentCells = (row: ListRow) => [
+    row.serial !== undefined && <UserText text={row.serial.toUpperCase()} />,
+    <UserText key="to" text={exactParty(row.owner ?? row.to)} />,
     money(row),
-    <>
-      {row.reference !== undefined && <bdi class="long">{row.reference}</bdi>}
-      {row.keepsInvoiceOpen === true && <p class="note">{l('instalment')}</p>}
-      {row.receivable !== undefined && (
-        <p class="note long">
-          {l('repays', { number: row.invoiceNumber ?? '', n: String(row.receivable) })}
-          {(row.owner ?? row.to) !== row.to &&
-            ` · ${b('invoicedBy', { from: exactParty(row.to) })}`}
-        </p>
-      )}
-    </>,
-    !isUndecided && <Result key="result" row={row} />,
+    <UserText key="reference" text={row.reference} />,
+    (row.invoiceNumber !== undefined || row.keepsInvoiceOpen === true) && <InvoiceNote row={row} />,
+  ]
+  const cellsOf = (row: ShownRow) => [
+    row.line,
+    ...('to' in row ? paymentCells(row) : [false, false, false, false, false]),
+    row.refusal === undefined ? (
+      !isUndecided && 'to' in row && <Result row={row} />
+    ) : (
+      <div class="refused">
+        <Badge tone="bad">{l('refused')}</Badge>
+        <RowCause {...row.refusal} />
+      </div>
+    ),
   ]
   return (
     <Table
@@ -110,6 +129,7 @@ export function RowsTable(props: {
         { title: b('receiver') },
         { title: b('amount'), kind: 'number' },
         { title: b('reference') },
+        { title: b('invoiceName') },
         { title: l('state') },
       ]}
       rows={rows.map((row) => ({ key: row.line, cells: cellsOf(row) }))}

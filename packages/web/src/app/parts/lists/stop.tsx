@@ -4,6 +4,7 @@
  */
 import type { EarlierPayment, ListDoubt, ListRow, ListStop } from '@bcos-ts/service/internal'
 import { useFormats } from '../../state/language.ts'
+import { UserText } from '../business/list.tsx'
 import { useWords } from '../business/words.ts'
 import { Panel } from '../layout.tsx'
 import { Table } from '../table.tsx'
@@ -27,7 +28,7 @@ function Payment({
       {reference !== undefined && (
         <>
           {' '}
-          · <bdi>{reference}</bdi>
+          · <UserText text={reference} />
         </>
       )}
     </p>

@@ -1,16 +1,29 @@
 import { useContext } from 'preact/hooks'
-import { translatorOf, WordingContext } from '../../state/language.ts'
-import { zh } from '../../texts/lists-zh.ts'
-import { en } from '../../texts/lists.ts'
+import type { Refusal } from '../../state/causes.ts'
+import { WordingContext } from '../../state/language.ts'
+import { isOpenState } from '../business/cause-text.ts'
 import { Cause } from '../business/cause.tsx'
-import { listCauseText } from './causes.ts'
+import { listCauseText, TRANSLATORS } from './causes.ts'
 
 export type { ListText } from './causes.ts'
 
-const TRANSLATORS = { en: translatorOf(en, 'en'), zh: translatorOf(zh, 'zh') }
-
 export const useListText = () => TRANSLATORS[useContext(WordingContext).language]
 
-export function ListCause({ text }: { readonly text: string }) {
-  return <Cause text={text} translation={listCauseText(text, useListText())} />
+export function ListCause(refusal: Refusal) {
+  const { language } = useContext(WordingContext)
+  const translation = refusal.invoice ? undefined : listCauseText(refusal.message, language)
+  return <Cause {...refusal} translation={translation} />
+}
+
+/** Why a check has refused a row. After a stop by an invoice, it also has the ways on that a list has. */
+export function RowCause(refusal: Refusal) {
+  const l = useListText()
+  const { reason, state, choice } = refusal.invoice ?? {}
+  return (
+    <>
+      <ListCause {...refusal} code="SERVICE_INVALID_REQUEST" />
+      {reason === 'reference' && isOpenState(state) && <p>{l('adviceInvoiceColumn')}</p>}
+      {choice !== undefined && choice !== 'paysInFull' && <p>{l(`advice_${choice}`)}</p>}
+    </>
+  )
 }

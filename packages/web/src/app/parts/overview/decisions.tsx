@@ -1,27 +1,13 @@
-import { readService } from '../../net/service.ts'
 import { useChain } from '../../state/chain.ts'
 import { useOpenOffers } from '../../state/hidden-assets.ts'
 import { useText } from '../../state/language.ts'
 import { OnlyFor } from '../../state/role.tsx'
 import { linkTo } from '../../state/route.ts'
-import { useHasRight } from '../../state/service.ts'
-import { useRepeatedAnswer } from '../../state/use-answer.ts'
+import { useApprovals, useHasRight } from '../../state/service.ts'
 import { InboxGaps, Sentence } from '../inbox-parts.tsx'
 import { Loading, Panel } from '../layout.tsx'
 
 const LISTED = 3
-const APPROVALS_MS = 5000
-
-/** The number of operations that wait for a second person, for users who can be that person. */
-function useApprovals(): number {
-  const [{ groupId }, mayPay] = [useChain(), useHasRight('pay')]
-  const count = async (): Promise<number> => {
-    if (!mayPay) return 0
-    const { items } = await readService(groupId, 'operations', { unfinished: true, limit: 200 })
-    return items.filter(({ state }) => state === 'awaitingApproval').length
-  }
-  return useRepeatedAnswer(count, [mayPay], APPROVALS_MS).value ?? 0
-}
 
 /** How many decisions wait, and the first of them: the items of the inbox, offers and approvals. */
 export function DecisionsPanel() {

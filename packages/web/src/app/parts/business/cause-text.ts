@@ -1,0 +1,46 @@
+/**
+ * A refusal of the service in the language of the page, and without the commands that it advises.
+ * @module
+ */
+import type { InvoiceStop } from '@bcos-ts/service/internal'
+import { isPositive } from '../../state/amounts.ts'
+import { type Refusal, translatedCause } from '../../state/causes.ts'
+import { INVOICE_CAUSES } from '../../texts/invoice-causes.ts'
+import { en } from '../../texts/invoices.ts'
+import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
+import type { Words } from './words.ts'
+
+type StopWords = Pick<Words, 'b' | 'money' | 'exactParty' | 'list' | 'language'>
+
+const CAUSES = [...PAYMENT_CAUSES, ...INVOICE_CAUSES]
+const SUMS = ['amount', 'paidAmount', 'waitingAmount', 'mentionedAmount', 'openAmount'] as const
+
+export const namesCommand = (text: string): boolean => /bcos-ts|--[a-z]|in the API/.test(text)
+
+export const isOpenState = (state: InvoiceStop['state']): boolean =>
+  state === 'unconfirmed' || state === 'confirmed'
+
+function stopText({ b, money, exactParty, list, language }: StopWords, stop: InvoiceStop): string {
+  const { reason, invoiceNumber: number, creditor, owner = creditor, state, asset } = stop
+  const names = { number, creditor: exactParty(creditor), owner: exactParty(owner) }
+  const sums = SUMS.filter((one) => one === 'openAmount' || isPositive(stop[one])).map((one) =>
+    b(`sum_${one}`, { money: money({ amount: stop[one], asset }) }),
+  )
+  const isSold = state === 'confirmed' && owner !== creditor
+  return [
+    b(`stop_${reason}`, names),
+    state !== undefined && !isOpenState(state) && b('stopState', { state: b(state) }),
+    isSold && b('stopOwner', names),
+    isOpenState(state) && b('stopSums', { sums: list(sums) }),
+    reason === 'paidBefore' && b(state === 'confirmed' ? 'adviceRest' : 'adviceReject'),
+  ]
+    .filter(Boolean)
+    .join(language === 'zh' ? '' : ' ')
+}
+
+/** `undefined` for a cause that the pages do not know. */
+export function causeText(words: StopWords, { message, invoice }: Refusal): string | undefined {
+  return invoice !== undefined && `stop_${invoice.reason}` in en
+    ? stopText(words, invoice)
+    : translatedCause(message, CAUSES, words.language)
+}

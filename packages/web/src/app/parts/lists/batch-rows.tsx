@@ -1,0 +1,141 @@
+/**
+ * The rows of a batch, with a search, a filter and an export.
+ * @module
+ */
+import { csvText } from '@bcos-ts/common/internal'
+import type { ListBatch, ListRow, Page, RowStatus } from '@bcos-ts/service/internal'
+import { useMemo, useState } from 'preact/hooks'
+import { readAllRows } from '../../net/lists.ts'
+import { groupedAmount } from '../../state/amounts.ts'
+import { useChain } from '../../state/chain.ts'
+import { csvHead, csvLine } from '../../state/csv.ts'
+import { download } from '../../state/download.ts'
+import { type Answer, useRepeatedAnswer } from '../../state/use-answer.ts'
+import { progressOf } from '../business/batches.tsx'
+import { causeText } from '../business/cause-text.ts'
+import { Waiting } from '../business/cause.tsx'
+import { Gaps } from '../business/list.tsx'
+import { useWords, type Words } from '../business/words.ts'
+import { Field, Panel } from '../layout.tsx'
+import { listCauseText, TRANSLATORS } from './causes.ts'
+import { PAGE_ROWS, Paged, RowsTable } from './rows.tsx'
+import { useListText } from './words.tsx'
+
+const REFRESH_MS = 2000
+/** Each row adds this to the time between two readings. */
+const ROW_MS = 1
+
+export const STATUSES: readonly RowStatus[] = [
+  'paid',
+  'paidBefore',
+  'unknown',
+  'notStarted',
+  'awaitingApproval',
+  'noEffect',
+  'cancelled',
+]
+
+const isPaid = ({ status }: ListRow): boolean => status === 'paid' || status === 'paidBefore'
+
+/** All rows. They are read again while they can change, and those of a long list less often. */
+export function useBatchRows(batch: ListBatch): Answer<Page<ListRow>> {
+  const { id, state, outcome, counts } = batch
+  const { groupId } = useChain()
+  const isRunning = state === 'running' || counts.unknown + counts.awaitingApproval > 0
+  const kept = useMemo<{ rows?: Page<ListRow> }>(() => ({}), [state, outcome, isRunning])
+  const read = async (): Promise<Page<ListRow>> =>
+    (!isRunning && kept.rows) || (kept.rows = await readAllRows(groupId, id))
+  return useRepeatedAnswer(read, [kept], REFRESH_MS + progressOf(batch).all * ROW_MS)
+}
+
+function csvOf(words: Words, rows: readonly ListRow[]): string {
+  const [{ b, language }, l] = [words, TRANSLATORS[words.language]]
+  const causeOf = ({ problem }: ListRow): string | undefined =>
+    problem && (listCauseText(problem.message, language) ?? causeText(words, problem))
+  const columns: readonly (readonly [string, (row: ListRow) => string | undefined])[] = [
+    [l('line'), (row) => String(row.line)],
+    [l('serial'), (row) => csvText(row.serial?.toUpperCase())],
+    [b('receiver'), (row) => row.owner ?? row.to],
+    [b('amount'), (row) => row.amount],
+    [b('asset'), (row) => row.asset],
+    [b('reference'), (row) => csvText(row.reference)],
+    [b('invoiceNumber'), (row) => csvText(row.invoiceNumber)],
+    [l('state'), (row) => l(`row_${row.status}`)],
+    [l('reason'), causeOf],
+    [l('time'), (row) => row.time],
+    [l('transaction'), (row) => row.transaction],
+  ]
+  const lines = rows.map((row) => csvLine(columns.map(([, cellOf]) => cellOf(row) ?? '')))
+  return csvHead(columns.map(([title]) => title)) + lines.join('')
+}
+
+const folded = (text: string): string => text.normalize('NFKC').toLowerCase().trim()
+
+function textOf({ exactParty }: Words, row: ListRow): string {
+  const { to, owner, amount, reference, invoiceNumber, serial } = row
+  const amounts = [amount, groupedAmount(amount)]
+  return folded(
+    [exactParty(to), exactParty(owner), ...amounts, reference, invoiceNumber, serial].join('\n'),
+  )
+}
+
+export function BatchRowsPanel(props: {
+  readonly batch: ListBatch
+  readonly answer: Answer<Page<ListRow>>
+}) {
+  const { batch, answer } = props
+  const [l, words] = [useListText(), useWords()]
+  const [search, setSearch] = useState('')
+  const [chosen, setChosen] = useState<string>()
+  // Nobody would find the rows that are not paid among the pages of a long list.
+  const isLongAndIncomplete = batch.outcome === 'incomplete' && progressOf(batch).all > PAGE_ROWS
+  const filter = chosen ?? (isLongAndIncomplete ? 'unpaid' : 'all')
+  const rows = answer.value?.items.filter(
+    (row) =>
+      (filter === 'all' || filter === row.status || (filter === 'unpaid' && !isPaid(row))) &&
+      (search === '' || textOf(words, row).includes(search)),
+  )
+  const save = (): void =>
+    download(
+      new Blob([csvOf(words, rows ?? [])], { type: 'text/csv' }),
+      `${batch.name.replaceAll(/[^\p{L}\d-]/gu, '_')}-${l('results')}.csv`,
+    )
+  const saveButton = (
+    <button type="button" disabled={!rows?.length} onClick={save}>
+      {l('saveRows', { n: rows?.length ?? 0 })}
+    </button>
+  )
+  return (
+    <Panel title={l('rows')} actions={saveButton}>
+      <div class="row">
+        <Field label={l('search')}>
+          <input
+            type="search"
+            onInput={({ currentTarget }) => setSearch(folded(currentTarget.value))}
+          />
+        </Field>
+        <Field label={l('state')}>
+          <select value={filter} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
+            <option value="all">{l('allRows')}</option>
+            <option value="unpaid">{l('unpaidRows')}</option>
+            {STATUSES.filter((one) => batch.counts[one] > 0 || one === filter).map((one) => (
+              <option key={one} value={one}>
+                {l(`row_${one}`)}
+              </option>
+            ))}
+          </select>
+        </Field>
+      </div>
+      <Waiting error={answer.error} isQuiet={rows !== undefined} />
+      <Gaps gaps={answer.value?.gaps} />
+      {rows !== undefined && (
+        <Paged
+          key={`${filter} ${search}`}
+          label={l('rows')}
+          items={rows}
+          show={(shown) => <RowsTable label={l('rows')} rows={shown} />}
+        />
+      )}
+    </Panel>
+  )
+}
