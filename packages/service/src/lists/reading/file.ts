@@ -122,6 +122,9 @@ function withoutSkipped(lines: readonly Line[], option: string | undefined): rea
   return lines.filter(({ line }) => !ranges.some(([first, last]) => line >= first && line <= last))
 }
 
+const fullestOf = (lines: readonly (readonly string[])[]): readonly string[] =>
+  lines.toSorted((a, b) => b.filter(Boolean).length - a.filter(Boolean).length)[0] ?? []
+
 /** The place of the header among the lines, or -1 for a list without one. */
 function findHeader(
   lines: readonly Line[],
@@ -131,8 +134,7 @@ function findHeader(
 ): number {
   const top = lines.slice(0, TITLES_MAX).map(({ cells }) => cells)
   const known = top.findIndex((cells) => isHeader(cells, named))
-  const filled = (cells: readonly string[]): number => cells.filter(Boolean).length
-  onHeader?.(top[known] ?? top.toSorted((a, b) => filled(b) - filled(a))[0] ?? [])
+  onHeader?.(top[known] ?? fullestOf(top))
   if (known >= 0 || top.length === 0) return known
   const hasReceiver = (cells: readonly string[]): boolean => cells.some((one) => isReceiver?.(one))
   if (named.length > 0) {
