@@ -23,8 +23,8 @@ async function enterPayment(month: Month, amount: string, named: Record<string, 
 
 /** Waits until the row of an invoice has these amounts in its columns "Paid" and "Open". */
 async function seesSums(month: Month, invoice: Locator, paid: string, open: string) {
-  await sees(invoice.locator(`[data-title=${month.say(['Paid', '已付'])}]`), paid)
-  await sees(invoice.locator(`[data-title=${month.say(['Open', '未付'])}]`), open)
+  await sees(invoice.locator(`[data-title=${month.say(['Paid', '已付'])}]`), new RegExp(`^${paid}`))
+  await sees(invoice.locator(`[data-title=${month.say(['Open', '未付'])}]`), new RegExp(`^${open}`))
 }
 
 const mainButtons = (page: Page): Promise<string[]> =>

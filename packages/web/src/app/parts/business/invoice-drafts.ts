@@ -77,8 +77,11 @@ function mainWayOf({ kind, terms }: Draft, stop: InvoiceStop): Omit<Way, 'isMain
 
 /** Each way is a new order, with a confirmation of its own. */
 export function waysOn(order: Draft, { message, invoice: stop }: Refusal): readonly Way[] {
-  const { kind, path, body, terms, decision } = order
+  const { kind, path, decision } = order
   if (decision !== undefined) return []
+  // An invoice that has ended has no owner to which the service would pass a payment on.
+  const body = kind === 'pay' ? { ...order.body, to: order.terms.to } : order.body
+  const terms = stop?.reason === 'ended' ? { ...order.terms, endsInvoice: false } : order.terms
   const insisting = (text: BusinessText, choice: Terms): Way => ({
     text: kind === 'confirmReceivable' ? 'insist_confirm' : text,
     draft: { kind, path, body: { ...body, ...choice }, terms: { ...terms, ...choice } },

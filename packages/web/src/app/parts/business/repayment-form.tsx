@@ -6,6 +6,7 @@ import { useService } from '../../state/service.ts'
 import type { FormValues } from '../form.tsx'
 import { Facts, Field } from '../layout.tsx'
 import { Waiting } from './cause.tsx'
+import { CloseButton } from './dialog.tsx'
 import { AmountField, CHOICES_MS, DraftForm, moneyIn } from './fields.tsx'
 import { AccountField, noted, offerOf, type ReceivableProps, ValidityField } from './forms.tsx'
 import { isWhole, paymentFor, repaymentOf } from './invoice-drafts.ts'
@@ -54,10 +55,16 @@ function Sums({ invoice }: { readonly invoice: Receivable }) {
 
 /** Pays an invoice with terms. The table can be older than the last payment, so this reads the invoice again. */
 export function RepaymentForm({ onDone, receivable: { number } }: ReceivableProps) {
+  const { b } = useWords()
   const invoice = useService(`receivables/${number}`)
   const balances = useService('balances', {}, CHOICES_MS)
   if (invoice.value === undefined || balances.value === undefined)
-    return <Waiting error={invoice.error ?? balances.error} />
+    return (
+      <>
+        <Waiting error={invoice.error ?? balances.error} />
+        <CloseButton text={b('cancel')} />
+      </>
+    )
   return <Ways receivable={invoice.value} balances={balances.value.items} onDone={onDone} />
 }
 
