@@ -29,7 +29,7 @@ const FILES_OF_OTHERS =
 /** The refusals in other files that no page of a clerk can cause. */
 const OF_OTHERS = [
   // Malformed requests of programs
-  /^(?:cursor|body): |idempotency.key|^the body |^the path is not|the query has it twice|route|^a statement only reads/i,
+  /^(?:cursor|body|owner): |idempotency.key|^the body |^the path is not|the query has it twice|route|^a statement only reads/i,
   /^this needs a role|^only the web console of an organisation|^the request is not known|^the group has no such (?:batch|operation)/,
   /^this key belongs to a row|must be ROLE=COLUMN/,
   // Evidence, which the pages get from the console

@@ -6,6 +6,11 @@ import type { Causes } from '../state/causes.ts'
 
 export const INVOICE_CAUSES: Causes = [
   [
+    /^invoiceNumber: a spreadsheet has rounded "(?<number>.*)"/,
+    'A spreadsheet has rounded the number “{number}”. Copy it from the invoice.',
+    '号码“{number}”已被电子表格舍入。请从发票上复制。',
+  ],
+  [
     /^asset: offers need a hidden asset, and (?<asset>.+?) is public/,
     'An offer needs a hidden asset, and {asset} is public.',
     '要约只能使用隐匿资产，而 {asset} 是公开资产。',

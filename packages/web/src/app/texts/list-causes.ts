@@ -228,7 +228,7 @@ export const LIST_CAUSES: Causes = [
     '该行的公式没有最新的计算结果。请用电子表格软件打开文件，重新计算后保存。',
   ],
   [
-    /is struck through/,
+    /is (?:partly )?struck through/,
     'This row has struck text. Remove the row, or that text or format.',
     '该行带有删除线。请删除该行或划掉的文字，或去掉删除线。',
   ],
