@@ -114,3 +114,10 @@ describe.each(LANGUAGES)('in the language %s', (language) => {
 it('shows a right-to-left override in a refused cell as its code', () => {
   expect(shownText('the amount "\u202E100" is not a number', 'en')).toContain('\\u202e100')
 })
+
+it('takes no English clause for a part of a balance', () => {
+  const message = 'the account has only 1,250.00 cny'
+  expect(shownText(message, 'zh')).toBe('账户余额只有 1,250.00 cny。')
+  const sold = `${message}, because the invoice was sold during its repayment. Nothing was paid`
+  expect(isUnfit(shownText(sold, 'zh'), 'zh')).toBe(false)
+})

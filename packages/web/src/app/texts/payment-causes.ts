@@ -5,7 +5,22 @@
 import type { Causes } from '../state/causes.ts'
 
 export const PAYMENT_CAUSES: Causes = [
-  [/^the account has only (?<value>.+)/, 'The account has only {value}.', '账户余额只有 {value}。'],
+  [
+    /^the account has only (?<money>.+) besides the (?<reserved>.+) of open transfers/,
+    'The account has only {money}, besides {reserved} that open transfers may need back.',
+    '账户可用余额只有 {money}，另有 {reserved} 是为在途转账预留的。',
+  ],
+  [
+    /^the account \S+ holds the money of open transfers/,
+    'This account holds the money of open transfers. Use another account.',
+    '该账户存放在途转账的资金，请使用其他账户。',
+  ],
+  [/^it is being cancelled$/, 'This operation is being cancelled.', '该操作正在取消。'],
+  [
+    /^the account has only (?<value>[\d,.]+[^,;]*)$/,
+    'The account has only {value}.',
+    '账户余额只有 {value}。',
+  ],
   [
     /^(?<value>\S+) has no account in .+ yet/,
     '{value} has no account in this asset yet. Its node and its agent must run.',
@@ -114,7 +129,7 @@ export const PAYMENT_CAUSES: Causes = [
     '本机构没有账户“{name}”。',
   ],
   [
-    /has registered the (?:new key|address)|^the account (?:has another viewing key|\S+ is retired;)|^the key \S+ has made this link/,
+    /has registered the (?:new key|address)|^the account (?:has another viewing key|\S+ is retired;)|^the HSM lacks the key|^the key \S+ has made this link/,
     'The key of this account cannot be used. Ask your administrator to restore or replace it.',
     '该账户的密钥无法使用，请联系管理员恢复或更换。',
   ],
