@@ -271,6 +271,8 @@ describe('the record', () => {
     await expect(write(buyer, 'pay', payment(invoice, part))).rejects.toThrow('bank owns now')
     expect((await payByField(invoice, part)).terms.to).toBe('bank')
     expect((await payByField(invoice, { amount: '9', to: 'bank' })).terms.creditor).toBe('seller')
+    await write(bank, 'cancelReceivable', { receivable: invoice.receivable })
+    expect((await payByField(invoice, { allowsOverpayment: true })).terms.to).toBe('bank')
   })
 
   it('comes back from the chain after the loss of the journal', async () => {

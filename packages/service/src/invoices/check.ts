@@ -71,14 +71,14 @@ async function checkForInvoice(
   const reference = referenceWith(invoiceNumber, payment)
   const terms = { creditor, invoiceNumber, receivable, reference }
   if (record.rival !== undefined) stop('ambiguous', record)
-  if (invoice.ending !== undefined)
-    return payment.allowsOverpayment === true ? terms : stop('ended', record, 'allowsOverpayment')
+  const hasEnded = invoice.ending !== undefined
+  if (hasEnded && payment.allowsOverpayment !== true) stop('ended', record, 'allowsOverpayment')
   const memberOf = await membersOf(scope)
   const payee = invoice.isConfirmed ? invoice.owner : invoice.creditor
   const isPayee = (name = payee.address): boolean => memberOf(name) === memberOf(payee.address)
   if (payee.isOwn) stop('own', record)
   if (!isPayee(payment.owner)) stop('ownerChanged', record)
-  if ((await payableUnits(scope, payment, record, invoice)) !== invoice.units)
+  if (hasEnded || (await payableUnits(scope, payment, record, invoice)) !== invoice.units)
     return {
       ...terms,
       to: isPayee(payment.to) ? payment.to : payee.name,

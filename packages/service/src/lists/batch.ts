@@ -9,16 +9,21 @@
 import { sleep, type Timers } from '@bcos-ts/common'
 import type { BatchState, ListBatch, ListRow, RowStatus } from '../api/list-types.ts'
 import type { Problem } from '../api/types.ts'
+import type { InvoicePayment } from '../business/action.ts'
 import { problemOf } from '../errors.ts'
+import { foldedNumber } from '../invoices/numbers.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { type BatchRecord, type BatchStore, isUnfinished, type StoredRow } from './batch-store.ts'
+import { groupsBy } from './groups.ts'
 import { resultOf } from './plan.ts'
 
 /** One chain of hidden payments is sent while the next is proved. A cancellation does not recall this many rows. */
 const IN_FLIGHT = 200
 const PAUSE_MS = 2000
+/** A word without digits, such as "none", can be in the column of invoices of every row. Each row is still checked when it begins. */
+const WORD_ROWS_MAX = 100
 
 /** Why a batch ends before all its rows have begun. */
 export interface BatchEnding extends Pick<ListBatch, 'endedBy' | 'problem'> {
@@ -45,6 +50,7 @@ export class Batch {
   /** Why no row can begin at the moment. */
   #outage: Problem | undefined
   #isStopped = false
+  #indexesByInvoice: ReadonlyMap<string, readonly number[]> | undefined
 
   constructor(parts: BatchParts, record: BatchRecord, rows: StoredRow[]) {
     this.#parts = parts
@@ -63,6 +69,22 @@ export class Batch {
 
   get outage(): Problem | undefined {
     return this.#outage
+  }
+
+  /** The rows that have this folded number in their column of invoices, and have not begun. */
+  waitingRows(folded: string): readonly InvoicePayment[] {
+    const { rows, record } = this
+    this.#indexesByInvoice ??= groupsBy([...rows.keys()], (at) =>
+      foldedNumber(rows[at]?.order?.list.invoice ?? ''),
+    )
+    const indexes = this.#indexesByInvoice.get(folded) ?? []
+    const state = record.state === 'awaitingApproval' ? 'awaitingApproval' : 'preparing'
+    return (/\d/.test(folded) ? indexes : indexes.slice(0, WORD_ROWS_MAX)).flatMap((at) => {
+      const { key = '', to, amount, asset, receivable, order } = rows[at] ?? {}
+      if (order === undefined) return []
+      const terms = { to, amount, asset, receivable, list: order.list }
+      return { key, kind: order.kind, state, timeMs: record.timeMs, terms }
+    })
   }
 
   /** Only for the end of the service. The next start continues the batch. */

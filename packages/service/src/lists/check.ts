@@ -13,7 +13,7 @@ import type { Batch } from './batch.ts'
 import { decide, type Decision } from './decision.ts'
 import { type Entry, waitingEntryOf } from './entries.ts'
 import { History, type HistoryParts } from './history.ts'
-import { meaningsOf, waitingRowsOf } from './invoice-rows.ts'
+import { meaningsOf } from './invoice-rows.ts'
 import { type ListedFile, listedFileOf } from './listed-file.ts'
 import { planOf, shownRow } from './plan.ts'
 import type { Reading } from './reading/payments.ts'
@@ -68,7 +68,7 @@ export async function checkList(
     list.earlierBatches.some(({ id }) => id === record.id)
   // The file takes the place of the rows that wait in its own list.
   const foreign = parts.unfinished.filter((batch) => !isEarlier(batch))
-  const waitingRows = (folded: string) => foreign.flatMap((batch) => waitingRowsOf(batch, folded))
+  const waitingRows = (folded: string) => foreign.flatMap((batch) => batch.waitingRows(folded))
   const insists = request.keepsInvoiceOpen === true
   const plan = await planOf({
     ...parts,

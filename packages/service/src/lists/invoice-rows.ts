@@ -11,9 +11,7 @@ import { checkPayment } from '../invoices/check.ts'
 import { foldedNumber } from '../invoices/numbers.ts'
 import { choiceText } from '../invoices/stops.ts'
 import { Slices } from '../operations/slices.ts'
-import type { RowOrder, StoredRow } from './batch-store.ts'
-import type { Batch } from './batch.ts'
-import { groupsBy } from './groups.ts'
+import type { RowOrder } from './batch-store.ts'
 import type { Row } from './listed-file.ts'
 
 export type Meaning =
@@ -96,30 +94,4 @@ function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
   return receivable === undefined
     ? { kind: 'pay', request: payment, invoiceNumber, keepsInvoiceOpen }
     : { kind: 'pay', request: payment, invoiceNumber, owner, isInstalment: true }
-}
-
-/** The rows of a batch never change, so their indexes are found once. */
-const indexesOfBatch = new WeakMap<Batch, ReadonlyMap<string, readonly number[]>>()
-
-/** The rows of a batch that name this folded number in their column of invoices, and have not begun. */
-export function waitingRowsOf(batch: Batch, folded: string): readonly InvoicePayment[] {
-  const indexes =
-    indexesOfBatch.get(batch) ??
-    groupsBy([...batch.rows.keys()], (at) =>
-      foldedNumber(batch.rows[at]?.order?.list.invoice ?? ''),
-    )
-  indexesOfBatch.set(batch, indexes)
-  // A word without digits, such as "none", can be in every row.
-  const found = indexes.get(folded) ?? []
-  return (/\d/.test(folded) ? found : found.slice(0, 100)).flatMap((at) =>
-    paymentOf(batch, batch.rows[at]),
-  )
-}
-
-function paymentOf({ record }: Batch, row: StoredRow | undefined): InvoicePayment | [] {
-  if (row?.order === undefined) return []
-  const { key, to, amount, asset, receivable, order } = row
-  const terms = { to, amount, asset, receivable, list: order.list }
-  const state = record.state === 'awaitingApproval' ? 'awaitingApproval' : 'preparing'
-  return { key, kind: order.kind, state, timeMs: record.timeMs, terms }
 }

@@ -31,7 +31,6 @@ import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
 import { FormerCommands } from './former-commands.ts'
 import { inspect, PAY_AGAIN } from './inspection.ts'
-import { waitingRowsOf } from './invoice-rows.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
@@ -111,7 +110,7 @@ export class Lists {
   }
 
   waitingRows(folded: string): readonly InvoicePayment[] {
-    return [...this.#unfinished.values()].flatMap((batch) => waitingRowsOf(batch, folded))
+    return [...this.#unfinished.values()].flatMap((batch) => batch.waitingRows(folded))
   }
 
   async check(upload: Upload): Promise<ListCheck> {

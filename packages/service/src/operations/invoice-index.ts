@@ -32,7 +32,7 @@ const creditorKey = (to = ''): string =>
 const receiverKey = (to = ''): string => (isAddress(to) ? '' : creditorKey(to))
 
 /** An issuer makes the delivery and the return of a transfer for another member. */
-export const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
+const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
   kind === 'transfer' || (kind === 'pay' && terms.transfer === undefined)
 
 const indexedText = ({ terms }: Indexed): string =>

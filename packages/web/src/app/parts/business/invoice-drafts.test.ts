@@ -67,6 +67,6 @@ it('pays the receiver that it shows when a sold invoice has ended meanwhile', ()
     order,
   )
   expect(ways).toMatchObject([
-    { draft: { body: { to: 'bank' }, terms: { to: 'bank', endsInvoice: false } } },
+    { draft: { body: { owner: 'bank' }, terms: { to: 'bank', endsInvoice: false } } },
   ])
 })

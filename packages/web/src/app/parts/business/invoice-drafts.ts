@@ -79,8 +79,9 @@ function mainWayOf({ kind, terms }: Draft, stop: InvoiceStop): Omit<Way, 'isMain
 export function waysOn(order: Draft, { message, invoice: stop }: Refusal): readonly Way[] {
   const { kind, path, decision } = order
   if (decision !== undefined) return []
-  // An invoice that has ended has no owner to which the service would pass a payment on.
-  const body = kind === 'pay' ? { ...order.body, to: order.terms.to } : order.body
+  // The service then pays only the receiver that the confirmation shows.
+  const isForInvoice = kind === 'pay' && order.terms.invoiceNumber !== undefined
+  const body = isForInvoice ? { ...order.body, owner: order.terms.to } : order.body
   const terms = stop?.reason === 'ended' ? { ...order.terms, endsInvoice: false } : order.terms
   const insisting = (text: BusinessText, choice: Terms): Way => ({
     text: kind === 'confirmReceivable' ? 'insist_confirm' : text,
