@@ -1,5 +1,5 @@
 // @module-tag system
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
@@ -90,5 +90,34 @@ it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
       .filter((path) => /^(?:accounts|keys.service).*\.pem$/.test(path))
       .map((path) => readFileSync(join(folder, path), 'utf8').slice(0, 7))
     expect(texts).toEqual(['pkcs11:', 'pkcs11:', 'pkcs11:'])
+  },
+)
+
+it.skipIf(SOFTHSM === undefined || !HAS_OPENSC)(
+  `a key that the HSM has lost stops only its own account, also without the local files${SOFTHSM_HINT}`,
+  async () => {
+    const [token, members] = [createSoftToken(), await startMembers(['bank'])]
+    onTestFinished(() => members.stop().finally(() => token.dispose()))
+    const init = members.initOf('bank')
+    const file = join(init.folder, 'keys', 'service', 'vault.pem')
+    mkdirSync(join(file, '..'), { recursive: true })
+    const uri = token.generateKey('vault')
+    writeFileSync(file, uri)
+    let bank = members.open('bank')
+    await write(bank, 'openAccount', { name: 'vault' })
+    await write(bank, 'createAsset', { name: 'usd', decimals: 0, isPublic: true })
+    await bank.gateway.close()
+
+    writeFileSync(file, uri.replace('object=vault', 'object=lost'))
+    rmSync(join(init.folder, 'service', 'local'), { recursive: true })
+    expect(() => new Keys(init).assertHsmsReached()).not.toThrow()
+    bank = members.open('bank')
+    await write(bank, 'issue', { asset: 'usd', amount: '100' })
+    const { items, gaps } = await bank.call('listBalances', { group, asset: 'usd' })
+    expect(items).toMatchObject([{ account: 'main', amount: '100' }])
+    expect(gaps).toEqual([expect.stringContaining('the HSM lacks the key of the account vault')])
+
+    writeFileSync(join(file, '../other.pem'), uri.replace('token=', 'token=other'))
+    expect(() => new Keys(init).assertHsmsReached()).toThrow('does not open')
   },
 )

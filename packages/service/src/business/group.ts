@@ -361,19 +361,20 @@ export class Group {
   /** The key of a name, or that of its last successor if the member has it. */
   present(name: string): Promise<SigningAccount> {
     return this.#accounts.get(name, async () => {
-      const first = await this.keys.account(this.#filesOf(name)[0], this.suite)
-      let address: string | undefined = `0x${first.address}`
+      const first = await this.keys.accountUnlessLost(this.#filesOf(name)[0], this.suite)
+      // A key that its HSM has lost is known by its label, and may have a successor.
+      let address = first ? `0x${first.address}` : (await this.parties.namedAddresses(name)).at(-1)
       for (let step = 0; address !== undefined && step < SUCCESSORS_MAX; step++) {
         const found = await ownershipOf(this.client, address)
         if (found?.isRetired !== true) break
         address = found.successor
       }
-      if (address === `0x${first.address}`) return first
+      if (first !== undefined && address === `0x${first.address}`) return first
       return (
         (address === undefined ? undefined : await this.keys.accountAt(address, this.suite)) ??
         fail(
           'SERVICE_REFUSED',
-          `the account ${name} is retired; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${this.#filesOf(name)[0]}.pem`,
+          `${first ? `the account ${name} is retired` : `the HSM lacks the key of the account ${name}`}; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${this.#filesOf(name)[0]}.pem`,
         )
       )
     })

@@ -251,9 +251,13 @@ export class Scanner {
   async #scanAll(): Promise<number> {
     const { scope, store, settings, marks } = this.#parts
     this.#assertSameSecret()
-    const { client, keys, suite, clock } = scope.group
-    for (const name of keys.accountNames())
-      this.addSender(`0x${(await keys.account(name, suite)).address}`)
+    const { client, keys, parties, suite, clock } = scope.group
+    for (const name of keys.accountNames()) {
+      const account = await keys.accountUnlessLost(name, suite)
+      // An account gets its label before its first signature.
+      const addresses = account ? [`0x${account.address}`] : await parties.namedAddresses(name)
+      for (const address of addresses) this.addSender(address)
+    }
     const { senders, former } = settings.content
     const { indexedBlock: height, latestBlock } = await client.index.status()
     await this.seenBlocks.follow()

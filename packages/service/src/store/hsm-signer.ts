@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, equalBytes, monotonicClock } from '@bcos-ts/common'
+import { type Clock, equalBytes, isBcosError, monotonicClock } from '@bcos-ts/common'
 import type { CryptoSuite, Signer } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
@@ -16,6 +16,11 @@ import { writeDurably } from './files.ts'
 const SIGNATURE_DEADLINE_MS = 5000
 /** After a key has failed to open, the next attempt waits for this multiple of the time that it has lost. */
 const PAUSE_FACTOR = 10
+
+/** Whether the token has answered, and lacks the key. A token that is missing has the same code, but another process may reach it. */
+export const isMissingKey = (error: unknown): boolean =>
+  isBcosError(error, 'CRYPTO_KEY_NOT_FOUND') &&
+  String(error.details['reason']).startsWith('no key has')
 
 /**
  * It remembers the public key in `folder`. Throws the error of an HSM that has never answered, because the service cannot find

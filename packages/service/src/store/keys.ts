@@ -25,7 +25,7 @@ import { isLocked, readSecret, unlockMember } from '@bcos-ts/shell/internal/secr
 import { fail } from '../errors.ts'
 import { MAIN, type ServiceInit } from '../host.ts'
 import { createDurably, inPrivateFolder, stampOf } from './files.ts'
-import { hsmSigner } from './hsm-signer.ts'
+import { hsmSigner, isMissingKey } from './hsm-signer.ts'
 import { newAccountKey, type NewKey } from './new-account-key.ts'
 import { parseSecret } from './settings.ts'
 
@@ -66,6 +66,11 @@ export class Keys {
     return this.#open(file, suite)
   }
 
+  /** The same, but `undefined` if its HSM has lost the key and the service does not remember its address. */
+  accountUnlessLost(name: string, suite: CryptoSuite): Promise<SigningAccount | undefined> {
+    return this.account(name, suite).catch(unlessMissing)
+  }
+
   /** The keys of the console without a password, by their addresses. */
   async consoleFiles(suite: CryptoSuite): Promise<ReadonlyMap<string, string>> {
     const folders = ['../account', 'account', MEMBER_FOLDER.accounts.path].flatMap((folder) =>
@@ -91,11 +96,11 @@ export class Keys {
   /** The account with this address, if the service or the console has its key. */
   async accountAt(address: string, suite: CryptoSuite): Promise<SigningAccount | undefined> {
     for (const name of this.accountNames()) {
-      const account = await this.account(name, suite)
-      if (`0x${account.address}` === address) return account
+      const account = await this.accountUnlessLost(name, suite)
+      if (account !== undefined && `0x${account.address}` === address) return account
     }
     const file = (await this.consoleFiles(suite)).get(address)
-    return file === undefined ? undefined : this.#open(file, suite)
+    return file === undefined ? undefined : this.#open(file, suite).catch(unlessMissing)
   }
 
   /** Creates an account unless it exists, with the key of `source` or a new one. The console gets a new `main` too. */
@@ -147,7 +152,10 @@ export class Keys {
     return this.#create(join(folder, `${address}.pem`), text)
   }
 
-  /** Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes. */
+  /**
+   * Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes.
+   * An HSM that lacks the key is reached: no other process could sign with it either.
+   */
   assertHsmsReached(): void {
     const stamp = stampOf(this.#accounts)
     if (stamp === this.#reached.stamp) return
@@ -157,7 +165,8 @@ export class Keys {
       try {
         openPrivateKey(uri)
       } catch (error) {
-        fail('SERVICE_UNAVAILABLE', `the key of ${file} does not open: ${messageOf(error)}`)
+        if (!isMissingKey(error))
+          fail('SERVICE_UNAVAILABLE', `the key of ${file} does not open: ${messageOf(error)}`)
       }
       this.#reached.uris.add(uri)
     }
@@ -281,6 +290,11 @@ export function addressOfKey(text: string, suite: CryptoSuite): string | undefin
   } catch {
     return undefined
   }
+}
+
+function unlessMissing(error: unknown): undefined {
+  if (isMissingKey(error)) return undefined
+  throw error
 }
 
 /** Damage of an encrypted file has the same remedy as that of a plain one. */
