@@ -7,7 +7,7 @@ import { every, type Logger, messageOf, type Startable, systemTimers } from '@bc
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import type { AnyCall, Greeting, RunningService } from './call.ts'
-import type { ServiceInit } from './host.ts'
+import { LINK_ACCOUNT, type ServiceInit } from './host.ts'
 import { shareService } from './open.ts'
 import { Service } from './service.ts'
 import { Upkeep } from './upkeep.ts'
@@ -34,7 +34,7 @@ interface Session {
 }
 
 /**
- * Opens the service as soon as the journal has a folder that no other process has locked, and again after a failure or a change
+ * Opens the service as soon as it is needed and no other process has locked its journal, and again after a failure or a change
  * of its files. The upkeep runs also without the service, so that others can pay a member that has never used it.
  */
 export class AgentService implements Startable {
@@ -67,8 +67,10 @@ export class AgentService implements Startable {
     await this.#close()
   }
 
-  get #hasJournal(): boolean {
-    return existsSync(memberPath(this.#init.folder, 'journal'))
+  /** Other members give an issuer orders at any time, so its service must run also after the loss of its journal. */
+  #isNeeded({ keys }: Connection): boolean {
+    const hasJournal = existsSync(memberPath(this.#init.folder, 'journal'))
+    return hasJournal || keys.accountNames().includes(LINK_ACCOUNT)
   }
 
   async #look(): Promise<void> {
@@ -76,7 +78,7 @@ export class AgentService implements Startable {
     const { clock } = session.connection
     try {
       if (session.service !== undefined) await this.#check(session)
-      else if (!this.#hasJournal) this.#report(undefined)
+      else if (!this.#isNeeded(session.connection)) this.#report(undefined)
       else if (clock.nowMs() >= this.#retryMs) await this.#open(session)
     } catch (error) {
       this.#report(messageOf(error))
@@ -90,7 +92,8 @@ export class AgentService implements Startable {
 
   #begin(): Session {
     const connection = new Connection(this.#init, 'websocket')
-    const isOnlySigner = (): boolean => this.#session?.shared !== undefined || !this.#hasJournal
+    const isOnlySigner = (): boolean =>
+      this.#session?.shared !== undefined || !this.#isNeeded(connection)
     return { connection, upkeep: new Upkeep(connection, this.#parts.logger, isOnlySigner) }
   }
 
