@@ -5,7 +5,7 @@
 import { type Clock, LruMap } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
-import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import type { ChainPosition, IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import type { FreeText, NumberStore } from '../invoices/number-index.ts'
@@ -13,6 +13,7 @@ import type { ReaderKeys } from './reader-keys.ts'
 
 const ASSET_CONTRACTS_MAX = 10_000
 const REFERENCES_MAX = 2000
+const STATEMENTS_MAX = 200
 const TERMS_MAX = 20_000
 const KEYS_VALID_MS = 1000
 const DEBTS_VALID_MS = 1000
@@ -27,6 +28,13 @@ export interface AssetRef {
 export interface LinkOrigin {
   readonly creation: ChainPosition
   readonly terms: readonly string[]
+}
+
+/** The payments to links that had no report by the block with this number and hash. */
+interface Unreported {
+  readonly block: number
+  readonly hash: string
+  readonly open: ReadonlyMap<string, IndexedTransfer>
 }
 
 export type AssetContract = 'HiddenIssuer' | 'PublicAsset' | 'RedeemableAsset'
@@ -139,6 +147,8 @@ export class ShippedContracts {
   readonly links: LruMap<string, { readonly origin: LinkOrigin | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
+  /** By the links and the addresses of a statement. */
+  readonly unreported: LruMap<string, Unreported> = new LruMap(STATEMENTS_MAX)
 }
 
 export class ReferenceMemory {

@@ -20,6 +20,7 @@ import { LINK_ACCOUNT, type NamedMember } from '../host.ts'
 /** Readers look at so many of the latest links of each member. */
 const LINKS_MAX = 200
 const TERMS = ['string', 'uint32', 'string', 'string', 'uint256', 'uint64']
+export const TRANSFER_ENDED = 'TransferEnded(bytes32,address)'
 const STATES = ['waiting', 'delivered', 'returned'] as const
 
 export interface Link {

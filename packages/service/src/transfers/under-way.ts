@@ -2,7 +2,6 @@
  * The transfers that a statement shows as under way, and the news of their end.
  * @module
  */
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Message, Transfer } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
@@ -11,11 +10,9 @@ import type { KnownAsset } from '../business/names.ts'
 import { memberOf } from '../business/parties.ts'
 import { assetIdIn, type PaymentReader } from '../business/payment-reader.ts'
 import { unlessOutage } from '../errors.ts'
-import { linkAccountsOf, linksOf } from './links.ts'
+import { type Link, linkAccountsOf, linksOf, TRANSFER_ENDED } from './links.ts'
 import { findPart, orderOf, readPart, shownTransfer, type TransferScope } from './status.ts'
 import { transferText } from './texts.ts'
-
-const ENDED = 'TransferEnded(bytes32,address)'
 
 interface Holder extends Scope {
   readonly asset: KnownAsset
@@ -23,27 +20,47 @@ interface Holder extends Scope {
   readonly reader: PaymentReader
 }
 
+/** The payments to the links that have no report by this block. It goes on from the last statement of these addresses. */
+async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: number) {
+  const { group, asset, addresses } = holder
+  const { client, shipped } = group
+  const accounts = links.map(({ account }) => account)
+  const contract = links.map(({ address }) => address)
+  const key = [...contract, ...addresses].join()
+  const known = shipped.unreported.get(key)
+  const isUsable =
+    known !== undefined &&
+    known.block <= toBlock &&
+    known.hash === (await client.getBlockHashByNumber(known.block))
+  const open = new Map(isUsable ? known.open : [])
+  const fromBlock = isUsable ? known.block + 1 : 0
+  if (fromBlock > toBlock) return open
+  const hash = await client.getBlockHashByNumber(toBlock)
+  const isIssuer = accounts.some((one) => addresses.includes(one))
+  const paging = { fromBlock, toBlock, order: 'oldest', limit: 1000 } as const
+  const filter = { ...paging, to: accounts, ...(!isIssuer && { from: addresses }) }
+  for await (const one of everyItem(client.index.transfers, filter))
+    if (assetIdIn(one) === assetIdOf(asset)) open.set(one.transactionHash, one)
+  const [first] = open.values()
+  if (first !== undefined) {
+    const since = Math.max(fromBlock, first.blockNumber)
+    const reports = { ...paging, fromBlock: since, contract, event: TRANSFER_ENDED }
+    for await (const { topics } of everyItem(client.index.events, reports))
+      open.delete(topics[1] ?? '')
+  }
+  shipped.unreported.set(key, { block: toBlock, hash, open })
+  return open
+}
+
 /** The orders from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
 export async function underWayAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
-  const { group, asset, addresses, reader } = holder
+  const { group, asset, reader } = holder
   const issuer = await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
   const links = (issuer ? await linksOf(holder, issuer) : []).filter(
     (one) => one.asset.id === asset.id,
   )
   if (links.length === 0) return []
-  const { index } = group.client
-  const accounts = links.map(({ account }) => account)
-  const isIssuer = accounts.some((one) => addresses.includes(one))
-  const paging = { toBlock, order: 'oldest', limit: 1000 } as const
-  const filter = { ...paging, to: accounts, ...(!isIssuer && { from: addresses }) }
-  const open = new Map<string | undefined, IndexedTransfer>()
-  for await (const one of everyItem(index.transfers, filter))
-    if (assetIdIn(one) === assetIdOf(asset)) open.set(one.transactionHash, one)
-  const [first] = open.values()
-  if (first === undefined) return []
-  const contract = links.map(({ address }) => address)
-  const reports = { ...paging, fromBlock: first.blockNumber, contract, event: ENDED }
-  for await (const { topics } of everyItem(index.events, reports)) open.delete(topics[1])
+  const open = await unreportedAt(holder, links, toBlock)
   const found: Transfer[] = []
   for (const one of open.values()) {
     const order = await readPart(holder, reader, one)
@@ -61,7 +78,7 @@ export async function* transferNews(
   const sender = linkAccountsOf(group, await group.parties.members())
   if (sender.length === 0) return
   const own = await group.parties.ownAddresses()
-  const filter = { ...blocks, sender, event: ENDED, order: 'oldest' } as const
+  const filter = { ...blocks, sender, event: TRANSFER_ENDED, order: 'oldest' } as const
   for await (const event of everyItem(group.client.index.events, filter)) {
     const [, id = '', payer = ''] = event.topics
     if (!own.includes(`0x${payer.slice(-40)}`)) continue
