@@ -291,16 +291,22 @@ export class Client extends GroupQueries {
   }
 
   /** Submits a signed transaction and waits for its receipt, whatever its status. */
-  async transactRaw(raw: Uint8Array | string): Promise<TransactionReceipt> {
-    return this.#submitter.transact(await this.#decode(raw))
+  async transactRaw(
+    raw: Uint8Array | string,
+    { beforeResend }: TransactOptions = {},
+  ): Promise<TransactionReceipt> {
+    return this.#submitter.transact(await this.#decode(raw), { beforeResend })
   }
 
   /**
    * The same as {@link transactRaw} for a transaction whose outcome is unknown. It is executed at most once. The error
    * passes `isNeverCommitted` when the chain proves that it never will be.
    */
-  async resend(raw: Uint8Array | string): Promise<TransactionReceipt> {
-    return this.#submitter.transact(await this.#decode(raw), { wasSent: true })
+  async resend(
+    raw: Uint8Array | string,
+    { beforeResend }: TransactOptions = {},
+  ): Promise<TransactionReceipt> {
+    return this.#submitter.transact(await this.#decode(raw), { wasSent: true, beforeResend })
   }
 
   /**

@@ -20,7 +20,7 @@ export interface SubmitOptions {
   readonly isHeld?: boolean
 }
 
-/** Options of `Client.transact`. */
+/** Options of `Client.transact`, `transactRaw` and `resend`. */
 export interface TransactOptions {
   /**
    * Runs before the same bytes are sent again, such as after an outage. If it throws, they are not sent, and the wait ends
