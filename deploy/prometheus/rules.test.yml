@@ -137,6 +137,39 @@ tests:
               summary: The backups fail, so no new key can be used. Run bcos-ts doctor.
   - interval: 30s
     input_series:
+      - { series: 'bcos_transfers_overdue', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosTransferOverdue, eval_time: 10m30s }
+      - alertname: BcosTransferOverdue
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: A transfer between groups does not end, so its payer waits. Run bcos-ts doctor.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_transfers_half_lost', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosLinkStopped, eval_time: 10m30s }
+      - alertname: BcosLinkStopped
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: A group has lost one half of a transfer, so its link has stopped. Run bcos-ts doctor.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_links_low_stock', values: 0+0x20 1+0x20 }
+    alert_rule_test:
+      - { alertname: BcosStockLow, eval_time: 10m30s }
+      - alertname: BcosStockLow
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The account transfers cannot pay the limit of a day. Run bcos-ts doctor, and refill it.
+  - interval: 30s
+    input_series:
       - { series: 'bcos_clock_offset_seconds', values: 4+0x20 -6+0x20 }
     alert_rule_test:
       - { alertname: BcosClockWrong, eval_time: 10m30s }

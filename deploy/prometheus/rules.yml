@@ -69,6 +69,24 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The backups fail, so no new key can be used. Run bcos-ts doctor.
+      - alert: BcosTransferOverdue
+        expr: bcos_transfers_overdue > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A transfer between groups does not end, so its payer waits. Run bcos-ts doctor.
+      - alert: BcosLinkStopped
+        expr: bcos_transfers_half_lost > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: A group has lost one half of a transfer, so its link has stopped. Run bcos-ts doctor.
+      - alert: BcosStockLow
+        expr: bcos_links_low_stock > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The account transfers cannot pay the limit of a day. Run bcos-ts doctor, and refill it.
       - alert: BcosNotReady
         expr: bcos_production_ready == 0
         for: 6m

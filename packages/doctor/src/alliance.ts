@@ -7,6 +7,7 @@ import type { MemberView } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { type Finding, ok, warning, wrong } from './finding.ts'
+import { checkLinks } from './links.ts'
 import { say } from './messages.ts'
 import { whyServiceIsDown } from './service.ts'
 
@@ -43,7 +44,7 @@ export async function examineAlliance(
             ),
           ]
     return {
-      findings: [finding, ...whyServiceIsDown(folder), ...risks],
+      findings: [finding, ...whyServiceIsDown(folder), ...checkLinks(folder), ...risks],
       nodes: [...members, ...further],
     }
   } catch (error) {

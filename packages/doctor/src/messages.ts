@@ -220,6 +220,19 @@ const TEXTS = {
   newAssets: 'version 2',
   agentCheck: 'agent of the alliance',
   agentRuns: 'runs, and knows {count} members',
+  linkCheck: 'link of {asset} from {group} to {otherGroup}',
+  transfersOverdue: 'overdue transfers: {count}; the oldest is {transfer}',
+  transfersOverdueRemedy: '"bcos-ts transfers -g {group}" says why they wait.',
+  stockLow: 'low stock: the account transfers in {group} cannot pay the limit of one day',
+  stockLowRemedy:
+    'Transfers above the stock are returned. Issue or pay {asset} to that account in {group}, or lower the limit with "bcos-ts asset link".',
+  lostOrder: 'it is stopped, because {otherGroup} has lost the order of the transfer {transfer}',
+  lostOrderRemedy:
+    'The receiver has the money in {group}, so do not send it again. Let the payer pay the account transfers in {otherGroup}, without --to-group. Then run "bcos-ts asset link" again.',
+  lostDelivery:
+    'it is stopped, because {otherGroup} has lost the delivery of the transfer {transfer}',
+  lostDeliveryRemedy:
+    'The payer has paid in {group}. Pay the receiver in {otherGroup} from the account transfers. Then run "bcos-ts asset link" again.',
   spareSealerCheck: 'loss of a sealer',
   noSpareSealer: 'these groups pause whenever one sealer is down or restarts: {groups}',
   noSpareSealerRemedy:

@@ -16,6 +16,8 @@ export interface GroupContext extends ActionScope {
   otherScope(group: string): Promise<GroupContext | undefined>
   /** What keeps the own service from ending a transfer. */
   problemOf(transfer: string): string | undefined
+  /** Why own links of this group have stopped. */
+  linkStops(): Promise<readonly string[]>
 }
 
 /** The part of a context that exists before its journal is read. */

@@ -230,8 +230,10 @@ export class Service {
     const transfer = String(call.input['transfer']).toLowerCase()
     const key = returnKey(transfer)
     const { store, operations } = await this.#contextOf(group)
+    const { deliveredBy } = call.input
+    const delivery = typeof deliveredBy === 'string' ? deliveredBy.toLowerCase() : undefined
     if (!mayTakeEffect(store.get(operations.idOf(key))))
-      await this.#clearing.handOver(group, transfer)
+      await this.#clearing.handOver(group, transfer, delivery)
     return { ...call, key, input: { ...call.input, transfer } }
   }
 
@@ -326,6 +328,8 @@ export class Service {
         settings,
         hostedGroups,
         assertGuards,
+        checkLinks: (request) => this.#clearing.check(context, request),
+        claimStock: (record) => this.#clearing.claimStock(context, record),
         timers,
       })
       const parts = { ...scope, store, operations, journal: this.#journal }
@@ -339,6 +343,7 @@ export class Service {
         ...parts,
         lists,
         problemOf,
+        linkStops: () => this.#clearing.stopsIn(context),
         freshness: new Freshness(group, timers),
       }
       this.#opened.push(context)

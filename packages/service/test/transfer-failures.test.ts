@@ -67,10 +67,17 @@ describe('an issuer with a busy node', () => {
 })
 
 describe('an issuer that is short of money', () => {
-  it('returns a transfer as soon as it can', async () => {
+  it('returns a transfer as soon as it can, although a console has spent its reserve', async () => {
     const asset = await all.linkedAsset(0)
     const { id } = await holdNext(2, () => all.order(asset, 10))
-    await write(all.of.bank, 'pay', { to: 'bank', amount: '10', asset, account: 'transfers' })
+    const { assetId = '' } = await all.of.bank.call('getAsset', { group, asset })
+    const connection = new Connection(all.members.initOf('bank'), 'http')
+    const ledger = await connection.group(1)
+    const values = [(await ledger.present('main')).address, 10]
+    await ledger
+      .contract(await ledger.present('transfers'), assetId)
+      .write({ signature: 'transfer(address,uint256)', values })
+    await connection.close()
     all.link.heldGroup = undefined
     await untilProblem(id, 'the account has only 0')
     await write(all.of.bank, 'pay', { to: 'bank/transfers', amount: '10', asset })
@@ -128,5 +135,26 @@ describe('an issuer that is removed from the other group', () => {
     await until('the delivery is cancelled', isIdle)
     await release()
     expect(await all.balances(asset)).toEqual([1000, 0])
+  })
+
+  it('reports a delivery only by a hash that it has signed', async () => {
+    const asset = await all.linkedAsset(100)
+    const { id, release } = await holdNext(2, () => all.order(asset, 10))
+    await all.stopBank()
+    await release()
+    let payment: string | undefined
+    await until('the receiver has it', async () => {
+      const { items } = await all.of.mill.call('listTransfers', { group: toGroup })
+      payment = items.find((one) => one.id === id)?.payment
+      return payment !== undefined
+    })
+    all.members.inSecondGroup.delete('bank')
+    await all.startBank({ holds: [2], lacks: [2, payment ?? ''] })
+    await untilProblem(id, 'transfers end')
+    const end = (hash?: string) => all.run('bank', (desk) => commands.endTransfer(desk, id, hash))
+    for (const wrong of [id, `0x${'ab'.repeat(32)}`])
+      expect((await end(wrong)).text).toContain('is not the delivery of this transfer')
+    expect(await end(payment)).toMatchObject({ exitCode: 0 })
+    expect(await all.end(id)).toMatchObject({ state: 'delivered', payment })
   })
 })

@@ -26,8 +26,25 @@ class GroupHold extends HoldingLink {
   /** As a busy node, it ends the first request of each search before any item. */
   isBusy = false
 
+  /** Further groups whose transactions it keeps back. */
+  holds: readonly number[] = []
+
+  /** A transaction that the index and the receipts of a group lack, as after a restore. */
+  lacks: readonly [group: number, hash: string] | undefined
+
   override async request(method: string, params: readonly unknown[]): Promise<unknown> {
-    this.isHolding = params[0] === this.heldGroup
+    const [group, hash] = this.lacks ?? []
+    if (hash === undefined || params[0] !== group) return this.#request(method, params)
+    if (method === 'getTransactionReceipt' && params[1] === hash) return null
+    const answer = await this.#request(method, params)
+    const { items } = recordOf(answer)
+    return Array.isArray(items)
+      ? { ...recordOf(answer), items: items.filter((one) => one.transactionHash !== hash) }
+      : answer
+  }
+
+  async #request(method: string, params: readonly unknown[]): Promise<unknown> {
+    this.isHolding = [this.heldGroup, ...this.holds].some((one) => one === params[0])
     const { cursor, ...filter } = recordOf(params[1])
     if (this.isBusy && method === INDEX_METHODS.transfers) {
       const isFirst = cursor === undefined
@@ -76,11 +93,14 @@ export class TwoGroups {
     return this.of.bank.gateway.close()
   }
 
-  async startBank({ losesJournal = false } = {}): Promise<void> {
+  async startBank({
+    losesJournal = false,
+    ...faults
+  }: { losesJournal?: boolean } & Partial<Pick<GroupHold, 'holds' | 'lacks'>> = {}): Promise<void> {
     await this.stopBank()
     const { folder } = this.members.initOf('bank')
     if (losesJournal) rmSync(memberPath(folder, 'journal'), { recursive: true })
-    this.link = new GroupHold(this.members.nodeUrl)
+    this.link = Object.assign(new GroupHold(this.members.nodeUrl), faults)
     this.of.bank = this.#openBank()
     await this.of.bank.call('getMember', {})
   }
@@ -105,12 +125,16 @@ export class TwoGroups {
   }
 
   /** The same, linked with a limit of 500. The link has `funds` in the second group. */
-  async linkedAsset(funds: number): Promise<string> {
-    const asset = await this.createAsset()
-    await write(this.of.bank, 'linkAsset', { asset, toGroup: SECOND_GROUP, limit: '500' })
-    await this.inSecond('bank', 'linkAsset', { asset, toGroup: GROUP, limit: '500' })
+  async linkedAsset(funds: number, { isPublic = true } = {}): Promise<string> {
+    const asset = await this.createAsset({ isPublic })
+    await this.linkBoth(asset)
     if (funds > 0) await this.fund(asset, funds)
     return asset
+  }
+
+  async linkBoth(asset: string): Promise<void> {
+    await write(this.of.bank, 'linkAsset', { asset, toGroup: SECOND_GROUP, limit: '500' })
+    await this.inSecond('bank', 'linkAsset', { asset, toGroup: GROUP, limit: '500' })
   }
 
   async fund(asset: string, amount: number): Promise<void> {

@@ -13,6 +13,13 @@ export {
   readGuardDoubts,
 } from './guard-doubts.ts'
 export { keepOwners } from './keep-owners.ts'
+export {
+  hasLinkAccount,
+  LINK_ADVICE,
+  type LinkAlarm,
+  readLinkAlarms,
+  writeLinkAlarms,
+} from './link-alarms.ts'
 export { withLock } from './lock.ts'
 export { kindOfMemberPath, MEMBER_FOLDER, memberPath, writeMemberFile } from './member-folder.ts'
 export { tokenFileOf } from './token-file.ts'

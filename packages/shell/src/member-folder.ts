@@ -21,6 +21,7 @@ export const MEMBER_FOLDER = {
   log: { path: 'node0/log', kind: 'derived' },
   localToken: { path: 'node0/local.token', kind: 'derived' },
   backupMetric: { path: 'node0/backup.status', kind: 'derived', mode: 0o644 },
+  linkAlarms: { path: 'node0/links.status', kind: 'derived', mode: 0o644 },
   productionMetric: { path: 'node0/production.status', kind: 'derived', mode: 0o644 },
 
   agent: { path: 'agent', kind: 'mixed' },

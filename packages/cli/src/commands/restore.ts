@@ -7,7 +7,9 @@ import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
 import { messengerIn } from '@bcos-ts/relay'
 import { keptRelayFiles } from '@bcos-ts/relay/internal/partners'
 import { type Terminal, wholeNumber } from '@bcos-ts/shell'
+import { hasLinkAccount, LINK_ADVICE } from '@bcos-ts/shell/internal'
 import { copyDocuments } from '../node-data/copy-documents.ts'
+import { isLinkCode } from '../node-data/link-code.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
@@ -42,15 +44,19 @@ export function addRestore({ program, terminal }: CommandContext): void {
       )
       if (settings !== undefined)
         terminal.say(`Warning: ${settings} names channels between chains. ${CHANNEL_ADVICE}`)
+      if (hasLinkAccount(organisationOf(folder) ?? folder))
+        terminal.say(`Warning: this member has links between groups. ${LINK_ADVICE}`)
       for (const data of groupsFor('restore', node, group, terminal)) {
         const { groupId } = data.genesis
         await assertNotServed(node, data)
         let hasChannels = false
+        let hasLinks = false
         const restored = await restoreGroup({
           ...data,
           series: backupSeries(from, groupId, last),
           progress: (keys) => terminal.status(`group ${groupId}: ${keys} keys`),
           onRows: (rows) => {
+            hasLinks ||= isLinkCode(rows, data.suite)
             const messenger = messengerIn(rows, data.suite)
             if (messenger === undefined) return
             hasChannels = true
@@ -61,6 +67,8 @@ export function addRestore({ program, terminal }: CommandContext): void {
           },
         })
         terminal.clearStatus()
+        if (hasLinks)
+          terminal.say(`Warning: group ${groupId} has links to other groups. ${LINK_ADVICE}`)
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
         const later = await settleLaterBlocks({ ...data, self, isAbandoning })
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)

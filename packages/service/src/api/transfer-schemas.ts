@@ -28,7 +28,7 @@ const role = z
 const reason = z
   .enum(['closed', 'limit', 'receiver', 'unreadable', 'unpaid', 'decided'])
   .describe(
-    'Why the issuer has returned it. closed: the link has ended. limit: that of the day was reached. receiver: it has no account there. unreadable: the order or its reference. unpaid: the payment there has failed, for example for lack of money. decided: by people of the issuer.',
+    'Why the issuer has returned it. closed: the link has ended. limit: that of the day was reached. receiver: it has no account there, or may no longer use it. unreadable: the order or its reference. unpaid: the payment there has failed, for example for lack of money. decided: by people of the issuer.',
   )
 
 export const AssetLink: z.ZodType<Api.AssetLink> = named(

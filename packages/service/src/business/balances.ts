@@ -93,7 +93,7 @@ async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
   return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false
 }
 
-async function amountsOf(
+export async function amountsOf(
   group: Group,
   account: SigningAccount,
   asset: KnownAsset,

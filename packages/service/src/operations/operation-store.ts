@@ -11,7 +11,7 @@ import { ListIndex } from '../lists/list-index.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 import { IdFilter } from './id-filter.ts'
 import { InvoiceIndex } from './invoice-index.ts'
-import { isFinished, type OperationRecord } from './record.ts'
+import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
 
 /** The block limit of a transaction is at most this far above the scanned height. */
 export const BLOCKS_AHEAD = 500
@@ -162,6 +162,9 @@ export class OperationStore {
       ...this.#fenceFor(record),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
+    const isReplaced = before?.state === 'sent' && before.transaction !== record.transaction
+    if (isReplaced && endsOnlyInBlock(before))
+      this.setNote(`signed/${id}`, this.signedTransactionsOf(id).join())
     this.invoices.add(record, before)
     this.#count(before, -1n)
     this.#count(record, 1n)
@@ -183,6 +186,13 @@ export class OperationStore {
         () => this.#release(id, undefined, undefined),
       )
     return saved
+  }
+
+  /** The hashes of the payments that this journal has signed for a delivery. */
+  signedTransactionsOf(id: string): readonly string[] {
+    const { transaction, ending } = this.get(id) ?? {}
+    const earlier = this.note(`signed/${id}`)?.split(',').filter(Boolean) ?? []
+    return transaction === undefined || ending !== undefined ? earlier : [...earlier, transaction]
   }
 
   /** Shows why an operation waits. That is not worth a write. */

@@ -44,6 +44,10 @@ export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'
 
 interface OperationsParts extends Omit<RunnerParts, 'scanner'> {
   readonly hostedGroups: () => Promise<readonly number[]>
+  /** Throws if the own links forbid a request. */
+  readonly checkLinks: (
+    request: Pick<OperationRecord, 'kind' | 'terms' | 'payload'>,
+  ) => Promise<void>
 }
 
 export class Operations {
@@ -408,10 +412,12 @@ export class Operations {
     )
   }
 
-  #resolve(submission: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
+  async #resolve(submission: Omit<Submission, 'actor' | 'isRetry'>): Promise<Resolved> {
     const { scope, store } = this.#parts
     const row = submission.list && { operation: { key: submission.key, timeMs: Infinity } }
-    return resolveSubmission(submission, { ...scope, store, ...row }, this.rule)
+    const resolved = await resolveSubmission(submission, { ...scope, store, ...row }, this.rule)
+    await this.#parts.checkLinks({ ...resolved, kind: submission.kind })
+    return resolved
   }
 
   #assertRoomFor({ name }: Actor): void {

@@ -65,6 +65,8 @@ export interface RunnerParts extends ScannerParts {
   readonly timers: Timers
   /** Throws while the guards of the member may be old. */
   readonly assertGuards: () => Promise<void>
+  /** Throws unless the operation leaves the money of open transfers alone. It can be repeated. */
+  readonly claimStock: (record: OperationRecord) => Promise<void>
 }
 
 export class Runner {
@@ -164,6 +166,7 @@ export class Runner {
     const prepared = await this.#stepOf(basis)
     const link = await planLink(prepared, chain)
     if (link === undefined) return undefined
+    await this.#parts.claimStock(basis)
     const prepare: LinkablePayment['prepare'] = async (call) => {
       try {
         const bytes = await this.#sign(basis, await link.planOf(call), prepared.account)
@@ -210,14 +213,14 @@ export class Runner {
   }
 
   async #prepare(basis: PreparingRecord, progress: Progress): Promise<void> {
-    const { kind, ending } = basis
+    const { ending } = basis
     let event
     try {
       const prepared = await this.#stepOf(basis)
       const { account } = prepared
       const address = `0x${account.address}`
       const plan =
-        ending === undefined ? await actionOf(kind).plan(prepared) : this.#cancellation(account)
+        ending === undefined ? await this.#plan(basis, prepared) : this.#cancellation(account)
       event =
         plan === undefined
           ? ({ type: 'doneWithoutTransaction', basis, result: { address } } as const)
@@ -235,6 +238,15 @@ export class Runner {
     if (next?.effects.includes('send'))
       Object.assign(progress, { isUnsent: true, isRefused: false })
     return undefined
+  }
+
+  /** A preparing step can spend money, except that of a delivery, which must not hold the stock while its receiver is not ready. */
+  async #plan(basis: PreparingRecord, prepared: Step): Promise<Plan | undefined> {
+    const isDelivery = basis.terms.transfer?.role === 'delivery'
+    if (!isDelivery) await this.#parts.claimStock(basis)
+    const plan = await actionOf(basis.kind).plan(prepared)
+    if (isDelivery) await this.#parts.claimStock(basis)
+    return plan
   }
 
   /** An empty transaction of the account to itself. Its mark may have a hidden amount. */
@@ -310,8 +322,16 @@ export class Runner {
     if (!isUnsent) await store.durable()
     if (this.#current(record.id)?.raw !== record.raw) return undefined
     assert(store.isDurable(record), 'signed bytes are durable before they are sent')
+    // People can withdraw a delivery while the client waits for it.
+    const beforeResend = async (): Promise<void> => {
+      if (record.ending === undefined && this.#current(record.id)?.ending !== undefined)
+        fail('SERVICE_REFUSED', 'it is being cancelled')
+    }
     try {
-      const receipt = await (isUnsent ? client.transactRaw(raw) : client.resend(raw))
+      const options = { beforeResend }
+      const receipt = await (isUnsent
+        ? client.transactRaw(raw, options)
+        : client.resend(raw, options))
       if (isUnsent) store.noteOwnBlock(receipt.blockNumber)
       await scanner.takeReceipt(record, receipt)
     } catch (error) {

@@ -3,30 +3,62 @@
  * @module
  */
 import { every, messageOf } from '@bcos-ts/common'
+import { SerialQueue } from '@bcos-ts/common/internal'
+import { type LinkAlarm, writeLinkAlarms } from '@bcos-ts/shell/internal'
+import { assetIdOf } from '../business/asset-claims.ts'
 import type { Connection } from '../business/connection.ts'
 import { lineOf } from '../business/successors.ts'
+import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
+import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
+import type { OperationRecord } from '../operations/record.ts'
+import { type LostHalf, lostHalfText, lostHalvesOf } from './comparison.ts'
 import { type ClearingParts, LinkClearing } from './link-clearing.ts'
-import { linksOf } from './links.ts'
+import { type Link, linksOf, stateOf } from './links.ts'
 import { findPart } from './status.ts'
+import { type ScannedLinks, type Spender, Stock } from './stock.ts'
 
 const LOOK_MS = 250
 /** Without a block or an order, links and groups are read this often. */
 const IDLE_MS = 10_000
 const RETRY_MS = 2000
+/** The orders of one moment share a comparison of their groups. */
+const COMPARED_MS = 1000
 
 /** When a group or a link is looked at. */
 interface Schedule {
   dueMs: number
-  running?: Promise<void> | undefined
+  running?: Promise<unknown> | undefined
 }
 
 interface WatchedGroup extends Schedule {
   /** When its links are searched again. */
   searchMs: number
-  readonly links: Map<string, Schedule & { readonly clearing: LinkClearing }>
+  readonly links: Map<string, WatchedLink>
+  readonly scans: SerialQueue
+  stock?: Stock
 }
+
+interface WatchedLink extends Schedule {
+  readonly clearing: LinkClearing
+  /** When its groups are compared and its stock is read, and what that has found. */
+  readonly inspection: Schedule & { lost: readonly LostHalf[]; isLow: boolean }
+}
+
+const pairOf = ({ asset, otherGroup }: Link): string => `${assetIdOf(asset)} ${otherGroup}`
+
+/** A new link says that people have corrected the transfers of the earlier ones, so only the latest link of a pair is compared. */
+function latestOf(links: readonly Link[]): readonly Link[] {
+  const inOrder = links.toSorted((a, b) => a.creation.blockNumber - b.creation.blockNumber)
+  return [...new Map(inOrder.map((link) => [pairOf(link), link])).values()]
+}
+
+const latestIn = async (scope: GroupContext): Promise<readonly Link[]> =>
+  latestOf(await linksOf(scope, await scope.group.parties.self()))
+
+const linksIn = ({ links }: WatchedGroup): readonly Link[] =>
+  [...links.values()].map(({ clearing }) => clearing.link)
 
 export class Clearing {
   readonly #connection: Connection
@@ -34,6 +66,8 @@ export class Clearing {
   readonly #groups = new Map<number, WatchedGroup>()
   readonly #survey: Schedule = { dueMs: 0 }
   readonly #cancel: () => void
+  readonly #comparisons: Cache<readonly LostHalf[]>
+  #published: string | undefined
   #awakeUntilMs = -Infinity
   #isStopped = false
 
@@ -41,6 +75,7 @@ export class Clearing {
   constructor(connection: Connection, parts: ClearingParts) {
     this.#connection = connection
     this.#parts = parts
+    this.#comparisons = new Cache(connection.clock, COMPARED_MS)
     this.#cancel = every(connection.timers, LOOK_MS, () => this.#look())
   }
 
@@ -64,16 +99,51 @@ export class Clearing {
     return links.map(({ clearing }) => clearing.problemOf(transfer)).find(Boolean)
   }
 
-  /** Throws `SERVICE_REFUSED` unless people must decide on this transfer. */
-  async handOver(group: number, transfer: string): Promise<void> {
+  /** Throws `SERVICE_REFUSED` if a request would spend the money of open orders, or use a stopped link of this member. */
+  async check(here: GroupContext, request: Spender): Promise<void> {
+    const { account, asset = '', transfer } = request.terms
+    if (account === LINK_ACCOUNT) await this.#stockOf(here).check(request)
+    if (transfer?.role !== 'order') return
+    const { id, issuer } = await here.names.asset(asset)
+    const isUsed = (link: Link) => link.asset.id === id && link.otherGroup === transfer.group
+    const [stop] = issuer.isOwn ? await this.stopsIn(here, isUsed) : []
+    if (stop !== undefined) fail('SERVICE_REFUSED', stop)
+  }
+
+  /** See {@link Stock.claim}. */
+  async claimStock(here: GroupContext, record: OperationRecord): Promise<void> {
+    if (record.terms.account === LINK_ACCOUNT) await this.#stockOf(here).claim(record)
+  }
+
+  /** Why own links of this group, or those that lead back, have stopped. It leaves out what cannot be compared now. */
+  async stopsIn(
+    here: GroupContext,
+    isWanted: (link: Link) => boolean = () => true,
+  ): Promise<readonly string[]> {
+    if (!this.#hasAccount) return []
+    const stopsOf = async (scope: GroupContext, link: Link) => {
+      const name = await scope.group.name()
+      return (await this.#lostHalvesOf(scope, link)).map((one) => lostHalfText(one, link, name))
+    }
+    const ofBothEnds = async (link: Link): Promise<readonly string[]> => {
+      const there = await here.otherScope(String(link.otherGroup))
+      const pair = `${link.otherAsset} ${here.group.number}`
+      const back = there && (await latestIn(there)).find((one) => pairOf(one) === pair)
+      return [...(await stopsOf(here, link)), ...(back ? await stopsOf(there, back) : [])]
+    }
+    const links = (await latestIn(here)).filter(isWanted)
+    return (await Promise.all(links.map((link) => ofBothEnds(link).catch(() => [])))).flat()
+  }
+
+  /** Throws `SERVICE_REFUSED` unless people must decide on this transfer, and `deliveredBy` can be its delivery. */
+  async handOver(group: number, transfer: string, deliveredBy: string | undefined): Promise<void> {
     const { link, part } = await findPart(await this.#parts.contextOf(group), transfer)
     if (!link.asset.issuer.isOwn || part.role !== 'order')
       fail('SERVICE_REFUSED', 'only its issuer ends a transfer, in the group of its payer')
     const watched = this.#watch(group)
-    await watched.running
     this.wake()
     await this.#readGroup(group, watched)
-    await watched.links.get(link.address)?.clearing.handOver(transfer)
+    await watched.links.get(link.address)?.clearing.handOver(transfer, deliveredBy)
   }
 
   #look(): void {
@@ -86,12 +156,65 @@ export class Clearing {
         const { clearing } = link
         if (clearing.hasOrders && clearing.problem === undefined) link.dueMs = 0
         if (clearing.hasOrders || clearing.isOpen) this.#run(link, IDLE_MS, () => advance(clearing))
+        this.#run(link.inspection, IDLE_MS, () => this.#inspect(number, group, link))
       }
     }
   }
 
+  /** A stock is low when it cannot pay the limits of one day. */
+  async #inspect(number: number, watched: WatchedGroup, { clearing, inspection }: WatchedLink) {
+    const { link } = clearing
+    const latest = latestOf(linksIn(watched))
+    if (!latest.includes(link)) return void Object.assign(inspection, { lost: [], isLow: false })
+    const here = await this.#parts.contextOf(number)
+    let limits = 0n
+    for (const one of latest.filter(({ asset }) => asset.id === link.asset.id)) {
+      const { isOpen, limit } = await stateOf(here.group, one)
+      if (isOpen) limits += limit
+    }
+    // A failure keeps the last result, and the next inspection tries again.
+    await Promise.allSettled([
+      this.#stockOf(here)
+        .isBelow(link.asset, limits)
+        .then((isLow) => (inspection.isLow = isLow && clearing.isOpen)),
+      clearing.compare().then((lost) => (inspection.lost = lost)),
+    ])
+    return this.#publish()
+  }
+
+  /** For the doctor and the metrics. */
+  async #publish(): Promise<void> {
+    const hosted = await this.#connection.hostedGroups()
+    const alarms = hosted.flatMap(({ number, name }) =>
+      [...(this.#groups.get(number)?.links.values() ?? [])].flatMap((one) => alarmsOf(one, name)),
+    )
+    const text = JSON.stringify(alarms)
+    if (text === this.#published || this.#isStopped) return
+    if (writeLinkAlarms(this.#connection.init.folder, alarms)) this.#published = text
+  }
+
+  /** A group that this member has left cannot be compared. */
+  #lostHalvesOf(here: GroupContext, link: Link): Promise<readonly LostHalf[]> {
+    return this.#comparisons.get(`${here.group.number} ${link.address}`, async () => {
+      const there = await here.otherScope(String(link.otherGroup))
+      if (there === undefined) return []
+      for (const context of [here, there]) await this.#parts.assertCurrent(context)
+      return lostHalvesOf(here, there, link)
+    })
+  }
+
+  #stockOf(here: GroupContext): Stock {
+    const { number } = here.group
+    const watched = this.#watch(number)
+    return (watched.stock ??= new Stock(here, () => this.#readGroup(number, watched, true)))
+  }
+
+  get #hasAccount(): boolean {
+    return this.#connection.keys.accountNames().includes(LINK_ACCOUNT)
+  }
+
   /** A group that is down delays no other. */
-  #run(schedule: Schedule, periodMs: number, work: () => Promise<void>): void {
+  #run(schedule: Schedule, periodMs: number, work: () => Promise<unknown>): void {
     const { clock } = this.#connection
     if (this.#isStopped || schedule.running !== undefined || clock.nowMs() < schedule.dueMs) return
     schedule.dueMs = clock.nowMs() + periodMs
@@ -101,38 +224,66 @@ export class Clearing {
   }
 
   #watch(number: number): WatchedGroup {
-    const group = this.#groups.get(number) ?? { dueMs: 0, searchMs: 0, links: new Map() }
+    const group = this.#groups.get(number) ?? {
+      dueMs: 0,
+      searchMs: 0,
+      links: new Map(),
+      scans: new SerialQueue(),
+    }
     this.#groups.set(number, group)
     return group
   }
 
   /** A member that has never linked an asset lacks the account, and asks nobody. */
   async #findGroups(): Promise<void> {
-    if (!this.#connection.keys.accountNames().includes(LINK_ACCOUNT)) return
+    if (!this.#hasAccount) return
     const hosted = (await this.#connection.hostedGroups()).map(({ number }) => number)
     for (const number of this.#groups.keys())
       if (!hosted.includes(number)) this.#groups.delete(number)
     for (const number of hosted) this.#watch(number)
+    await this.#publish()
   }
 
-  async #readGroup(number: number, watched: WatchedGroup): Promise<void> {
+  #readGroup(number: number, watched: WatchedGroup, mustSearch = false): Promise<ScannedLinks> {
+    return watched.scans.run(() => this.#scan(number, watched, mustSearch))
+  }
+
+  async #scan(number: number, watched: WatchedGroup, mustSearch: boolean): Promise<ScannedLinks> {
     const here = await this.#parts.contextOf(number)
     const { group } = here
     const { indexedBlock } = await group.client.index.status()
     const nowMs = group.clock.nowMs()
-    if (this.#isAwake || nowMs >= watched.searchMs) {
+    if (mustSearch || this.#isAwake || nowMs >= watched.searchMs) {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
         // A key outside the service can have the label too.
         const holder = (await lineOf(group, link.account)).at(-1) ?? ''
         if ((await group.keys.accountAt(holder, group.suite)) === undefined) continue
-        const clearing = await LinkClearing.open(this.#parts, here, link)
-        watched.links.set(link.address, { dueMs: 0, clearing })
+        const parts = { ...this.#parts, lostHalvesOf: this.#lostHalvesOf.bind(this) }
+        const clearing = await LinkClearing.open(parts, here, link)
+        const inspection = { dueMs: 0, lost: [], isLow: false }
+        watched.links.set(link.address, { dueMs: 0, clearing, inspection })
       }
       watched.searchMs = nowMs + IDLE_MS
     }
-    for (const { clearing } of watched.links.values()) await clearing.scan(indexedBlock)
+    const links = [...watched.links.values()].map(({ clearing }) => clearing)
+    for (const clearing of links) await clearing.scan(indexedBlock)
+    return { block: indexedBlock, links }
   }
+}
+
+function alarmsOf({ clearing, inspection }: WatchedLink, group: string): readonly LinkAlarm[] {
+  const link = { group, asset: clearing.link.asset.name, otherGroup: clearing.link.otherGroupName }
+  const overdue = clearing.overdueOrders()
+  const alarms: LinkAlarm[] = inspection.lost.map(({ lost, transfer }) => ({
+    ...link,
+    kind: lost === 'order' ? 'lostOrder' : 'lostDelivery',
+    transfer,
+  }))
+  if (overdue[0] !== undefined)
+    alarms.push({ ...link, kind: 'overdue', transfer: overdue[0], count: overdue.length })
+  if (inspection.isLow) alarms.push({ ...link, kind: 'lowStock' })
+  return alarms
 }
 
 async function advance(clearing: LinkClearing): Promise<void> {

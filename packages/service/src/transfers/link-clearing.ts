@@ -16,11 +16,12 @@ import { dayCountOf } from '../operations/approval.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { hasForeignEnding } from '../operations/step.ts'
 import { below, padded } from '../store/journal.ts'
+import type { LostHalf } from './comparison.ts'
 import { type NextStep, nextStep } from './decision.ts'
 import { type Link, type LinkState, type Report, reportCall, reportOf, stateOf } from './links.ts'
 import { sealedNoteOf } from './notes.ts'
-import { deliveryKey, deliveryOf, returnKey, returnTermsOf } from './payouts.ts'
-import { indexedPaymentsOf, type PartPayment } from './status.ts'
+import { deliveryKey, deliveryOf, isUnpayable, returnKey, returnTermsOf } from './payouts.ts'
+import { checkReport, indexedPaymentsOf, OVERDUE_MS, type PartPayment } from './status.ts'
 
 /** So many orders are worked on together. Those that pause do not count. */
 const ACTIVE_MAX = 200
@@ -36,12 +37,28 @@ export interface ClearingParts {
   assertCurrent(context: GroupContext): Promise<void>
 }
 
+interface LinkParts extends ClearingParts {
+  /** The transfers of a link of this group that have lost their other half. */
+  lostHalvesOf(context: GroupContext, link: Link): Promise<readonly LostHalf[]>
+}
+
+/** An order whose money the issuer may have to return. */
+interface OwedOrder {
+  readonly units: bigint
+  /** Whether its return is signed, and so may have left the balance. */
+  isBeingReturned(): boolean
+}
+
 /** A payment to the account of the link, which has no report yet. */
 interface OpenOrder {
   readonly id: string
   readonly key: string
   readonly block: number
   readonly payer: string
+  /** The time of its block. For an order that 0.4.0 has listed, that of the start. */
+  readonly timeMs: number
+  /** Set when it was read. */
+  units?: bigint
   /** Set when the link has had no report on it since the start of the service. */
   isUnreported?: true
   problem?: string | undefined
@@ -75,13 +92,13 @@ export class LinkClearing {
   isOpen = true
   /** Why the last round has failed. */
   problem: string | undefined
-  readonly #parts: ClearingParts
+  readonly #parts: LinkParts
   readonly #here: GroupContext
   readonly #open = new Map<string, OpenOrder>()
   readonly #prefix: string
   readonly #cursor: string
 
-  private constructor(parts: ClearingParts, here: GroupContext, link: Link) {
+  private constructor(parts: LinkParts, here: GroupContext, link: Link) {
     this.#parts = parts
     this.#here = here
     this.link = link
@@ -89,10 +106,10 @@ export class LinkClearing {
     this.#cursor = `orders/${link.address}`
   }
 
-  static async open(parts: ClearingParts, here: GroupContext, link: Link): Promise<LinkClearing> {
+  static async open(parts: LinkParts, here: GroupContext, link: Link): Promise<LinkClearing> {
     const clearing = new LinkClearing(parts, here, link)
     for await (const [key, text] of here.journal.entries(below(clearing.#prefix))) {
-      const order: OpenOrder = { ...JSON.parse(text), key }
+      const order: OpenOrder = { timeMs: here.group.nowMs(), ...JSON.parse(text), key }
       clearing.#open.set(order.id, order)
     }
     return clearing
@@ -105,6 +122,44 @@ export class LinkClearing {
   problemOf(id: string): string | undefined {
     const order = this.#open.get(id)
     return order && (this.problem ?? order.problem)
+  }
+
+  /** The ids of the orders that a working issuer would have ended. */
+  overdueOrders(): readonly string[] {
+    const dueMs = this.#here.group.nowMs() - OVERDUE_MS
+    return [...this.#open.values()]
+      .filter(({ isUnreported, timeMs }) => isUnreported === true && timeMs < dueMs)
+      .map(({ id }) => id)
+  }
+
+  /** The orders up to this block that are neither delivered nor returned. It works also while the other group is down. */
+  async owedOrders(toBlock: number): Promise<readonly OwedOrder[]> {
+    const there = await this.#parts.contextOf(this.link.otherGroup).catch(() => {})
+    const reader = new PaymentReader(this.#here)
+    const owed: OwedOrder[] = []
+    const add = async (order: OpenOrder): Promise<void> => {
+      const { id } = order
+      const delivery = there?.store.get(this.#deliveryId({ there }, id))
+      if (delivery?.state === 'succeeded' || this.#endingOf(id)?.state === 'succeeded') return
+      if (!(await this.#isUnreported(order))) return
+      // A restored chain that has lost an order has lost its money too.
+      if (order.units === undefined && (await this.#here.group.client.getTransactionReceipt(id)))
+        if ((await this.#read(order, { reader })) === undefined) return this.#drop(order)
+      const isBeingReturned = () => ['sent', 'succeeded'].includes(this.#endingOf(id)?.state ?? '')
+      // No service can pay an order whose amount it cannot read.
+      owed.push({ units: order.units ?? 0n, isBeingReturned })
+    }
+    const orders = [...this.#open.values()].filter(({ block }) => block <= toBlock)
+    for (let at = 0; at < orders.length; at += AT_ONCE)
+      await Promise.all(orders.slice(at, at + AT_ONCE).map(add))
+    return owed
+  }
+
+  /** Closes the link if one of its transfers has lost a half. Resolves with those transfers. */
+  async compare(): Promise<readonly LostHalf[]> {
+    const lost = await this.#parts.lostHalvesOf(this.#here, this.link)
+    if (lost.length > 0 && this.isOpen) await this.#close()
+    return lost
   }
 
   /** Lists the payments that the account has got up to this block. */
@@ -121,10 +176,10 @@ export class LinkClearing {
       const page = await group.client.index.transfers({ ...filter, cursor })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
       for (const one of page.items.filter(mayBeOrder)) {
-        const { transactionHash: id, blockNumber: block, from: payer } = one
+        const { transactionHash: id, blockNumber: block, from: payer, time: timeMs } = one
         const key = `${this.#prefix}${padded(block)}${id}`
-        void journal.write([[key, JSON.stringify({ id, block, payer })]])
-        this.#open.set(id, { id, key, block, payer })
+        void journal.write([[key, JSON.stringify({ id, block, payer, timeMs })]])
+        this.#open.set(id, { id, key, block, payer, timeMs })
       }
       cursor = page.next ?? undefined
     } while (cursor !== undefined)
@@ -146,13 +201,34 @@ export class LinkClearing {
   }
 
   /** Throws `SERVICE_REFUSED` unless the transfer needs the decision of people. Afterwards the service does not send its delivery again. */
-  async handOver(id: string): Promise<void> {
+  async handOver(id: string, deliveredBy: string | undefined): Promise<void> {
     const order = this.#open.get(id) ?? fail('SERVICE_REFUSED', 'the transfer has ended')
     const round = await this.#beginRound(true)
     if (this.#nextStep(order, round).is !== 'askPeople')
       fail('SERVICE_REFUSED', 'the service ends this transfer itself')
+    if (deliveredBy !== undefined) await this.#assertDeliveredBy(deliveredBy, order, round)
     const { operations } = round.there
     await operations.withdraw(this.#deliveryId(round, id), 'people decide on this transfer')
+  }
+
+  /** A report is final. Without the other group, only the journal can tell which transactions may be the delivery. */
+  async #assertDeliveredBy(payment: string, order: OpenOrder, round: Round): Promise<void> {
+    const here = this.#here
+    const refuse = (why: string): never =>
+      fail('SERVICE_REFUSED', `${payment} is not the delivery of this transfer: ${why}`)
+    const found = (await this.#read(order, round)) ?? refuse('that is no order')
+    const { state, isVerified } = await checkReport(here, found, { state: 'delivered', payment }, 0)
+    const { otherGroupName } = this.link
+    if (state === 'waiting') refuse(`${otherGroupName} has no such payment to its receiver`)
+    if (isVerified === true) return
+    if (BigInt(payment) === 0n || (await here.group.client.getTransactionReceipt(payment)))
+      refuse(`it is no transaction of ${otherGroupName}`)
+    const signed = round.there.store.signedTransactionsOf(this.#deliveryId(round, order.id))
+    const knowsAllSigned = this.#knowsKeys() && !here.store.mayLackAnswerTo(order.block)
+    if (knowsAllSigned && !signed.includes(payment))
+      refuse(
+        `the service has not signed it. Ask the receiver for the member "payment" of this transfer in "bcos-ts transfers --json"`,
+      )
   }
 
   async #beginRound(hasWork: boolean): Promise<Round> {
@@ -163,14 +239,18 @@ export class LinkClearing {
     this.isOpen = state.isOpen
     const writesThere = await this.#parts.writesIn(otherGroup)
     const there = await this.#parts.contextOf(otherGroup)
-    if (state.isOpen && !(writesThere && this.#knowsKeys())) await this.#close()
+    if (state.isOpen && !(writesThere && this.#knowsKeys())) {
+      await this.#close()
+      const name = this.link.otherGroupName
+      fail('SERVICE_NOT_READY', `the link with ${name} cannot work, and is being closed`)
+    }
     if (hasWork && (await here.otherScope(String(otherGroup))))
       await this.#parts.assertCurrent(there)
     return { state, there, writesThere, reader: new PaymentReader(here), ended: [] }
   }
 
-  /** Payers then refuse new orders, and no later copy of the service delivers the open ones. Throws until the link is closed. */
-  async #close(): Promise<never> {
+  /** Payers then refuse new orders, and no later copy of the service delivers the open ones. It does not wait for the block. */
+  async #close(): Promise<void> {
     const { address, asset, otherGroup: group, otherGroupName: toGroup } = this.link
     const { operations, store } = this.#here
     const key = `close ${address}`
@@ -186,7 +266,6 @@ export class LinkClearing {
           terms: { ...terms, transfer: { group, link: address } },
         })
     }
-    return fail('SERVICE_NOT_READY', `the link with ${toGroup} cannot work, and is being closed`)
   }
 
   /** The operation that has created the link has its id from a secret that the service still has. */
@@ -201,7 +280,7 @@ export class LinkClearing {
     return record !== undefined && operations.idOf(record.key) === record.id
   }
 
-  #deliveryId({ there }: Round, id: string): string {
+  #deliveryId({ there }: Pick<Round, 'there'>, id: string): string {
     return there.operations.idOf(deliveryKey(this.#here.group.number, id))
   }
 
@@ -229,15 +308,20 @@ export class LinkClearing {
   /** An order that fails pauses, so that it delays no other. */
   async #advanceOne(order: OpenOrder, round: Round): Promise<void> {
     try {
-      if (order.isUnreported === undefined) {
-        const { state } = await reportOf(this.#here.group, this.link, order.id)
-        if (state !== 'waiting') return this.#drop(order)
-        order.isUnreported = true
-      }
-      await this.#take(this.#nextStep(order, round), order, round)
+      if (await this.#isUnreported(order))
+        await this.#take(this.#nextStep(order, round), order, round)
     } catch (error) {
       this.#pause(order, messageOf(error))
     }
+  }
+
+  /** It drops an order that has its report. */
+  async #isUnreported(order: OpenOrder): Promise<boolean> {
+    if (order.isUnreported === true) return true
+    const { state } = await reportOf(this.#here.group, this.link, order.id)
+    if (state === 'waiting') order.isUnreported = true
+    else this.#drop(order)
+    return state === 'waiting'
   }
 
   #pause(order: OpenOrder, problem: string | undefined): void {
@@ -259,33 +343,44 @@ export class LinkClearing {
     if (next.is === 'askPeople')
       return this.#pause(order, `${next.why}. People decide it with "bcos-ts transfers end"`)
     if (next.is === 'deliver') return this.#deliver(found, round)
-    if (next.is === 'return') return this.#return(found, next.reason)
+    if (next.is === 'return') return this.#return(found, next.reason, round)
     if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
     const id = this.#deliveryId(round, order.id)
     const reopened = await round.there.operations.checkEndings([id], 'all')
     // The bytes of the lost journal have expired.
-    return reopened.has(id) ? undefined : this.#return(found, 'unpaid')
+    return reopened.has(id) ? undefined : this.#return(found, 'unpaid', round)
   }
 
   /**
    * It asks the chain again, because a restored chain can have lost the order. `undefined` for a payment that is no order.
    * That ends the work on it, so it follows only from facts of the payment, and never from a read that has found nothing.
    */
-  async #read({ id }: OpenOrder, { reader }: Round): Promise<PartPayment | undefined> {
-    const [indexed] = (await indexedPaymentsOf(this.#here, id)) ?? []
+  async #read(
+    order: OpenOrder,
+    { reader }: Pick<Round, 'reader'>,
+  ): Promise<PartPayment | undefined> {
+    const [indexed] = (await indexedPaymentsOf(this.#here, order.id)) ?? []
     if (indexed === undefined) fail('SERVICE_UNAVAILABLE', 'the node lacks the order')
     const { link } = this
     if ((await sealedNoteOf(this.#here.group, indexed))?.link !== link.address) return undefined
+    // A payment of the account to itself is never read as an order.
+    if (indexed.from === indexed.to) return undefined
     const payment = await reader.show(indexed)
     if (payment?.smallestUnits === '0') return undefined
     const part = payment?.transfer
     if (payment === undefined || part === undefined)
       fail('SERVICE_UNAVAILABLE', 'the order cannot be read now')
-    return part.role === 'order' ? { link, part, payment } : undefined
+    if (part.role !== 'order') return undefined
+    if (payment.smallestUnits !== undefined) order.units = BigInt(payment.smallestUnits)
+    return { link, part, payment }
   }
 
   async #deliver(order: PartPayment, { there, state }: Round): Promise<void> {
     const { terms, back } = await deliveryOf(this.#here, there, order, state)
+    const lost = [
+      ...(await this.#parts.lostHalvesOf(this.#here, this.link)),
+      ...(back === undefined ? [] : await this.#parts.lostHalvesOf(there, back)),
+    ]
     // A restored chain that lacks a paid order then stops the service, as it does for a lost operation.
     this.#here.operations.scanner.seenBlocks.note(await receiptOf(this.#here.group, order.part.id))
     const key = deliveryKey(this.#here.group.number, order.part.id)
@@ -295,7 +390,8 @@ export class LinkClearing {
     const isAbove =
       counted !== undefined &&
       there.store.counter(counted.counter) + BigInt(counted.units) > (back?.limit ?? 0n)
-    const reason = terms.transfer.reason ?? (isAbove ? 'limit' : undefined)
+    const reason =
+      lost.length > 0 ? 'closed' : (terms.transfer.reason ?? (isAbove ? 'limit' : undefined))
     await there.operations.order({
       key,
       kind: 'pay',
@@ -304,8 +400,10 @@ export class LinkClearing {
     })
   }
 
-  async #return(order: PartPayment, reason: ReturnReason): Promise<void> {
-    const terms = await returnTermsOf(this.#here, order, reason)
+  async #return(order: PartPayment, reason: ReturnReason, round: Round): Promise<void> {
+    const isOfReceiver =
+      reason === 'unpaid' && round.writesThere && (await isUnpayable(round.there, order))
+    const terms = await returnTermsOf(this.#here, order, isOfReceiver ? 'receiver' : reason)
     await this.#here.operations.order({ key: returnKey(order.part.id), kind: 'pay', terms })
   }
 

@@ -71,6 +71,18 @@ async function reasonAgainst(
   return to === undefined || isLinkItself ? 'receiver' : undefined
 }
 
+/** Whether the receiver of a delivery that was not paid cannot get money, for example because it was removed from that group. */
+export async function isUnpayable(there: Scope, { link, part }: PartPayment): Promise<boolean> {
+  const { parties } = there.group
+  const asset = await there.names.asset(link.otherAsset)
+  parties.forget()
+  const address = await parties
+    .checked(part.party ?? '')
+    .then((to) => parties.address(to, asset.isHidden ? asset.id : undefined))
+    .catch(unlessOutage)
+  return address === undefined
+}
+
 /** A delivery that must not be paid has a reason. `back` is the link whose limit it counts against. */
 export async function deliveryOf(
   here: Scope,

@@ -20,7 +20,7 @@ import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './link
 const LOOK_MS = 250
 const LAG_LOOKS = 20
 /** A working issuer needs a few blocks. */
-const OVERDUE_MS = 20_000
+export const OVERDUE_MS = 20_000
 
 export interface TransferScope extends ScopeWithOperations {
   readonly freshness: Freshness
@@ -28,6 +28,8 @@ export interface TransferScope extends ScopeWithOperations {
   otherScope(group: string): Promise<TransferScope | undefined>
   /** What keeps the own service from ending a transfer. */
   problemOf(transfer: string): string | undefined
+  /** Why own links of this group have stopped. */
+  linkStops(): Promise<readonly string[]>
 }
 
 /** A payment that is a part of a transfer. */
@@ -109,7 +111,8 @@ async function reportedPayment(there: TransferScope, hash: string, looks: number
   return indexed && new PaymentReader(there).show(indexed)
 }
 
-async function checkReport(
+/** The state that a report proves. It stays `waiting` if this member can see that the report is wrong. */
+export async function checkReport(
   scope: TransferScope,
   order: PartPayment,
   { state, payment: hash }: Report,
@@ -237,5 +240,6 @@ export async function listTransfers(
     const found = await withLink(scope, payment)
     if (found !== undefined) items.push(await shownTransfer(scope, found))
   }
-  return { ...page, items }
+  const gaps = [...(page.gaps ?? []), ...(await scope.linkStops())]
+  return { ...page, items, ...(gaps.length > 0 && { gaps }) }
 }

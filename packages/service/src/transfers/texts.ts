@@ -8,7 +8,7 @@ import { moneyText } from '../business/amounts.ts'
 export const REASONS: Readonly<Record<ReturnReason, string>> = {
   closed: 'the link between the groups is closed',
   limit: 'the limit of the link for this day is reached',
-  receiver: 'the receiver has no account in that asset there',
+  receiver: 'the receiver has no account in that asset there, or may no longer use it',
   unreadable: 'the issuer cannot read the order or its reference',
   unpaid: 'the issuer could not pay there, for example for lack of money',
   decided: 'people of the issuer have decided it',

@@ -67,6 +67,18 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     type: 'gauge',
     help: 'When the last complete backup was read back.',
   },
+  bcos_transfers_overdue: {
+    type: 'gauge',
+    help: 'Transfers between groups that this issuer has not ended in time.',
+  },
+  bcos_transfers_half_lost: {
+    type: 'gauge',
+    help: 'Transfers whose order or delivery a group has lost. They stop their link.',
+  },
+  bcos_links_low_stock: {
+    type: 'gauge',
+    help: 'Links of this issuer whose stock is less than the limit of a day.',
+  },
   bcos_clock_offset_seconds: {
     type: 'gauge',
     help: 'How far the clocks of the other members are ahead of this one.',

@@ -27,6 +27,7 @@ export async function samplesOfMachine({
     ...(['data', 'log'] as const).map((folder) => samplesOfDisk(folder, folders[folder])),
     samplesOfAgent(join(folders.node, 'agent.status'), nowMs),
     samplesOfBackups(join(folders.node, 'backup.status')),
+    samplesOfLinks(join(folders.node, 'links.status')),
     samplesOfProduction(join(folders.node, 'production.status')),
   ])
   const certificates = Object.entries(expiriesMs)
@@ -76,6 +77,20 @@ async function samplesOfBackups(file: string): Promise<readonly Sample[]> {
   return [
     ['bcos_backup_failing', Number(status === 'failing')],
     ['bcos_backup_timestamp_seconds', Number(seconds) || 0],
+  ]
+}
+
+/** The file is a JSON list of the alarms of an issuer's links. */
+async function samplesOfLinks(file: string): Promise<readonly Sample[]> {
+  const alarms: readonly { kind: string; count?: number }[] = JSON.parse(
+    await readFile(file, 'utf8'),
+  )
+  const total = (...kinds: readonly string[]): number =>
+    alarms.reduce((sum, { kind, count = 1 }) => sum + (kinds.includes(kind) ? count : 0), 0)
+  return [
+    ['bcos_transfers_overdue', total('overdue')],
+    ['bcos_transfers_half_lost', total('lostOrder', 'lostDelivery')],
+    ['bcos_links_low_stock', total('lowStock')],
   ]
 }
 

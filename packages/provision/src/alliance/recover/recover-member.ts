@@ -29,6 +29,8 @@ import { UsageError } from '@bcos-ts/shell'
 import {
   CONFIRM_GUARDS,
   doubtsAboutGuards,
+  hasLinkAccount,
+  LINK_ADVICE,
   MEMBER_FOLDER,
   memberPath,
 } from '@bcos-ts/shell/internal'
@@ -110,8 +112,7 @@ async function restoreMember(
   if (needsKey || isMoved || data.groups.length > 0) {
     if (data.hasLostVotes) assertMembersAnswer(run)
     await stopNode(run, needsKey)
-    if (data.groups.length > 0 && existsSync(memberPath(folder, 'relaySettings')))
-      onReport(CHANNEL_WARNING)
+    if (data.groups.length > 0) warnOfCrossings(run)
     await restoreData(run, data)
   } else if (hasAllFiles(run)) onReport(`Nothing is lost in ${folder}.`)
   await restoreOperations(run, folder, (await openNodeData(folder)).source)
@@ -130,6 +131,13 @@ async function restoreMember(
     onReport(
       `Its service pays nothing yet, because its users, API tokens and approval rules may not be the newest: ${doubts.join('; ')}. ${CONFIRM_GUARDS}.`,
     )
+}
+
+/** Money that has crossed to another chain or group stays there when blocks are lost here. */
+function warnOfCrossings({ folder, onReport }: Run): void {
+  if (existsSync(memberPath(folder, 'relaySettings'))) onReport(CHANNEL_WARNING)
+  if (hasLinkAccount(folder))
+    onReport(`Warning: this member has links between groups. ${LINK_ADVICE}`)
 }
 
 const hasAllFiles = ({ losses, backup, folder }: Run): boolean =>

@@ -206,6 +206,18 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   agentSilentRemedy: '请运行 {script}。',
   peersCheck: '对端节点',
   ownUnreadable: '无法读取本节点的证书或密钥',
+  linkCheck: '{asset} 从 {group} 到 {otherGroup} 的关联',
+  transfersOverdue: '有 {count} 笔转账逾期未了结，最早的一笔是 {transfer}',
+  transfersOverdueRemedy: '运行 bcos-ts transfers -g {group} 可查看等待的原因。',
+  stockLow: '备付金不足：{group} 中的账户 transfers 不够支付一天的限额',
+  stockLowRemedy:
+    '超出备付金的转账会被退回。请在 {group} 中向该账户发行或支付 {asset}，或用 bcos-ts asset link 调低限额。',
+  lostOrder: '关联已停止：{otherGroup} 丢失了转账 {transfer} 的指令',
+  lostOrderRemedy:
+    '收款方已在 {group} 中收到这笔钱，请勿再次转账。请让付款方在 {otherGroup} 中直接向账户 transfers 付款（不加 --to-group），然后重新运行 bcos-ts asset link。',
+  lostDelivery: '关联已停止：{otherGroup} 丢失了转账 {transfer} 付给收款方的那笔付款',
+  lostDeliveryRemedy:
+    '付款方已在 {group} 中付款。请在 {otherGroup} 中从账户 transfers 向收款方付款，然后重新运行 bcos-ts asset link。',
   spareSealerCheck: '共识节点容错',
   noSpareSealer: '只要有一个共识节点停机或重启，以下群组就会暂停出块：{groups}',
   noSpareSealerRemedy: '请为每个重要的群组配置四个共识节点，并备份根密钥。',

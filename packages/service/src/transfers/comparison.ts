@@ -1,0 +1,128 @@
+/**
+ * Compares the two groups of a link. A recovery or a restore can take blocks from one group and leave the other as it is.
+ * Each delivery names its order, and each report names its delivery, so a transfer that has lost one half shows in the other.
+ * @module
+ */
+import { everyItem } from '@bcos-ts/sdk'
+import type { Group } from '../business/group.ts'
+import type { GroupContext } from '../group-context.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { type Link, reportOf, TRANSFER_ENDED } from './links.ts'
+import { deliveryKey, returnKey } from './payouts.ts'
+
+/** A transfer of which the group of the link has one half, while the other group lacks the transaction `hash`. */
+export interface LostHalf {
+  readonly transfer: string
+  readonly lost: 'order' | 'delivery'
+  readonly hash: string
+}
+
+type Block = readonly [number: number, hash: string]
+
+/** What the journal keeps. It counts only while both groups still have their block. */
+interface Compared {
+  readonly here: Block
+  readonly there: Block
+  readonly lost: readonly LostHalf[]
+}
+
+interface Blocks {
+  readonly fromBlock: number
+  readonly toBlock: number
+}
+
+const AT_ONCE = 16
+
+async function blockAt({ client }: Group, number: number): Promise<Block> {
+  return [number, await client.getBlockHashByNumber(number)]
+}
+
+async function hasBlock(group: Group, [number, hash]: Block): Promise<boolean> {
+  if (number > (await group.client.getBlockNumber())) return false
+  return (await group.client.getBlockHashByNumber(number)) === hash
+}
+
+function succeeded({ store, operations }: GroupContext, key: string) {
+  const record = store.get(operations.idOf(key))
+  return record?.state === 'succeeded' ? record : undefined
+}
+
+/** The orders that the deliveries of the link name. */
+async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
+  const filter = { ...blocks, from: link.account, order: 'oldest', limit: 1000 } as const
+  for await (const one of everyItem(here.group.client.index.transfers, filter)) {
+    const { transactionHash: hash, blockNumber: block, transactionIndex: index } = one
+    const {
+      role,
+      id = '',
+      link: address,
+    } = here.store.committedAt({ hash, block, index })?.terms.transfer ?? {}
+    if (role === 'delivery' && address === link.address)
+      yield { transfer: id, lost: 'order', hash: id } as const
+  }
+}
+
+/** The deliveries that the reports of the link name. The scanner compares those of the journal with the chain already. */
+async function* namedDeliveries(
+  here: GroupContext,
+  there: GroupContext,
+  link: Link,
+  blocks: Blocks,
+) {
+  const filter = { ...blocks, contract: link.address, event: TRANSFER_ENDED, limit: 1000 }
+  for await (const { topics } of everyItem(here.group.client.index.events, filter)) {
+    const [, transfer = ''] = topics
+    if (succeeded(there, deliveryKey(here.group.number, transfer))) continue
+    if (succeeded(here, returnKey(transfer))?.kind === 'pay') continue
+    const { state, payment: hash } = await reportOf(here.group, link, transfer)
+    if (state === 'delivered') yield { transfer, lost: 'delivery', hash } as const
+  }
+}
+
+/** Both nodes must be current. It reads only the blocks since the last comparison. */
+export async function lostHalvesOf(
+  here: GroupContext,
+  there: GroupContext,
+  link: Link,
+): Promise<readonly LostHalf[]> {
+  const name = `compared/${link.address}`
+  const stored: Compared | null = JSON.parse(here.store.note(name) ?? 'null')
+  const isValid =
+    stored !== null &&
+    (await hasBlock(here.group, stored.here)) &&
+    (await hasBlock(there.group, stored.there))
+  const last = isValid ? stored : undefined
+  const fromBlock = last === undefined ? link.creation.blockNumber : last.here[0] + 1
+  const toBlock = await here.operations.scanner.scan()
+  const named = [...(last?.lost ?? [])]
+  if (fromBlock > toBlock && named.length === 0) return []
+  if (fromBlock <= toBlock) {
+    for await (const one of namedOrders(here, link, { fromBlock, toBlock })) named.push(one)
+    for await (const one of namedDeliveries(here, there, link, { fromBlock, toBlock }))
+      named.push(one)
+  }
+  const { client } = there.group
+  const lost: LostHalf[] = []
+  for (let at = 0; at < named.length; at += AT_ONCE) {
+    const some = named.slice(at, at + AT_ONCE)
+    const receipts = await Promise.all(some.map(({ hash }) => client.getTransactionReceipt(hash)))
+    lost.push(...some.filter((_, index) => receipts[index] === undefined))
+  }
+  const compared: Compared = {
+    here: await blockAt(here.group, Math.max(toBlock, fromBlock - 1)),
+    there: await blockAt(there.group, await client.getBlockNumber()),
+    lost,
+  }
+  here.store.setNote(name, JSON.stringify(compared))
+  return lost
+}
+
+/** What has happened, and the way on. `group` is the name of the group of the link. */
+export function lostHalfText({ transfer, lost }: LostHalf, link: Link, group: string): string {
+  const { asset, otherGroupName: other } = link
+  const correction =
+    lost === 'order'
+      ? `Its receiver has the money in ${group}, so do not send it again: let its payer pay the account ${LINK_ACCOUNT} in ${other}, without --to-group`
+      : `Its payer has paid in ${group}, so pay its receiver in ${other} from the account ${LINK_ACCOUNT}`
+  return `the link of ${asset.name} is stopped, because ${other} has lost the ${lost} of the transfer ${transfer}. "bcos-ts transfers --all -g ${group} --json" has its details. ${correction}. Then run "bcos-ts asset link" again`
+}

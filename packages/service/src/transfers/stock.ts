@@ -1,0 +1,243 @@
+/**
+ * Reserves the money of open orders. The *stock* of the account `transfers` is its balance less the open orders of all its links.
+ *
+ * Invariant: every spending of that account but a return has claimed its amount from the stock before it is signed.
+ * An order and its return change the balance and the reserve alike, so only claims lower the stock. An old reading of the stock,
+ * less the claims since, is therefore never too high, and only a refusal needs a new reading.
+ * @module
+ */
+import { SerialQueue } from '@bcos-ts/common/internal'
+import { findVault } from '@bcos-ts/privacy/internal'
+import { everyItem } from '@bcos-ts/sdk'
+import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
+import { assetIdOf } from '../business/asset-claims.ts'
+import { amountsOf } from '../business/balances.ts'
+import type { KnownAsset } from '../business/names.ts'
+import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
+import { fail, unlessOutage } from '../errors.ts'
+import type { GroupContext } from '../group-context.ts'
+import { LINK_ACCOUNT } from '../host.ts'
+import { ACTIONS, isKind, type OperationRecord } from '../operations/record.ts'
+import type { LinkClearing } from './link-clearing.ts'
+
+/** After this time a reading is repeated, because a console can sign with the key of the account too. */
+const VALID_MS = 1000
+/** The functions of a token whose last argument is all that they spend. */
+const SPENDING_CALLS: ReadonlySet<string> = new Set([
+  'transfer(address,uint256)',
+  'redeem(uint256)',
+])
+
+/** An operation, or a request for one. */
+export type Spender = Pick<OperationRecord, 'kind' | 'terms' | 'payload'>
+
+/** The own links of a group, which have listed their orders up to `block`. */
+export interface ScannedLinks {
+  readonly block: number
+  readonly links: readonly LinkClearing[]
+}
+
+interface Spending {
+  readonly asset: KnownAsset
+  readonly units: bigint
+}
+
+/** The stock before claims. Blocks arrive while it is read, so it lies between `least` and `most`. */
+interface Reading {
+  readonly least: bigint
+  readonly most: bigint
+  readonly reserved: bigint
+}
+
+/** What the service knows about the stock of one asset. */
+interface Holding {
+  /** The spendings that the last reading may lack, by {@link claimKey}. */
+  readonly claims: Map<string, Pick<OperationRecord, 'id' | 'timeMs'> & { readonly units: bigint }>
+  claimed: bigint
+  readonly turns: SerialQueue
+  begunReadings: number
+  /** It has no `reading` for an asset without a link. */
+  last?: { readonly number: number; readonly atMs: number; readonly reading: Reading | undefined }
+}
+
+/** A retry has the same id, and needs a claim of its own. */
+const claimKey = ({ id, timeMs }: OperationRecord): string => `${id} ${timeMs}`
+
+const sum = (all: readonly { readonly units: bigint }[]): bigint =>
+  all.reduce((total, { units }) => total + units, 0n)
+
+function refuse(asset: KnownAsset, { most, reserved }: Reading): never {
+  const money = (units: bigint) => moneyText(amountText(units, asset), asset.name)
+  const has = `the account has only ${money(most > 0n ? most : 0n)}`
+  return fail(
+    'SERVICE_REFUSED',
+    reserved === 0n
+      ? has
+      : `${has} besides the ${money(reserved)} of open transfers, which it may have to return; refill it, or wait until they have ended`,
+  )
+}
+
+export class Stock {
+  readonly #here: GroupContext
+  readonly #scan: () => Promise<ScannedLinks>
+  readonly #holdings = new Map<string, Holding>()
+
+  constructor(here: GroupContext, scan: () => Promise<ScannedLinks>) {
+    this.#here = here
+    this.#scan = scan
+  }
+
+  /** For a request. Throws `SERVICE_REFUSED` if it would spend reserved money. */
+  async check(request: Spender): Promise<void> {
+    const spending = await this.#spendingOf(request)
+    if (spending === undefined) return
+    const { asset, units } = spending
+    const holding = this.#holdingOf(asset)
+    if (this.#recentlyCovers(holding, units)) return
+    const reading = await this.#readAnew(asset, holding)
+    if (reading !== undefined && units > reading.most) refuse(asset, reading)
+  }
+
+  /** Call it before a signature. It throws as {@link check} does, and `SERVICE_UNAVAILABLE` while the answer depends on payments in flight. */
+  async claim(record: OperationRecord): Promise<void> {
+    const spending = await this.#spendingOf(record)
+    if (spending === undefined) return
+    const { asset, units } = spending
+    const holding = this.#holdingOf(asset)
+    if (holding.claims.has(claimKey(record))) return
+    if (!this.#recentlyCovers(holding, units)) {
+      const reading = await this.#readAnew(asset, holding)
+      if (holding.claims.has(claimKey(record))) return
+      if (reading !== undefined && units > reading.most) refuse(asset, reading)
+      if (reading !== undefined && units > reading.least - holding.claimed)
+        fail('SERVICE_UNAVAILABLE', 'other payments of the account must end first')
+    }
+    this.#addClaim(holding, record, units)
+  }
+
+  /** Whether the stock of a linked asset is less than this amount. */
+  async isBelow(asset: KnownAsset, units: bigint): Promise<boolean> {
+    const reading = await this.#readAnew(asset, this.#holdingOf(asset))
+    return reading !== undefined && reading.most < units
+  }
+
+  #holdingOf({ id }: KnownAsset): Holding {
+    const holding = this.#holdings.get(id) ?? {
+      claims: new Map(),
+      claimed: 0n,
+      turns: new SerialQueue(),
+      begunReadings: 0,
+    }
+    this.#holdings.set(id, holding)
+    return holding
+  }
+
+  #addClaim(holding: Holding, record: OperationRecord, units: bigint): void {
+    if (holding.claims.has(claimKey(record))) return
+    holding.claims.set(claimKey(record), { id: record.id, timeMs: record.timeMs, units })
+    holding.claimed += units
+  }
+
+  #recentlyCovers({ last, claimed }: Holding, units: bigint): boolean {
+    if (last === undefined || this.#here.group.clock.nowMs() >= last.atMs + VALID_MS) return false
+    return last.reading === undefined || units <= last.reading.least - claimed
+  }
+
+  /** `undefined` for what takes nothing from a stock. Throws `SERVICE_REFUSED` if the amount cannot be known. */
+  async #spendingOf({ kind, terms, payload }: Spender): Promise<Spending | undefined> {
+    const { account, transfer, asset: name = '', amount = '' } = terms
+    // A return spends its own reserve, and a delivery with a reason is cancelled. Only these two have a reason.
+    if (account !== LINK_ACCOUNT || transfer?.reason !== undefined) return undefined
+    if (kind === 'call') return this.#spendingOfCall({ kind, terms, payload })
+    const spends = isKind(kind) && ACTIONS[kind].spendsOwnBalance === true
+    if (!spends && kind !== 'issue') return undefined
+    const asset = await this.#here.names.asset(name)
+    if (spends) return asset.issuer.isOwn ? { asset, units: unitsOf(amount, asset) } : undefined
+    // An issue of a backed asset deposits its token.
+    const backing = asset.isHidden ? await findVault(this.#here.group.hidden, asset.id) : undefined
+    return backing && this.#refuseUnknownAmount(`deposits for ${asset.name}`)
+  }
+
+  /** Any other call could move the money, or allow another account to move it later. */
+  async #spendingOfCall({ terms, payload }: Spender): Promise<Spending | undefined> {
+    const { address = '', function: signature = '' } = terms
+    const units = String(payload?.arguments?.at(-1))
+    const { links } = await this.#scan()
+    const asset = links.find(({ link }) => link.asset.id === address)?.link.asset
+    return asset?.isHidden === false && SPENDING_CALLS.has(signature) && /^\d+$/.test(units)
+      ? { asset, units: BigInt(units) }
+      : this.#refuseUnknownAmount('such calls')
+  }
+
+  async #refuseUnknownAmount(what: string): Promise<undefined> {
+    const { links } = await this.#scan()
+    if (!links.some(({ isOpen, hasOrders }) => isOpen || hasOrders)) return undefined
+    return fail(
+      'SERVICE_REFUSED',
+      `the account ${LINK_ACCOUNT} holds the money of open transfers, so it makes no ${what}; use another account`,
+    )
+  }
+
+  /** A reading that begins after this call. The callers that wait together share it. */
+  #readAnew(asset: KnownAsset, holding: Holding): Promise<Reading | undefined> {
+    const { store, group } = this.#here
+    const tooOld = holding.begunReadings
+    return holding.turns.run(async () => {
+      if (holding.last !== undefined && holding.last.number > tooOld) return holding.last.reading
+      const number = ++holding.begunReadings
+      if (holding.last === undefined) await this.#claimSigned(asset, holding)
+      const settled = [...holding.claims].filter(
+        ([, { id, timeMs }]) => store.getUnfinished(id)?.timeMs !== timeMs,
+      )
+      const reading = await this.#read(asset)
+      for (const [key, { units }] of settled) {
+        holding.claims.delete(key)
+        holding.claimed -= units
+      }
+      holding.last = { number, atMs: group.clock.nowMs(), reading }
+      return reading
+    })
+  }
+
+  /** The bytes from before a restart can still reach a block. */
+  async #claimSigned(asset: KnownAsset, holding: Holding): Promise<void> {
+    for (const record of this.#here.store.unfinished()) {
+      if (record.state !== 'sent' && record.signedUntil === undefined) continue
+      const spending = await this.#spendingOf(record).catch(unlessOutage)
+      if (spending?.asset.id === asset.id) this.#addClaim(holding, record, spending.units)
+    }
+  }
+
+  /** The orders are read before the balance, so that no return is missing in the balance and in the reserve. */
+  async #read(asset: KnownAsset): Promise<Reading | undefined> {
+    const { group } = this.#here
+    const { block, links } = await this.#scan()
+    const own = links.filter(({ link }) => link.asset.id === asset.id)
+    if (own.length === 0) return undefined
+    const orders = (await Promise.all(own.map((one) => one.owedOrders(block)))).flat()
+    const account = await group.present(LINK_ACCOUNT)
+    const balance = unitsOf((await amountsOf(group, account, asset)).amount ?? '', asset)
+    const arrived = await this.#receivedAfter(block, asset, `0x${account.address}`)
+    const reserved = sum(orders)
+    const returning = sum(orders.filter((one) => one.isBeingReturned()))
+    return { least: balance - reserved - arrived, most: balance - reserved + returning, reserved }
+  }
+
+  /** What the account has got since the scan. The balance may have it, and it may be an order. */
+  async #receivedAfter(block: number, asset: KnownAsset, to: string): Promise<bigint> {
+    const { client } = this.#here.group
+    const toBlock = await client.getBlockNumber()
+    if (toBlock <= block) return 0n
+    await this.#here.freshness.assertIndexed(toBlock)
+    const reader = new PaymentReader(this.#here)
+    let units = 0n
+    for await (const one of everyItem(client.index.transfers, {
+      to,
+      fromBlock: block + 1,
+      toBlock,
+    }))
+      if (assetIdIn(one) === assetIdOf(asset))
+        units += BigInt((await reader.show(one))?.smallestUnits ?? 0)
+    return units
+  }
+}
