@@ -12,6 +12,7 @@ import { demand } from './orders.ts'
 import { MOVES, type Plan, type Step } from './plan.ts'
 import { stopServers } from './programs.ts'
 import { Promises } from './promises.ts'
+import { checkReserve } from './reserve.ts'
 import { compareStatements } from './statements.ts'
 import { endInvoices } from './steps/invoices.ts'
 import { redeemAllMoney } from './steps/redemptions.ts'
@@ -61,6 +62,7 @@ export async function runPlan(plan: Plan, trace: Trace = () => {}): Promise<Outc
       if (!(await take(world, step))) continue
       world.count(step.kind)
       await promises.check()
+      await checkReserve(world)
       if (++taken === plan.takenMax) break
     }
     trace((last = 'the end'))
