@@ -106,6 +106,7 @@ describe('a list', { concurrent: false }, () => {
     )
     expect(exitCode).toBe(2)
     expect((await payList('收款人,金额（万元）\nbank-b,1')).text).toContain('counts in "万元"')
+    expect((await payList('to,amount,group\nbank-b,1,trade')).text).toContain('another group')
     expect((await payList('bank-b,1\nbank-b,9000')).text).toContain('is too low')
     expect((await payList('bank-b,1', { isAgreed: false })).text).toContain('--yes')
     expect(await received()).toBe(0)

@@ -7,6 +7,7 @@ import { listCauseText } from '../src/app/parts/lists/causes.ts'
 const HEADER = 'receiver,amount,asset,reference\n'
 const USD = { name: 'usd', decimals: 2, isHidden: false }
 const NAMES: GroupNames = {
+  group: async () => ['business', '2'],
   parties: async () => [
     { name: 'bank-b', displayName: 'Bank B', address: `0x${'b'.repeat(40)}`, isOwn: false },
   ],

@@ -10,6 +10,7 @@ import type { ListThread } from './reader.ts'
 await serveThread((_: undefined, service: WorkerChannel<GroupNames>): ListThread => ({
   read: (upload) =>
     readPayments(upload, {
+      group: () => service.call('group'),
       parties: () => service.call('parties'),
       asset: (name) => service.call('asset', name),
       assets: () => service.call('assets'),

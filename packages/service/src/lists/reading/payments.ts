@@ -30,6 +30,7 @@ const RECEIVERS_SHOWN = 20
 const REFERENCE_MAX = 200
 const REMARKS_MAX = 1000
 const ASSETS_MAX = 100
+const GROUP_HEADER = /^(?:(?:to|target)[ _-]?)?group$|群组/i
 const HEADER_CELLS_MAX = 99
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
 /** These marks strike the character before them through. */
@@ -37,6 +38,8 @@ const STRIKE = /[\u0335\u0336]/
 
 /** What the reader asks about the group. */
 export interface GroupNames {
+  /** Its name and its number. */
+  group(): Promise<readonly string[]>
   parties(): Promise<readonly Party[]>
   /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
   asset(name: string): Promise<Asset>
@@ -78,6 +81,7 @@ function digestOfCells(cells: readonly string[]): string {
 }
 
 interface Known {
+  readonly group: readonly string[]
   readonly parties: readonly Party[]
   /** The usual name for each name and address of a receiver. */
   readonly receivers: ReadonlyMap<string, string>
@@ -115,7 +119,12 @@ export async function readPayments(
     ...row,
     asset: (row.asset || (request.asset ?? '')).normalize('NFKC'),
   }))
-  const known = { parties, receivers, ...(await assetsOf(names, rows, request.asset)) }
+  const known = {
+    group: await names.group(),
+    parties,
+    receivers,
+    ...(await assetsOf(names, rows, request.asset)),
+  }
   const file = { ...request, title: list.title, serials: new Map<string, number>() }
   const payments: ListedPayment[] = []
   const problems: string[] = []
@@ -276,6 +285,7 @@ function checkRow(
     refuse(
       `"${cell}" in the column "${column}" may name another receiver, currency or unit; say what that column is with --columns "ROLE=${column}", where ROLE is receiver, asset or ignore`,
     )
+  checkGroup(row, known, refuse)
   const units = typedUnits(
     row.amount,
     asset,
@@ -287,6 +297,14 @@ function checkRow(
       `the format ${row.format} shows the amount in another unit than ${asset.name}; give its cell a plain number format`,
     )
   return { to, asset, units, reference: referenceOf(row, refuse) }
+}
+
+function checkGroup({ others }: FileRow, { group }: Known, refuse: Refuse): void {
+  for (const [column, cell] of others)
+    if (GROUP_HEADER.test(column) && !group.some((one) => comparable(one) === comparable(cell)))
+      refuse(
+        `"${cell}" in the column "${column}" may name another group, but this list is paid in ${group[0]}; pay such a row by itself with --to-group, or add --columns "ignore=${column}"`,
+      )
 }
 
 function contradicts(

@@ -31,6 +31,7 @@ export class ListReader {
     const program = findProgram(() => new URL('./list-thread.js', import.meta.url))
     this.#program = hasThreads && program && existsSync(program) ? program : undefined
     this.#names = {
+      group: async () => [await scope.group.name(), String(scope.group.number)],
       parties: () => scope.group.parties.list(),
       asset: async (name) => shownAsset(await scope.names.asset(name)),
       assets: async () => (await listAssets(scope)).items,

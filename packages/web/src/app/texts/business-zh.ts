@@ -227,7 +227,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   returned_closed: '群组之间的关联已关闭。',
   returned_decided: '由发行方人员决定。',
   returned_limit: '已达到该关联当日的限额。',
-  returned_receiver: '收款方在该群组没有该资产的账户。',
+  returned_receiver: '收款方在该群组没有该资产的账户，或已无权使用该账户。',
   returned_unpaid: '发行方无法在该群组付款。',
   returned_unreadable: '发行方无法读取该指令。',
   rowWithTotal: '1 行，合计 {money}',

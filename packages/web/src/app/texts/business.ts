@@ -243,7 +243,7 @@ export const en = {
   returned_closed: 'The link between the groups is closed.',
   returned_decided: 'People of the issuer have decided it.',
   returned_limit: 'The limit of the link for that day was reached.',
-  returned_receiver: 'The receiver has no account in that asset there.',
+  returned_receiver: 'The receiver has no account in that asset there, or may no longer use it.',
   returned_unpaid: 'The issuer could not pay there.',
   returned_unreadable: 'The issuer cannot read the order.',
   rowWithTotal: '{money} in 1 row',

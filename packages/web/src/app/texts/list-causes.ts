@@ -168,6 +168,11 @@ export const LIST_CAUSES: Causes = [
     '“{column}”列中的“{cell}”可能指另一个收款方、币种或单位。请在上方“各列的含义”中指明该列。',
   ],
   [
+    /^"(?<cell>.*)" in the column "(?<column>.*)" may name another group/,
+    '“{cell}” in the column “{column}” may name another group, but a list is paid within its group. Pay such a row by itself, or ignore that column under “Columns” above.',
+    '“{column}”列中的“{cell}”可能指另一个群组，但清单只在本群组内支付。请单独支付该行，或在上方“各列的含义”中忽略该列。',
+  ],
+  [
     /^it has more than (?<n>\d+) cells/,
     'This row has more than {n} cells. Give each column a header, and put a text with a separator in quotes.',
     '该行的单元格超过 {n} 个。请为每一列加上表头，并给含分隔符的文字加上引号。',
