@@ -41,7 +41,7 @@ export interface SoftToken {
   /** Creates a key pair that needs the PIN for each signature. Needs {@link HAS_OPENSC}. */
   addCardKey(label: string): void
   /** Creates a key pair that can also derive secrets, and returns its address. Needs {@link HAS_OPENSC}. */
-  generateKey(label: string): string
+  generateKey(label: string, ...flags: readonly string[]): string
   /** SoftHSM has no SM2. Compiles `sm2-module.c` for this key, and returns its address. */
   addSm2Key(label: string, pem: string): string
   /** What a key file contains in place of this key. */
@@ -110,7 +110,7 @@ export function createSoftToken(): SoftToken {
       rmSync(file)
     },
     addCardKey: (label) => void generate(label, '--always-auth'),
-    generateKey: (label) => generate(label, '--usage-sign', '--usage-derive'),
+    generateKey: (label, ...flags) => generate(label, '--usage-sign', '--usage-derive', ...flags),
     addressOf,
     addSm2Key(label, pem) {
       const [file, path] = [join(folder, `${label}.pem`), join(folder, `${label}.so`)]

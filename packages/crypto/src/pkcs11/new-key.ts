@@ -8,8 +8,8 @@ import { TokenKey } from './token-key.ts'
 const ID_BYTES = 8
 
 /**
- * Creates a key in the token of another one, on the same curve, and tries a signature. Returns its address. Its label begins with
- * `label`. Throws the errors of `openPrivateKey`.
+ * Creates a key in the token of another one, on the same curve and with the same rule for backups, and tries a signature. Returns its
+ * address. Its label begins with `label`. Throws the errors of `openPrivateKey`.
  */
 export function generateKeyBeside(address: string, label: string): string {
   const [path = '', query = ''] = address.slice('pkcs11:'.length).split(/\?(.*)/s)
@@ -21,7 +21,7 @@ export function generateKeyBeside(address: string, label: string): string {
   ]
   const key = new TokenKey(`pkcs11:${selectors.join(';')}?${query}`)
   try {
-    key.generate()
+    key.generate(address)
     key.signDigest(systemRandom.bytes(32))
     return key.address
   } finally {

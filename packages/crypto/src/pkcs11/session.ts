@@ -35,6 +35,7 @@ const Attribute = {
   ecParameters: 0x180,
   ecPoint: 0x181,
   alwaysAuthenticate: 0x202,
+  wrapWithTrusted: 0x210,
 } as const
 const KeyClass = { public: 2, private: 3 } as const
 const SECRET_KEY_CLASS = 4
@@ -112,9 +113,16 @@ export class TokenSession {
     }
   }
 
-  /** Creates a key pair that only signs, and whose secret key stays in the token. A repeated call creates no second one. */
-  generate(name: KeyName, curve: Curve): void {
+  /**
+   * Creates a key pair that only signs, and whose secret key never leaves the token in the clear. The backup of an HSM wraps its keys,
+   * so the new key can be wrapped if the `model` can, and under the same condition. A repeated call creates no second one.
+   */
+  generate(name: KeyName, curve: Curve, model: KeyName): void {
     if (this.#find('private', name).length > 0) return
+    const modelKey = this.#only('private', model, this.#find('private', model))
+    const wrapping = [Attribute.extractable, Attribute.wrapWithTrusted].filter((type) =>
+      this.#hasFlag(modelKey, type),
+    )
     const module = this.#module
     const flag = (type: number, value: 0 | 1): Item => itemOf(type, Uint8Array.of(value))
     const both = [flag(Attribute.token, 1), itemOf(Attribute.label, utf8(name.key))]
@@ -127,7 +135,9 @@ export class TokenSession {
     const secret = [
       ...both,
       ...[Attribute.private, Attribute.sensitive, Attribute.sign].map((type) => flag(type, 1)),
-      flag(Attribute.extractable, 0),
+      ...(wrapping.includes(Attribute.extractable)
+        ? wrapping.map((type) => flag(type, 1))
+        : [flag(Attribute.extractable, 0)]),
     ]
     const templates = [open, open.length, secret, secret.length]
     const handles = [module.ulongs(0), module.ulongs(0)]
@@ -137,11 +147,16 @@ export class TokenSession {
   /** Throws `CRYPTO_KEY_NOT_FOUND`. */
   findSecretKey(name: KeyName, pin: string): SecretKey {
     const handle = this.#only('private', name, this.#find('private', name))
+    const needsPin = this.#hasFlag(handle, Attribute.alwaysAuthenticate)
+    return { handle, pin: needsPin ? utf8(pin) : undefined }
+  }
+
+  /** Old modules do not know every attribute. */
+  #hasFlag(key: bigint, type: number): boolean {
     const value = new Uint8Array(1)
-    const flag: Item = { type: Attribute.alwaysAuthenticate, value, length: 1 }
-    // Old modules do not know the attribute.
-    const code = this.#module.callNow('C_GetAttributeValue', this.#handle, handle, [flag], 1)
-    return { handle, pin: code === ReturnCode.ok && value[0] !== 0 ? utf8(pin) : undefined }
+    const flag = itemOf(type, value)
+    const code = this.#module.callNow('C_GetAttributeValue', this.#handle, key, [flag], 1)
+    return code === ReturnCode.ok && value[0] !== 0
   }
 
   /** Throws `CRYPTO_KEY_NOT_FOUND`. */

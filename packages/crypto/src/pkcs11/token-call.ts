@@ -8,7 +8,7 @@ import { sharedInteger } from '@bcos-ts/common/threads'
 export interface TokenCall {
   readonly address: string
   readonly operation: 'generate' | 'open' | 'sign' | 'derive' | 'close'
-  /** The digest to sign, or the public key to derive with. */
+  /** The digest to sign, the public key to derive with, or the address of the model for a new key. */
   readonly input: Uint8Array
   /** With them, `derive` encrypts these blocks instead of returning the secret. */
   readonly blocks?: Uint8Array | undefined

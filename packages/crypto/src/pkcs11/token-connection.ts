@@ -1,5 +1,12 @@
 import { readFileSync } from 'node:fs'
-import { type Clock, equalBytes, messageOf, monotonicClock, textOfFile } from '@bcos-ts/common'
+import {
+  type Clock,
+  equalBytes,
+  fromUtf8,
+  messageOf,
+  monotonicClock,
+  textOfFile,
+} from '@bcos-ts/common'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,
@@ -125,7 +132,8 @@ class TokenConnection {
     const session = TokenSession.open(place, call.operation === 'generate')
     try {
       this.#guard.logIn(session, pin)
-      if (call.operation === 'generate') session.generate(place, this.#curve)
+      if (call.operation === 'generate')
+        session.generate(place, this.#curve, readPkcs11Uri(fromUtf8(call.input)))
       const secretKey = session.findSecretKey(place, pin)
       const publicKey = session.readPublicKey(session.findPublicKey(place), this.#curve)
       if (equalBytes(publicKey, call.publicKey ?? publicKey))

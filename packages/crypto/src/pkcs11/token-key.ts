@@ -1,5 +1,5 @@
 import { isAbsolute } from 'node:path'
-import { concatBytes, isBcosError, messageOf } from '@bcos-ts/common'
+import { concatBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import { InvalidKeyUriError, KeyModuleError } from '../errors.ts'
@@ -45,9 +45,9 @@ export class TokenKey {
     return this.#publicKey
   }
 
-  /** Lets the token create the key of this address, unless it has one. */
-  generate(): void {
-    this.#call({ operation: 'generate', input: NOTHING })
+  /** Lets the token create the key of this address, unless it has one. `model` is the address of a key whose rule for backups it gets. */
+  generate(model: string): void {
+    this.#call({ operation: 'generate', input: utf8(model) })
   }
 
   /** Throws `CRYPTO_KEY_MODULE`. */
