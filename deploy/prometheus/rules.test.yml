@@ -289,7 +289,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, channel: bank/0 }
             exp_annotations:
-              summary: The chains of a channel contradict each other. Pause both ends, and run bcos-ts relay status.
+              summary: A channel has stopped, and needs a repair. Pause both ends, and run bcos-ts relay status.
   - interval: 30s
     input_series:
       - { series: 'relay_client_expiring{channel="bank/0"}', values: 0+0x20 1+0x20 }

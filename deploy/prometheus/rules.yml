@@ -156,7 +156,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: The chains of a channel contradict each other. Pause both ends, and run bcos-ts relay status.
+          summary: A channel has stopped, and needs a repair. Pause both ends, and run bcos-ts relay status.
       - alert: BcosChannelExpires
         expr: relay_client_expiring == 1
         for: 5m

@@ -2,18 +2,23 @@ import { dirname, resolve } from 'node:path'
 import { type Clock, systemClock } from '@bcos-ts/common'
 import {
   type DeployedMessenger,
-  findChannelProblems,
   findUnsafeContracts,
   type MessengerOnEthereum,
   type RelayError,
   relayErrorGuide,
 } from '@bcos-ts/relay'
+import { findProblemsAndPauses } from '@bcos-ts/relay/internal/partners'
 import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { readAuthority } from '@bcos-ts/shell/internal'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 
 const TIMEOUT_MS = 5000
+const WARNINGS: ReadonlySet<string> = new Set([
+  'RELAY_CHAIN_AWAY',
+  'RELAY_CLIENT_EXPIRES',
+  'RELAY_END_PAUSED',
+])
 
 /** A chain that only receives. */
 type EthereumSetting = Readonly<Record<'name' | 'url' | 'messenger', string>> &
@@ -22,8 +27,8 @@ type EthereumSetting = Readonly<Record<'name' | 'url' | 'messenger', string>> &
 type Chain = DeployedMessenger | MessengerOnEthereum
 
 /**
- * Checks the version of the contracts on each chain in the settings of a relay, and whether their channels expire or contradict
- * each other. It reads no keys.
+ * Checks the version of the contracts on each chain in the settings of a relay, and the health of their channels.
+ * It reads no keys.
  */
 export async function checkRelayContracts(
   file: string,
@@ -41,7 +46,7 @@ export async function checkRelayContracts(
     }
     const [versions, problems] = await Promise.all([
       Promise.all(chains.map(checkVersion)),
-      findChannelProblems(chains, clock),
+      findProblemsAndPauses(chains, clock),
     ])
     return [...versions.flat(), ...problems.map((one) => findingOf(one, settings.chains))]
   } catch (error) {
@@ -77,7 +82,7 @@ function findingOf(
   const [, name, number] = /^(.*)\/(\d+)$/.exec(String(details['channel'])) ?? []
   const isForeign =
     chains.find((one) => one.name === name)?.channels?.includes(Number(number)) === false
-  const isWarning = isForeign || code === 'RELAY_CHAIN_AWAY' || code === 'RELAY_CLIENT_EXPIRES'
+  const isWarning = isForeign || WARNINGS.has(code)
   const make = isWarning ? warning : wrong
   return make('channels of the relay', `${message} (${code})`, relayErrorGuide[code].remedy)
 }

@@ -141,7 +141,7 @@ describe('the bank', () => {
   })
 
   it(
-    'keeps the supply beside a restored, a halted and an expired chain',
+    'keeps the supply beside a chain that is restored, halts, expires and changes its sealers',
     { tags: 'long' },
     async () => {
       const plan = planOf(5028)
@@ -153,7 +153,8 @@ describe('the bank', () => {
         'partner relay stopped': 1,
         'partner closing': 1,
         'partner refusal': 2,
-        'partner new clients': 1,
+        'partner sealers': 1,
+        'partner new clients': 2,
         'call Messenger.settleRevoked': 2,
       })
     },

@@ -11,17 +11,15 @@ import {
   recorderOf,
   type Timers,
 } from '@bcos-ts/common'
-import { expiryOf } from './channel-problems.ts'
-import { requireSameBlocks, requireSameContents } from './contradiction.ts'
+import { isBroken, type Verdict, verdictOf } from './channel-problems.ts'
 import { ContradictionError, DeliveryUndoneError } from './errors.ts'
 import { refresh } from './follow.ts'
-import { tipOf, trustOf } from './light-client-tip.ts'
+import { tipOf } from './light-client-tip.ts'
 import { type RelayResult, relay } from './relay-round.ts'
 import {
   type ChainChannels,
   type ChannelEnd,
-  type KnownChannel,
-  linkOf,
+  type Link,
   nameOf,
   type Route,
   routeOf,
@@ -42,6 +40,14 @@ const REFUSED_MS_MAX = 30_000
 /** Time between two looks at the age of the headers in a light client. */
 const LOOK_MS = 60_000
 
+const LOG_TEXTS: Readonly<Record<string, string>> = {
+  RELAY_CLIENT_EXPIRES: 'The channel expires soon',
+  RELAY_CLIENT_EXPIRED: 'The channel has expired',
+  RELAY_CLIENT_STOPPED: 'The channel has stopped',
+}
+
+const clientsOf = ({ end, other }: Link): string => `${end.client} ${other?.client}`
+
 export class Carrier {
   readonly #end: ChannelEnd
   /** The relay keeps it up to date. */
@@ -54,7 +60,7 @@ export class Carrier {
   /** The light clients with which the contents of both ends were found to agree. An error may hide a restore, and clears it. */
   #agreedWith: string | undefined
   /** The latest texts in the log, so that each change is logged once. */
-  readonly #logged = { state: '', expiry: '' }
+  readonly #logged = { state: '', problems: '' }
   #checkAt = 0
   #lookAt = 0
   #refusedRounds = 0
@@ -133,20 +139,24 @@ export class Carrier {
     const agreedWith = this.#agreedWith
     this.#agreedWith = undefined
     if (end === undefined) return undefined
-    const isClosed = (await port.stateOf(channel))?.phase === 'closed'
-    await this.#watchExpiry(end, isClosed)
-    if (isClosed) {
-      this.#record.stopped(0)
-      return undefined
-    }
-    const link = await linkOf(end, this.#chains)
+    const verdict = await verdictOf(
+      end,
+      this.#chains,
+      this.#parts.clock.nowMs(),
+      (link) => agreedWith === clientsOf(link),
+    )
+    const { link, problems } = verdict
+    if (link !== undefined) this.#way = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
+    this.#report(verdict)
+    // `Relay` reports a whole chain that is away.
+    const obstacle = problems.find(
+      ({ code, details }) => code === 'RELAY_CONTRADICTION' || details['name'] === nameOf(end),
+    )
+    if (obstacle !== undefined) throw obstacle
     if (link === undefined) return undefined
-    this.#way = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
-    await requireSameBlocks(link)
-    const clients = `${end.client} ${link.other?.client}`
-    if (agreedWith !== clients) await requireSameContents(link)
-    this.#agreedWith = clients
-    this.#record.stopped(0)
+    // What a stopped light client has verified before can still be delivered.
+    if (problems.every(({ code }) => code !== 'RELAY_CLIENT_STOPPED'))
+      this.#agreedWith = clientsOf(link)
     const route = (await tipOf(end)) && routeOf(link)
     if (route !== undefined && this.#isNew('state', 'carries')) {
       this.#parts.logger.info('Carries messages', { way: this.#way })
@@ -154,16 +164,22 @@ export class Carrier {
     return route
   }
 
-  async #watchExpiry(end: KnownChannel, isClosed: boolean): Promise<void> {
+  #report({ faults, problems, trust }: Verdict): void {
     const { clock, logger } = this.#parts
-    const trust = isClosed ? undefined : await trustOf(end)
-    const expiry = expiryOf(end, trust, clock.nowMs())
+    const states = faults.map(({ state }) => state)
+    // A chain that does not answer ends no alert.
+    const isUnknown = states.includes('unreachable')
+    if (states.some(isBroken)) this.#record.stopped(1)
+    else if (!isUnknown) this.#record.stopped(0)
     if (trust !== undefined) this.#record.expiry(Math.floor(trust.expiresAt / 1000))
-    this.#record.expiring(expiry === undefined ? 0 : 1)
-    if (!this.#isNew('expiry', expiry?.code ?? '') || expiry === undefined) return
-    const fields = { reason: expiry.message, code: expiry.code }
-    if (expiry.code === 'RELAY_CLIENT_EXPIRED') logger.error('The channel has expired', fields)
-    else logger.warn('The channel expires soon', fields)
+    if (trust !== undefined || !isUnknown)
+      this.#record.expiring(Number(trust !== undefined && clock.nowMs() >= trust.warnsAt))
+    const logged = problems.filter(({ code }) => code in LOG_TEXTS)
+    if (!this.#isNew('problems', logged.map(({ code }) => code).join())) return
+    for (const { code, message } of logged) {
+      const level = code === 'RELAY_CLIENT_EXPIRES' ? 'warn' : 'error'
+      logger[level](LOG_TEXTS[code] ?? '', { reason: message, code })
+    }
   }
 
   /** A failure must not hold up the messages, so the next look is set first. */
@@ -190,10 +206,11 @@ export class Carrier {
     if (refusals.length === 0) return
     const { logger, metrics } = this.#parts
     metrics.count('relay_refusals_total', refusals.length)
+    if (refusals.includes('LIGHT_SEALERS_REPLACED')) this.#agreedWith = undefined
     logger.info('The chain refused calls', { way: this.#way, reasons: refusals.join(', ') })
   }
 
-  #isNew(topic: 'state' | 'expiry', text: string): boolean {
+  #isNew(topic: 'state' | 'problems', text: string): boolean {
     const isNew = this.#logged[topic] !== text
     this.#logged[topic] = text
     return isNew

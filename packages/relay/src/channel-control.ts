@@ -8,8 +8,9 @@ import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { Contract } from '@bcos-ts/sdk'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { deployLightClient, messengerOf, type TrustOptions } from './connect.ts'
+import { asDeployer, messengerOf } from './connect.ts'
 import { requireSameContents } from './contradiction.ts'
+import { deployLightClient, directly, trustIn, type TrustOptions } from './end-steps.ts'
 import { NotRepairableError, OldContractsError } from './errors.ts'
 import { isFollowedBy } from './follow.ts'
 import { isOldMessenger } from './old-contracts.ts'
@@ -62,7 +63,8 @@ export class ChannelControl {
   /** Deploys a light client that starts with the newest block of `source`, for {@link replaceClient}. */
   async deployClient(source: RelayChain, options: TrustOptions = {}): Promise<Address> {
     await this.#requireCurrent()
-    return (await deployLightClient(this.#chain, source, options)).address
+    const take = directly(asDeployer(this.#chain))
+    return (await deployLightClient(this.#chain, () => trustIn(source), options, take)).address
   }
 
   /**

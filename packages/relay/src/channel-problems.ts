@@ -1,5 +1,5 @@
 /**
- * What prevents a channel from working, or soon will.
+ * The one verdict on the health of a channel. `send`, `status`, `why`, `repair`, the doctor and the metrics all take it from {@link verdictOf}.
  * @module
  */
 import { type Clock, messageOf, systemClock, utf8 } from '@bcos-ts/common'
@@ -8,20 +8,149 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { generateAccount } from '@bcos-ts/sdk'
 import { ChainPort } from './chain-port.ts'
 import { requireSameBlocks, requireSameContents } from './contradiction.ts'
-import { ChainAwayError, ClientExpiresError, ContradictionError, RelayError } from './errors.ts'
+import {
+  ChainAwayError,
+  ClientExpiresError,
+  ClientStoppedError,
+  ContradictionError,
+  EndNotOpenError,
+  RelayError,
+} from './errors.ts'
 import { EthereumPort } from './ethereum/ethereum-port.ts'
 import { dateOf, type Trust, trustOf } from './light-client-tip.ts'
 import type { DeployedMessenger, MessengerOnEthereum } from './old-contracts.ts'
-import { type ChainChannels, type KnownChannel, linkOf, nameOf, readChannels } from './routes.ts'
+import {
+  type ChainChannels,
+  type ChannelEnd,
+  type KnownChannel,
+  type Link,
+  linkOf,
+  nameOf,
+  readChannels,
+} from './routes.ts'
+import { refusedBlockOf } from './sealer-changes.ts'
 import type { TargetPort } from './target-port.ts'
 
+/** Why a channel carries nothing, the worst first. `incomplete`: a chain does not have its end. */
+const STATES = ['incomplete', 'closed', 'stopped', 'expired', 'unreachable', 'paused'] as const
+
+export interface Fault {
+  readonly state: (typeof STATES)[number]
+  readonly reason: string
+  /** An end that its own guardians have closed is no problem. */
+  readonly problem?: RelayError
+}
+
+/** The health of a channel, as seen from one of its ends. */
+export interface Verdict {
+  /** Of both ends, the worst first. An open channel has none. */
+  readonly faults: readonly Fault[]
+  /** Those of the faults, and the warning that the light client of this end expires soon. */
+  readonly problems: readonly RelayError[]
+  readonly link?: Link | undefined
+  /** Of the light client of this end. */
+  readonly trust?: Trust | undefined
+}
+
+/** Whether only guardians can end this state, and have not closed the end for it. */
+export function isBroken(state: Fault['state']): boolean {
+  return state === 'incomplete' || state === 'stopped' || state === 'expired'
+}
+
+/** Guardians pause on purpose, and look for problems before they resume. */
+export function isNoPause({ code }: RelayError): boolean {
+  return code !== 'RELAY_END_PAUSED'
+}
+
+/** Never throws. `wasCompared` lets a caller that asks often leave out the comparisons that read many messages or headers. */
+export async function verdictOf(
+  end: KnownChannel,
+  chains: readonly ChainChannels[],
+  nowMs: number,
+  wasCompared: (link: Link) => boolean = () => false,
+): Promise<Verdict> {
+  const faults: Fault[] = []
+  const add = (state: Fault['state'], problem: RelayError) =>
+    faults.push({ state, reason: problem.message, problem })
+  const checkEnd = async (one: KnownChannel, phase: string | undefined) => {
+    if (phase === 'paused') add('paused', new EndNotOpenError(nameOf(one)))
+    const trust = await trustOf(one)
+    if (trust !== undefined && nowMs > trust.expiresAt)
+      add('expired', new ClientExpiresError(nameOf(one), dateOf(trust.expiresAt), true))
+    return trust
+  }
+  let link: Link | undefined
+  let trust: Trust | undefined
+  try {
+    const phase = await phaseOf(end)
+    if (phase === 'closed')
+      return { faults: [{ state: 'closed', reason: `${nameOf(end)} is closed` }], problems: [] }
+    trust = await checkEnd(end, phase)
+    link = await linkOf(end, chains)
+    if (link === undefined) {
+      const away = chains.find(({ port, ends }) => !ends && port.messenger.address === end.remote)
+      if (away !== undefined) add('unreachable', asProblem(away.port, away.error))
+    } else {
+      const { other } = link
+      const otherPhase = other && (await phaseOf(other))
+      if (other === undefined) add('incomplete', new EndNotOpenError(nameOf(end), 'missing'))
+      else if (otherPhase === 'closed') add('stopped', new EndNotOpenError(nameOf(end), 'closed'))
+      else await checkEnd(other, otherPhase)
+      for (const one of await compareChains(link, !wasCompared(link))) add('stopped', one)
+    }
+  } catch (error) {
+    if (error instanceof ContradictionError) add('stopped', error)
+    else add('unreachable', new ChainAwayError(nameOf(end), messageOf(error)))
+  }
+  faults.sort((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state))
+  const problems = faults.flatMap(({ problem }) => problem ?? [])
+  if (trust !== undefined && nowMs >= trust.warnsAt && nowMs <= trust.expiresAt)
+    problems.push(new ClientExpiresError(nameOf(end), dateOf(trust.expiresAt), false))
+  return { faults, problems, link, trust }
+}
+
+async function phaseOf({ port, channel }: ChannelEnd): Promise<string | undefined> {
+  return (await port.stateOf(channel))?.phase
+}
+
+/** The light clients that cannot follow. Throws `RELAY_CONTRADICTION`. */
+async function compareChains(link: Link, readsAll: boolean): Promise<readonly RelayError[]> {
+  await requireSameBlocks(link)
+  if (readsAll) await requireSameContents(link)
+  const stopped: RelayError[] = []
+  for (const [end, source] of [
+    [link.end, link.peer],
+    [link.other, link.end.port],
+  ] as const) {
+    if (end === undefined || !(source instanceof ChainPort)) continue
+    const block = await refusedBlockOf(end, source, readsAll)
+    if (block !== undefined) stopped.push(new ClientStoppedError(nameOf(end), source.name, block))
+  }
+  return stopped
+}
+
+/** The fault of an end that a chain does not show. */
+export function faultOf({ port, ends, error }: ChainChannels, channel: number): Fault {
+  return ends === undefined
+    ? { state: 'unreachable', reason: asProblem(port, error).message }
+    : { state: 'incomplete', reason: `the node of ${port.name} does not have its end ${channel}` }
+}
+
 /**
- * The errors `RELAY_CONTRADICTION`, `RELAY_CLIENT_EXPIRES`, `RELAY_CLIENT_EXPIRED`, `RELAY_NO_MESSENGER` and `RELAY_CHAIN_AWAY`
- * of these chains and their channels. Closed ends have none. It needs no account.
+ * The errors `RELAY_CONTRADICTION`, `RELAY_CLIENT_STOPPED`, `RELAY_CLIENT_EXPIRES`, `RELAY_CLIENT_EXPIRED`, `RELAY_END_ALONE`,
+ * `RELAY_NO_MESSENGER` and `RELAY_CHAIN_AWAY` of these chains and their channels. Closed ends have none. It needs no account.
  */
 export async function findChannelProblems(
   chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
   clock: Clock = systemClock,
+): Promise<readonly RelayError[]> {
+  return (await findProblemsAndPauses(chains, clock)).filter(isNoPause)
+}
+
+/** The same, with `RELAY_END_PAUSED`. */
+export async function findProblemsAndPauses(
+  chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
+  clock: Clock,
 ): Promise<readonly RelayError[]> {
   const problems: RelayError[] = []
   const ports = await Promise.all(
@@ -34,9 +163,10 @@ export async function findChannelProblems(
   const all = await Promise.all(ports.filter((port) => port !== undefined).map(readChannels))
   for (const { port, ends = [], error } of all) {
     if (error !== undefined) problems.push(asProblem(port, error))
-    for (const end of ends) problems.push(...(await problemsOf(end, all, clock.nowMs())))
+    for (const end of ends) problems.push(...(await verdictOf(end, all, clock.nowMs())).problems)
   }
-  return problems
+  // Both ends of a channel name the same problem.
+  return [...new Map(problems.map((one) => [one.message, one])).values()]
 }
 
 /** Its key signs nothing. */
@@ -55,37 +185,6 @@ async function readingPort(chain: DeployedMessenger | MessengerOnEthereum): Prom
     messenger: chain.messenger ?? '',
     courier: ZERO_ADDRESS,
   })
-}
-
-/** Never throws. */
-export async function problemsOf(
-  end: KnownChannel,
-  chains: readonly ChainChannels[],
-  nowMs: number,
-): Promise<readonly RelayError[]> {
-  const problems: RelayError[] = []
-  try {
-    if ((await end.port.stateOf(end.channel))?.phase === 'closed') return []
-    const expiry = expiryOf(end, await trustOf(end), nowMs)
-    if (expiry !== undefined) problems.push(expiry)
-    const link = await linkOf(end, chains)
-    if (link === undefined) return problems
-    await requireSameBlocks(link)
-    await requireSameContents(link)
-    return problems
-  } catch (error) {
-    const isKnown = error instanceof ContradictionError
-    return [isKnown ? error : new ChainAwayError(nameOf(end), messageOf(error)), ...problems]
-  }
-}
-
-export function expiryOf(
-  end: KnownChannel,
-  trust: Trust | undefined,
-  nowMs: number,
-): ClientExpiresError | undefined {
-  if (trust === undefined || nowMs < trust.warnsAt) return undefined
-  return new ClientExpiresError(nameOf(end), dateOf(trust.expiresAt), nowMs > trust.expiresAt)
 }
 
 /** The reason for which the channels of a chain cannot be read. */

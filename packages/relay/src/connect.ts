@@ -1,18 +1,22 @@
 import { to0x } from '@bcos-ts/common'
-import { requireSignedBlocks, trustedBlock, type TrustLevel } from '@bcos-ts/light-client'
+import { requireSignedBlocks } from '@bcos-ts/light-client'
 import type { Address } from '@bcos-ts/protocol'
 import { chainHeaderOf, type Client, Contract, type SigningAccount } from '@bcos-ts/sdk'
-import { CONTROL_ABI, MESSENGER_ABI, TRUST_ABI } from './abi.ts'
-import { compiledContract } from './artifacts.ts'
+import { MESSENGER_ABI } from './abi.ts'
 import type { RelayChain } from './chain-port.ts'
-import { encodeSealers } from './encode.ts'
+import {
+  connectEnd,
+  deployLightClient,
+  creationOf,
+  directly,
+  openEnd,
+  trustIn,
+  type TrustOptions,
+} from './end-steps.ts'
 import { UnsupportedSuiteError } from './errors.ts'
-import { isOldMessenger } from './old-contracts.ts'
 
 /** Minor version of 2.x that added the native contract for cryptography. */
 const CRYPTO_SINCE = 8
-const TRUST_DAYS_DEFAULT = 30
-const DAY_MS = 86_400_000
 
 /** A chain that may have the contracts already. */
 export interface ChainToConnect {
@@ -31,20 +35,6 @@ export interface ChainToConnect {
    * @default the account if there is a deployer, otherwise none
    */
   readonly relays?: readonly Address[] | undefined
-}
-
-/** How much a light client trusts the sealers that it knows. */
-export interface TrustOptions {
-  /**
-   * How many of them must sign a header that lists other sealers.
-   * @default 'third'
-   */
-  readonly trustLevel?: TrustLevel | undefined
-  /**
-   * The light client expires when its newest header is older. A relay sends one each day.
-   * @default 30
-   */
-  readonly trustDays?: number | undefined
 }
 
 /** A new light client and the block that it trusts. Other members compare the block with their own nodes. */
@@ -79,8 +69,11 @@ export async function connectChains(
   const [first, second] = [await prepare(one), await prepare(other)]
   const here = await openChannel(first, second, options)
   const there = await openChannel(second, first, options)
-  await finishChannel(here, there.channel)
-  await finishChannel(there, here.channel)
+  for (const [end, remote] of [
+    [here, there],
+    [there, here],
+  ] as const)
+    await connectEnd(end, [end.channel, remote.channel], directly(asDeployer(end)))
   return [here, there]
 }
 
@@ -104,9 +97,11 @@ type PreparedChain = RelayChain & Pick<ChainToConnect, 'deployer' | 'relays'>
 
 /** Deploys the contracts that a chain lacks. */
 export async function prepare(chain: ChainToConnect): Promise<PreparedChain> {
-  const messenger = chain.messenger ?? (await deploy(chain, 'Messenger'))
-  const courier = chain.courier ?? (await deploy(chain, 'Courier'))
-  return { ...chain, messenger, courier }
+  const deployer = asDeployer(chain)
+  const deploy = async (name: string) =>
+    (await directly(deployer)(name, () => creationOf(deployer, name))).address
+  const messenger = chain.messenger ?? (await deploy('Messenger'))
+  return { ...chain, messenger, courier: chain.courier ?? (await deploy('Courier')) }
 }
 
 /** The chain with the account that deploys. */
@@ -114,74 +109,17 @@ export function asDeployer<TChain extends ChainToConnect>(chain: TChain): TChain
   return { ...chain, account: chain.deployer ?? chain.account }
 }
 
-async function deploy(
-  chain: ChainToConnect,
-  name: string,
-  args: readonly (number | boolean | Uint8Array)[] = [],
-): Promise<Address> {
-  const { client, account } = asDeployer(chain)
-  const { abi, code } = await compiledContract(name, account.suite.name)
-  return (await Contract.deploy({ client, account, abi }, code, args)).address
-}
-
-/** Arguments for a `LightClient` that starts with a block of a chain, by default the newest. */
-export async function trustIn(
-  there: RelayChain,
-  height?: number,
-): Promise<readonly [number, Uint8Array, Uint8Array, boolean]> {
-  const number = height ?? (await there.client.getBlockNumber())
-  const header = chainHeaderOf(await there.client.getBlockHeaderByNumber(number))
-  const suite = await there.client.suite()
-  const { hash, sealers } = trustedBlock(header, suite)
-  return [number, hash, encodeSealers(sealers), suite.name === 'guomi']
-}
-
-/** Arguments for `configure` of a `LightClient`; `undefined` for its defaults. */
-export function trustArguments(options: TrustOptions): readonly [boolean, number] | undefined {
-  const { trustLevel = 'third', trustDays = TRUST_DAYS_DEFAULT } = options
-  if (trustLevel === 'third' && trustDays === TRUST_DAYS_DEFAULT) return undefined
-  return [trustLevel === 'quorum', Math.round(trustDays * DAY_MS)]
-}
-
-/** Deploys a `LightClient` that starts with the newest block of `there`. */
-export async function deployLightClient(
-  here: PreparedChain,
-  there: RelayChain,
-  options: TrustOptions,
-): Promise<LightClientStart> {
-  const trust = await trustIn(there)
-  const address = await deploy(here, 'LightClient', trust)
-  const args = trustArguments(options)
-  if (args !== undefined) {
-    const { client, account } = asDeployer(here)
-    await new Contract(address, { client, account, abi: TRUST_ABI }).send('configure', ...args)
-  }
-  return { address, height: trust[0], hash: to0x(trust[1]) }
-}
-
 async function openChannel(
   here: PreparedChain,
   there: RelayChain,
   options: TrustOptions,
-): Promise<PreparedChain & ConnectedChain> {
-  const lightClient = await deployLightClient(here, there, options)
-  const messenger = messengerOf(asDeployer(here))
-  const { values } = await messenger.send('open', lightClient.address, there.messenger)
-  return { ...here, lightClient, channel: Number(values[0]) }
-}
-
-/** Connects an end with the other one, and names its relays. */
-async function finishChannel(
-  end: PreparedChain & ConnectedChain,
-  remoteChannel: number,
-): Promise<void> {
-  const { client, messenger, channel, deployer } = end
-  const { relays = deployer === undefined ? [] : [end.account.address] } = end
-  const { account } = asDeployer(end)
-  await messengerOf(asDeployer(end)).send('connect', channel, remoteChannel)
-  if (relays.length === 0 || (await isOldMessenger(client, messenger))) return
-  const control = new Contract(messenger, { client, account, abi: CONTROL_ABI })
-  await control.send('setRelays', channel, relays)
+): Promise<ConnectedChain> {
+  const [take, start] = [directly(asDeployer(here)), await trustIn(there)]
+  const { address } = await deployLightClient(here, () => Promise.resolve(start), options, take)
+  const { relays = here.deployer === undefined ? [] : [here.account.address] } = here
+  const { result } = await openEnd(here, { client: address, remote: there.messenger, relays }, take)
+  const lightClient = { address, height: start[0], hash: to0x(start[1]) }
+  return { ...here, lightClient, channel: result }
 }
 
 export function messengerOf({

@@ -1,8 +1,8 @@
 import { type Clock, messageOf, systemClock } from '@bcos-ts/common'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { asProblem, lineOf, problemsOf } from './channel-problems.ts'
-import { ChainAwayError, type RelayError } from './errors.ts'
+import { asProblem, isNoPause, lineOf, verdictOf } from './channel-problems.ts'
+import { ChainAwayError } from './errors.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { isFollowedBy } from './follow.ts'
 import { dateOf, NO_CLIENT, tipOf, trustOf } from './light-client-tip.ts'
@@ -10,12 +10,6 @@ import { type ChainChannels, type KnownChannel, nameOf, readChannels } from './r
 import type { ChannelState } from './target-port.ts'
 
 const BEFORE_4 = 'they still send after they have expired, and only relays notice a restore'
-
-/** What an open end is called that has this problem. */
-const PHASES: Readonly<Partial<Record<RelayError['code'], string>>> = {
-  RELAY_CONTRADICTION: 'stopped',
-  RELAY_CLIENT_EXPIRED: 'expired',
-}
 
 /**
  * Describes each end of each channel: its state, its light client, who guards it, and its problems. One fact per line. A chain
@@ -49,20 +43,19 @@ async function describeEnd(
   nowMs: number,
 ): Promise<readonly string[]> {
   const { port, channel } = end
-  const [state, { sent, received, answered }, problems] = await Promise.all([
+  const [state, { sent, received, answered }, { faults, problems }] = await Promise.all([
     port.stateOf(channel),
     port.progress(channel),
-    problemsOf(end, chains, nowMs),
+    verdictOf(end, chains, nowMs),
   ])
   const facts = [
     `messages: ${sent} sent, ${answered} answered, ${received} received`,
     ...(await clientOf(end, chains)),
     ...(state === undefined ? [] : await controlOf(end, state)),
-    ...problems.map((problem) => `PROBLEM: ${lineOf(problem)}`),
+    ...problems.filter(isNoPause).map((problem) => `PROBLEM: ${lineOf(problem)}`),
   ]
-  const [worst = 'open'] = problems.flatMap(({ code }) => PHASES[code] ?? [])
-  const phase = state === undefined || state.phase === 'open' ? worst : state.phase
-  const title = `${nameOf(end)}: ${phase}${state === undefined ? ', contracts of version 1' : ''}`
+  const health = faults[0]?.state ?? 'open'
+  const title = `${nameOf(end)}: ${health}${state === undefined ? ', contracts of version 1' : ''}`
   return [title, ...facts.map((fact) => `  ${fact}`)]
 }
 

@@ -17,11 +17,11 @@ const GUIDE = {
   },
   RELAY_PARTNER_STOPPED: {
     cause:
-      'A node does not answer, an end is paused, closed or expired, or one chain was restored.',
+      'A node does not answer, an end is paused, closed or expired, or one chain was restored or has replaced its sealers.',
     evidence:
       'Thrown by `bcos-ts relay link`, and by `bcos-ts relay send` before it takes any token.',
     remedy:
-      'Wait for the node or the guardian. After a restore or an expiry, both partners run `bcos-ts relay repair`.',
+      'Wait for the node or the guardian. In the other cases, both partners run `bcos-ts relay repair`.',
   },
   RELAY_READ_ONLY: {
     cause: 'The command needs a transaction on the chain of a partner, where you have no account.',
@@ -113,7 +113,28 @@ const GUIDE = {
     evidence:
       'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_client_expiring`.',
     remedy:
-      'Let the guardians of this end run `bcos-ts relay replace-client`, and `bcos-ts relay resume` a day later. Messages that wait then arrive or return.',
+      'Two partners run `bcos-ts relay repair`. Others let the guardians of this end run `bcos-ts relay replace-client`, and `bcos-ts relay resume` a day later. Messages that wait then arrive or return.',
+  },
+  RELAY_CLIENT_STOPPED: {
+    cause:
+      'The other chain has replaced too many sealers in one block, such as its only one. No known sealer vouches for the new ones, so nothing arrives at this end any more. Its messenger still takes tokens.',
+    evidence:
+      'In `bcos-ts relay status`, `bcos-ts doctor`, the log of the relay and the metric `relay_channel_stopped`.',
+    remedy:
+      'Ask the other chain whether it has changed its sealers. Two partners then run `bcos-ts relay repair`. Others let the guardians of this end run `bcos-ts relay replace-client`, and `bcos-ts relay resume` a day later.',
+  },
+  RELAY_END_PAUSED: {
+    cause: 'A guardian has paused this end, replaced its light client, or begun a repair.',
+    evidence: 'A warning of `bcos-ts doctor`. `bcos-ts relay status` calls the channel paused.',
+    remedy:
+      'Its guardians end the pause with `bcos-ts relay resume`. Partners that have begun `bcos-ts relay repair` repeat that command.',
+  },
+  RELAY_END_ALONE: {
+    cause:
+      'The other end is closed, was never connected, or was lost in a restore. Nothing arrives there, but this end still takes tokens.',
+    evidence: 'In `bcos-ts relay status`, `bcos-ts doctor` and the metric `relay_channel_stopped`.',
+    remedy:
+      'Two partners complete `bcos-ts relay link` or `bcos-ts relay repair`, which says what is left. Others close this end with `bcos-ts relay close`, and follow "After a restore" in the guide "Connect chains".',
   },
   RELAY_CHAIN_AWAY: {
     cause: 'The node of a chain does not answer, or refuses to read the messenger.',

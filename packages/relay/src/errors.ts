@@ -193,6 +193,35 @@ export class ClientExpiresError extends RelayError<
   }
 }
 
+/** The light client of an end cannot follow a change of the other chain's sealers. */
+export class ClientStoppedError extends RelayError<
+  'RELAY_CLIENT_STOPPED',
+  { readonly channel: string; readonly block: number }
+> {
+  constructor(channel: string, source: string, block: number) {
+    super(
+      'RELAY_CLIENT_STOPPED',
+      `the light client of ${channel} refuses block ${block} of ${source}, which has replaced too many sealers at once (LIGHT_SEALERS_REPLACED)`,
+      { details: { channel, block } },
+    )
+  }
+}
+
+/** A guardian has paused an end, or an end has lost its counterpart. */
+export class EndNotOpenError extends RelayError<
+  'RELAY_END_PAUSED' | 'RELAY_END_ALONE',
+  { readonly channel: string }
+> {
+  /** `other` says what has become of the counterpart. */
+  constructor(channel: string, other?: string) {
+    super(
+      other === undefined ? 'RELAY_END_PAUSED' : 'RELAY_END_ALONE',
+      other === undefined ? `${channel} is paused` : `the other end of ${channel} is ${other}`,
+      { details: { channel } },
+    )
+  }
+}
+
 /** A chain, or what one of its channels needs, cannot be read. */
 export class ChainAwayError extends RelayError<'RELAY_CHAIN_AWAY', { readonly name: string }> {
   constructor(name: string, reason: string) {

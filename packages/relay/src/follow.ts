@@ -4,7 +4,8 @@ import type { Address } from '@bcos-ts/protocol'
 import { TRUST_ABI } from './abi.ts'
 import type { ChainPort } from './chain-port.ts'
 import { encodeHeaders, encodeSigners } from './encode.ts'
-import type { ChannelEnd, Route } from './routes.ts'
+import { unlessRefused } from './light-client-tip.ts'
+import type { ChannelEnd, KnownChannel, Route } from './routes.ts'
 import type { ContractCall, Limits, TargetPort } from './target-port.ts'
 
 /** What following the headers of a source needs of a route. */
@@ -34,15 +35,8 @@ export async function followCalls(
   block: number,
 ): Promise<readonly ContractCall[]> {
   const suite = await source.port.client.suite()
-  const headers: SignedHeader[] = []
   const count = Math.min(block + 1 - height, target.port.limitsFor(suite).headers)
-  for (let at = 0; at < count; at += REQUESTS_MAX) {
-    const numbers = Array.from(
-      { length: Math.min(REQUESTS_MAX, count - at) },
-      (_, index) => height + 1 + at + index,
-    )
-    headers.push(...(await Promise.all(numbers.map((number) => source.port.header(number)))))
-  }
+  const headers = await headersAfter(source.port, height, count)
   // A new light client knows only the sealers of block `height`, and must not skip a change right after it.
   const hasChanges = height > 0 && new Set(headers.map(sealersOf)).size > 1
   const known = hasChanges ? await source.port.header(height) : undefined
@@ -55,6 +49,22 @@ export async function followCalls(
     first = index
     return target.port.updateCall(client, encodeHeaders(run), encodeSigners(last, suite))
   })
+}
+
+export async function headersAfter(
+  port: ChainPort,
+  height: number,
+  count: number,
+): Promise<readonly SignedHeader[]> {
+  const headers: SignedHeader[] = []
+  for (let at = 0; at < count; at += REQUESTS_MAX) {
+    const numbers = Array.from(
+      { length: Math.min(REQUESTS_MAX, count - at) },
+      (_, index) => height + 1 + at + index,
+    )
+    headers.push(...(await Promise.all(numbers.map((number) => port.header(number)))))
+  }
+  return headers
 }
 
 /** The calls that remain to be made, or the reasons for which the target has refused earlier ones. */
@@ -124,10 +134,8 @@ export async function isFollowedBy(
     const [[height], [hash], [sealers]] = isSteady ? first : await read()
     const number = Number(height)
     if ((await source.client.getBlockHashByNumber(number)) !== hash) return false
-    const suite = await source.client.suite()
     for (const at of [number, number + 1]) {
-      const ids = trustedBlock((await source.header(at)).header, suite).sealers
-      if (ids.map((id) => to0x(suite.address(fromHex(id)))).join() === String(sealers)) return true
+      if ((await addressesOf(source, await source.header(at))) === String(sealers)) return true
     }
     return false
   } catch (error) {
@@ -137,6 +145,23 @@ export async function isFollowedBy(
   }
 }
 
-function sealersOf({ header }: SignedHeader): string {
+/** Whether the light client of an end trusts just the sealers that this header lists. */
+export async function trustsSealersOf(
+  source: ChainPort,
+  { port, client }: KnownChannel,
+  header: SignedHeader,
+): Promise<boolean> {
+  const found = await unlessRefused(port.reader(client, TRUST_ABI).call('currentSealers'))
+  return String(found?.[0]) === (await addressesOf(source, header))
+}
+
+async function addressesOf({ client }: ChainPort, { header }: SignedHeader): Promise<string> {
+  const suite = await client.suite()
+  return trustedBlock(header, suite)
+    .sealers.map((id) => to0x(suite.address(fromHex(id))))
+    .join()
+}
+
+export function sealersOf({ header }: SignedHeader): string {
   return header.sealerList.join()
 }

@@ -13,11 +13,11 @@ export {
   connectChains,
   type ConnectedChain,
   type LightClientStart,
-  type TrustOptions,
 } from './connect.ts'
 export { CONTRACT_FOLDER, contractSources } from './contract-sources.ts'
 export { describeChannels } from './describe-channels.ts'
 export { encodeHeaders, encodeProof, encodeSealers, encodeSigners } from './encode.ts'
+export type { TrustOptions } from './end-steps.ts'
 export { relayErrorGuide } from './error-guide.ts'
 export {
   AccountHasRightsError,

@@ -42,7 +42,7 @@ interface Side {
   readonly channel: number | undefined
 }
 
-interface Token {
+export interface Token {
   readonly peer: Address
   readonly total: bigint
   readonly issued: bigint | undefined
@@ -193,12 +193,7 @@ class Comparison {
     const token = [`${source.port.name} 0x${sender}`, `${target.port.name} 0x${receiver}`]
       .toSorted()
       .join(', ')
-    const issued = tokens.flatMap((one) => one.issued ?? [])
-    this.supplies.set(token, {
-      token,
-      total: sumOf(tokens.map(({ total }) => total)),
-      issued: issued.length === tokens.length ? sumOf(issued) : undefined,
-    })
+    this.supplies.set(token, supplyOf(token, tokens))
     const amount = bytesToBigInt(message.subarray(PAYLOAD_AT + WORD, PAYLOAD_AT + 2 * WORD))
     return `${amount} of the token 0x${sender} for 0x${addressAt(message, PAYLOAD_AT)}`
   }
@@ -231,13 +226,28 @@ async function lacksAnswer({ port, channel }: ChannelEnd, sent: Sent): Promise<b
   return (await port.refusalOf(deciding)) !== 'MESSENGER_ANSWERED'
 }
 
-async function readToken(port: ChainPort, address: Address): Promise<Token | undefined> {
+/** `undefined` if the address has no `BridgedToken`. */
+export async function readToken(port: ChainPort, address: Address): Promise<Token | undefined> {
   const reader = port.reader(address, SUPPLY_ABI)
   const found = await unlessRefused(Promise.all([reader.call('peer'), reader.call('totalSupply')]))
   if (found === undefined) return undefined
   const [[peer], [total]] = found
   const issued = await unlessRefused(reader.call('issued'))
   return { peer: bareHex(peer), total, issued: issued?.[0] }
+}
+
+export function supplyOf(token: string, contracts: readonly Token[]): Supply {
+  const issued = contracts.flatMap((one) => one.issued ?? [])
+  return {
+    token,
+    total: sumOf(contracts.map(({ total }) => total)),
+    issued: issued.length === contracts.length ? sumOf(issued) : undefined,
+  }
+}
+
+/** What exists twice. */
+export function surplusOf({ total, issued = total }: Supply): bigint {
+  return total > issued ? total - issued : 0n
 }
 
 /** What the sender of a message was told. `undefined` for a messenger before version 4. */

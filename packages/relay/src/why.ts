@@ -1,7 +1,7 @@
 import { bytesToBigInt, systemClock } from '@bcos-ts/common'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { asProblem, lineOf, problemsOf } from './channel-problems.ts'
+import { asProblem, isNoPause, lineOf, verdictOf } from './channel-problems.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
 import { type ChainChannels, readChannels, type Route, routesAmong } from './routes.ts'
@@ -35,8 +35,8 @@ export async function explainMessage(
   const end = all
     .flatMap(({ port, ends = [] }) => (port.name === name.chain ? ends : []))
     .find(({ channel }) => channel === name.channel)
-  const problems = end === undefined ? [] : await problemsOf(end, all, systemClock.nowMs())
-  const lines = problems.map(lineOf)
+  const { problems = [] } = (end && (await verdictOf(end, all, systemClock.nowMs()))) ?? {}
+  const lines = problems.filter(isNoPause).map(lineOf)
   // The other chain may have another message under this number.
   if (problems.some(({ code }) => code === 'RELAY_CONTRADICTION')) return lines
   return [...(await whereIs(all, name)), ...lines]

@@ -66,6 +66,7 @@ describe('two partners', { concurrent: false }, () => {
     const here = await shop.use((one) => one.here())
     await messengerOf(here).send('send', 0, here.account.address, '0x', 0, 0)
     expect((await bank.repair(NO_WAIT)).waitsFor).toContain('has not begun')
+    expect((await shop.repair(NO_WAIT)).waitsFor).toContain('bank has begun')
     const [, { waitsFor }] = await Promise.all([bank.repair(), shop.repair()])
     expect(waitsFor).toContain('Go on after')
   })
@@ -98,7 +99,9 @@ describe('two partners', { concurrent: false }, () => {
     })
     await shop.send(8n)
     expect(await balances()).toEqual([880n, 120n])
-    expect(await shop.use(suppliesOf)).toMatchObject([{ total: 1000n, surplus: 0n }])
+    expect(await shop.use(suppliesOf)).toMatchObject({
+      supplies: [{ total: 1000n, issued: 1000n }],
+    })
     const watched = await bank.use((one) => relayChainsIn(one.file))
     expect(watched.map(({ channels }) => channels)).toEqual([[1], [1]])
   })

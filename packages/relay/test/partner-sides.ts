@@ -76,10 +76,19 @@ export class Side {
     return this.use((one) => shareToken(one, terms, waiting))
   }
 
-  async send(amount: bigint, waiting = LONG_WAIT): Promise<TransferReport | undefined> {
+  async send(
+    amount: bigint,
+    waiting = LONG_WAIT,
+    choices: { readonly token?: string; readonly to?: string } = {},
+  ): Promise<TransferReport | undefined> {
     let report: TransferReport | undefined
     await this.use((one) =>
-      sendTokens(one, { token: 'points', amount }, waiting, (found) => (report = found)),
+      sendTokens(
+        one,
+        { token: 'points', amount, ...choices },
+        waiting,
+        (found) => (report = found),
+      ),
     )
     return report
   }

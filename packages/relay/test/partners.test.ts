@@ -3,7 +3,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Cns, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { trustIn } from '../src/connect.ts'
+import { callOf, creationOf, trustIn } from '../src/end-steps.ts'
 import { ChannelControl, MESSENGER_ABI } from '../src/index.ts'
 import {
   acceptLine,
@@ -19,7 +19,7 @@ import {
 } from '../src/partners/index.ts'
 import { encodeLine } from '../src/partners/line.ts'
 import { announce } from '../src/partners/notices.ts'
-import { callOf, creationOf, once } from '../src/partners/steps.ts'
+import { once } from '../src/partners/steps.ts'
 import { NO_WAIT, LONG_WAIT, Side, TwoChains } from './partner-sides.ts'
 
 const chains = new TwoChains()
@@ -114,6 +114,24 @@ describe('two partners', { concurrent: false }, () => {
     cpSync(copy, file)
     expect(await bank.use((one) => Promise.resolve(openTransfersOf(one)))).toHaveLength(1)
     expect(await bank.send(25n, NO_WAIT)).toMatchObject({ isContinued: true, message: 'bank/0/0' })
+    expect(await bank.balance()).toBe(975n)
+  })
+
+  it('send nothing to an address without a key', async () => {
+    const [here, there] = await bank.use((one) => Promise.all([one.here(), one.there()]))
+    const tokens = await Promise.all(
+      [bank, shop].map((side) =>
+        side.use((one) => Promise.resolve(one.state.tokens['points']!.address!)),
+      ),
+    )
+    for (const to of [
+      '0'.repeat(40),
+      '1003'.padStart(40, '0'),
+      here.messenger,
+      there.messenger,
+      ...tokens,
+    ])
+      await expect(bank.send(1n, NO_WAIT, { to })).rejects.toThrow('nobody could spend')
     expect(await bank.balance()).toBe(975n)
   })
 

@@ -5,8 +5,10 @@ import { Client, NoConnectionError, type Transport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'
+import { findProblemsAndPauses } from '../src/channel-problems.ts'
 import { messengerOf } from '../src/connect.ts'
 import {
+  ChannelControl,
   connectChains,
   type ConnectedChain,
   describeChannels,
@@ -75,6 +77,46 @@ it('raises no alert for an expired channel that is not among its own', async () 
   const { codes, metrics } = startRelay([{ ...ends[0], channels: [1] }])
   await expect.poll(() => codes).toEqual(['RELAY_CLIENT_EXPIRED'])
   expect(Object.keys(metrics.snapshot()).join()).not.toContain('bank/0')
+})
+
+it('calls a channel stopped at both ends as soon as a chain has replaced its only sealer', async () => {
+  const bank = await startChain('bank')
+  const transport = plainHttp(bank.url)
+  let isReplaced = false
+  const client = clientOf((method, params) =>
+    isReplaced && method === 'getSealerList'
+      ? Promise.resolve(['ab'.repeat(64)])
+      : transport.request(method, params),
+  )
+  const ends = await connectChains({ ...bank, client }, await startChain('shop'))
+  isReplaced = true
+  expect(await findChannelProblems(ends)).toMatchObject([
+    { code: 'RELAY_CLIENT_STOPPED', details: { channel: 'shop/0' } },
+  ])
+  expect((await describeChannels(ends)).join('\n')).toMatch(/^bank\/0: stopped[^]*shop\/0: stopped/)
+  const { codes, metrics } = startRelay(ends)
+  await expect.poll(() => codes).toEqual(['RELAY_CLIENT_STOPPED', 'RELAY_CLIENT_STOPPED'])
+  expect(metrics.snapshot()).toMatchObject({
+    'relay_channel_stopped{channel="bank/0"}': 1,
+    'relay_channel_stopped{channel="shop/0"}': 1,
+  })
+  await expect(new ChannelControl(ends[1], 0).deployClient(ends[0])).rejects.toThrow(
+    'refuse the next one',
+  )
+})
+
+it('shows at one end what guardians have done with the other one', async () => {
+  const ends = await connectChains(await startChain('bank'), await startChain('shop'))
+  const control = new ChannelControl(ends[1], 0)
+  await control.pause()
+  expect((await describeChannels(ends))[0]).toBe('bank/0: paused')
+  expect(await findChannelProblems(ends)).toEqual([])
+  expect(await findProblemsAndPauses(ends, systemClock)).toMatchObject([
+    { code: 'RELAY_END_PAUSED' },
+  ])
+  await control.close()
+  expect((await describeChannels(ends))[0]).toBe('bank/0: stopped')
+  expect(await findChannelProblems(ends)).toMatchObject([{ code: 'RELAY_END_ALONE' }])
 })
 
 it('carries nothing in either direction while one node lacks a verified block', async () => {

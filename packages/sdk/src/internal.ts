@@ -13,7 +13,7 @@ export {
   tokenOf,
   withoutLogin,
 } from './transports/credentials.ts'
-export { assertPayableCall } from './services/owners.ts'
+export { assertPayableCall, isUnregistered } from './services/owners.ts'
 export { uploadDocument } from './documents/documents.ts'
 export { functionNamed } from './contract/find-item.ts'
 export { encodeArguments } from '@bcos-ts/protocol/internal/abi'

@@ -5,8 +5,7 @@ import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from './
 import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/connect-commands.ts'
 import { addGuardianCommands } from './relay/guardian-commands.ts'
 import { addPartnerCommands } from './relay/partner-commands.ts'
-import { addReconcileCommands } from './relay/reconcile-commands.ts'
-import { addRepairCommands } from './relay/repair-commands.ts'
+import { addReconcileCommands, addRepairCommands } from './relay/repair-commands.ts'
 import { addStart } from './relay/start-command.ts'
 
 export function addRelay({ program, ...context }: CommandContext): void {

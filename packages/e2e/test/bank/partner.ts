@@ -1,10 +1,10 @@
 /**
- * A third chain of one node, with a channel and a bridged token to a group of the bank. It is restored, halts, and lets the
- * channel expire. Its guardians do what the guide says.
+ * A third chain of one node, with a channel and a bridged token to a group of the bank. It is restored, halts, lets the
+ * channel expire, and changes its sealers. Its guardians do what the guide says.
  * @module
  */
 import { join } from 'node:path'
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, toHex } from '@bcos-ts/common'
 import {
   ChannelControl,
   compiledContract,
@@ -13,14 +13,16 @@ import {
   findChannelProblems,
   reconcileChannel,
   type RelayChain,
+  type TrustOptions,
 } from '@bcos-ts/relay'
-import { Contract } from '@bcos-ts/sdk'
+import { Consensus, Contract } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { ChainPort } from '../../../relay/src/chain-port.ts'
 import type { Bridge } from './bridge.ts'
 import { Network, type NetworkInit } from './network.ts'
 import type { GroupFeatures, GroupId, PartnerAction, Plan, Step } from './plan.ts'
+import { until } from './time.ts'
 
 const DAY_MS = 86_400_000
 /** A plan lets less time pass than the channel between the groups of the bank needs to expire. */
@@ -81,6 +83,11 @@ export function withPartner(plan: Plan): Plan {
     'repair',
     ...traffic(),
     'expire',
+    'send',
+    'receive',
+    'repair',
+    ...traffic(),
+    'sealers',
     'send',
     'receive',
     'repair',
@@ -182,6 +189,7 @@ export class Partner {
       halt: () => this.#setHalted(true),
       resume: () => Promise.resolve(),
       expire: () => this.#expire(),
+      sealers: () => this.#changeSealers(),
       repair: () => this.#repair(),
     }
     const outcome = (await acts[act]()) ?? act
@@ -255,11 +263,38 @@ export class Partner {
       this.#init.report('progress', 'nobody is told of an expired channel')
   }
 
+  /** A second sealer comes and goes. A light client that needs a quorum of the known sealers cannot follow the second change. */
+  async #changeSealers(): Promise<string | undefined> {
+    if (this.#isRestored || this.#isExpired) return 'no change of sealers'
+    await this.#replaceClients({ ...TRUST, trustLevel: 'quorum' }, [0])
+    const partner = asGuardian(this.#ends[1])
+    const keys = this.#network.keysOf('second sealer')
+    const [id, consensus] = [toHex(keys.publicKey), new Consensus(partner)]
+    const second = await this.#network.startStandby(1, keys)
+    const { time, report } = this.#init
+    await until(time, 'the second node is connected', async () =>
+      (await partner.client.getNodeIDList()).includes(id),
+    )
+    await consensus.addObserver(id)
+    const height = await partner.client.getBlockNumber()
+    await until(
+      time,
+      'the second node has the blocks',
+      async () => (await second.getBlockNumber().catch(() => 0)) >= height,
+    )
+    await consensus.addSealer(id)
+    await consensus.removeNode(id)
+    await new ChainPort(partner).makeBlock()
+    if (!(await this.#problems()).has('RELAY_CLIENT_STOPPED'))
+      report('progress', 'nobody is told of a light client that has stopped')
+    return undefined
+  }
+
   async #repair(): Promise<string> {
     const problems = await this.#problems()
     const outcome = problems.has('RELAY_CONTRADICTION')
       ? 'closing'
-      : problems.has('RELAY_CLIENT_EXPIRED')
+      : problems.has('RELAY_CLIENT_EXPIRED') || problems.has('RELAY_CLIENT_STOPPED')
         ? 'new clients'
         : 'no repair'
     if (outcome === 'closing') await this.#replaceChannel()
@@ -270,13 +305,16 @@ export class Partner {
     return outcome
   }
 
-  async #replaceClients(): Promise<void> {
-    for (const [index, end] of this.#ends.entries()) {
-      const [control, source] = [controlOf(end), this.#ends[1 - index]!]
-      await control.replaceClient(await control.deployClient(source, TRUST), source)
+  async #replaceClients(
+    trust: TrustOptions = TRUST,
+    sides: readonly (0 | 1)[] = [0, 1],
+  ): Promise<void> {
+    for (const side of sides) {
+      const [control, source] = [controlOf(this.#ends[side]), this.#ends[1 - side]!]
+      await control.replaceClient(await control.deployClient(source, trust), source)
     }
     this.#init.time.leap(DAY_MS)
-    for (const end of this.#ends) await controlOf(end).resume()
+    for (const side of sides) await controlOf(this.#ends[side]).resume()
   }
 
   async #replaceChannel(): Promise<void> {

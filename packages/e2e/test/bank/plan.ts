@@ -144,6 +144,7 @@ export interface PartnerAction {
     | 'halt'
     | 'resume'
     | 'expire'
+    | 'sealers'
     | 'repair'
   readonly amount?: number
   /** The deadline of the transfer has passed. */

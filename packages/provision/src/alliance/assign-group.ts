@@ -6,6 +6,7 @@
 import { type AllianceView, type GroupView, RefusedError, stopText } from '@bcos-ts/alliance'
 import { type Clock, isBcosError, recordOf, type Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
+import { Client, type Transport } from '@bcos-ts/sdk'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
@@ -30,6 +31,8 @@ export interface AssignRequest {
   readonly force?: boolean | undefined
   /** Whether a further node may seal a group that ends with the loss of that node. */
   readonly smallGroup?: boolean | undefined
+  /** Whether the only sealer moves although that stops the channels of its group. */
+  readonly stopChannels?: boolean | undefined
 }
 
 interface AssignParts {
@@ -37,6 +40,12 @@ interface AssignParts {
   /** @default systemTimers */
   readonly timers?: Timers | undefined
   readonly onProgress: (text: string) => void
+  /** Whether a group has a channel to another chain. It gets the accounts of all members. */
+  readonly hasChannel: (
+    client: Client,
+    folder: string,
+    accounts: readonly string[],
+  ) => Promise<boolean>
 }
 
 /** Resolves with the group when its chain has followed. Throws `ALLIANCE_REFUSED`. */
@@ -48,6 +57,17 @@ export async function assignGroup(request: AssignRequest, parts: AssignParts): P
   const isAll = request.node.toLowerCase() === 'all'
   const node = isAll ? 'first' : request.node
   if (node.toLowerCase() !== 'first' && request.smallGroup !== true) assertCanLoseNode(view, group)
+  if (request.stopChannels !== true && movesOnlySealer(view, group, node)) {
+    const { organisations } = await control.directory()
+    const accounts = organisations.flatMap((one) => one.accounts.map(({ address }) => address))
+    const client = new Client({ transport: transportOf(folder), groupId: group })
+    const hasChannel = await parts.hasChannel(client, folder, accounts)
+    await client.close()
+    if (hasChannel)
+      throw new RefusedError(
+        `${request.group} has a channel to another chain, which would stop, because that chain trusts a new sealer only through one that stays. Let a second member or a witness seal the group first; or add --stop-channels, and then repair each channel, which takes a day`,
+      )
+  }
   await control.assignGroup({ group, node, isOnly: false })
   const moved = await untilFollowed(folder, group, parts, false)
   if (isAll) return moved
@@ -64,6 +84,25 @@ function assertCanLoseNode({ groups, self }: AllianceView, number: number): void
   throw new RefusedError(
     `${name} has fewer than four sealers, so it would end with the loss of that node, which the agent does not back up. Add sealers or a witness; or add --small-group, and back up the folder of that node yourself`,
   )
+}
+
+/** A member has one seat, so the chain exchanges its two nodes in one block. */
+function movesOnlySealer(view: AllianceView, number: number, node: string): boolean {
+  const { chain } = view.groups.find((one) => one.number === number) ?? {}
+  const [only, other] = chain?.nodes.filter(({ role }) => role === 'sealer') ?? []
+  if (only?.name !== view.self || other !== undefined) return false
+  const own = view.members.find(({ isSelf }) => isSelf)
+  const text = node.toLowerCase().replace(/…$/, '')
+  const sealer = own?.furtherNodes?.find(({ nodeId }) => nodeId === only.nodeId)
+  if (sealer === undefined) return text !== 'first'
+  const endpoint = sealer.endpoint.toLowerCase()
+  const names = [endpoint, endpoint.replace(/:\d+$/, ''), ...(sealer.isStandby ? ['standby'] : [])]
+  return !names.includes(text) && !sealer.nodeId.startsWith(text)
+}
+
+function transportOf(folder: string): Transport {
+  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
+  return nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) })
 }
 
 /** The fetching of blocks has no deadline, because it takes as long as the chain is long. */
@@ -103,8 +142,7 @@ async function untilDocumentsAreThere(
   group: number,
   { clock, timers, onProgress }: AssignParts,
 ): Promise<void> {
-  const url = `http://127.0.0.1:${readSettings(folder).ports.rpc}`
-  const transport = nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) })
+  const transport = transportOf(folder)
   const { documents } = recordOf(await transport.request('getExtensions', [group]))
   const startMs = clock.nowMs()
   let best = { lacking: Infinity, atMs: startMs }

@@ -8,12 +8,16 @@ import {
   type ChainToConnect,
   checkConsensus,
   type ConnectedChain,
-  messengerOf,
   prepare,
+} from '../connect.ts'
+import {
+  connectEnd,
+  directly,
+  openEnd,
   trustArguments,
   trustIn,
   type TrustOptions,
-} from '../connect.ts'
+} from '../end-steps.ts'
 import { NotVerifiableError } from '../errors.ts'
 import { NO_CLIENT } from '../light-client-tip.ts'
 import { functionOf } from '../target-port.ts'
@@ -50,11 +54,16 @@ export async function connectToEthereum(
   // Receipts of Ethereum have no return values. If another account takes this number first, `connect` fails.
   const [there] = await port.messenger.call('channelCount')
   await node.send(port.messengerCall('open', client, sender.messenger))
-  const [here] = (await messengerOf(asDeployer(sender)).send('open', NO_CLIENT, messenger)).values
+  const take = directly(asDeployer(sender))
+  const { result: here } = await openEnd(
+    sender,
+    { client: NO_CLIENT, remote: messenger, relays: [] },
+    take,
+  )
   await node.send(port.messengerCall('connect', there, here))
-  await messengerOf(asDeployer(sender)).send('connect', here, there)
+  await connectEnd(sender, [here, Number(there)], take)
   return [
-    { ...sender, channel: Number(here) },
+    { ...sender, channel: here },
     { ...target, messenger, channel: Number(there) },
   ]
 }

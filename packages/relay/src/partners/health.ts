@@ -1,75 +1,54 @@
 /**
- * Whether the channel of two partners can carry a transfer.
+ * What the verdict on their channel means for the commands of two partners.
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
 import { ChainPort } from '../chain-port.ts'
-import { problemsOf } from '../channel-problems.ts'
-import { NotRepairableError, PartnerStoppedError, type RelayError } from '../errors.ts'
-import { nameOf, readChannels } from '../routes.ts'
+import { type Fault, faultOf, isBroken, verdictOf } from '../channel-problems.ts'
+import { NotRepairableError, PartnerStoppedError } from '../errors.ts'
+import { readChannels } from '../routes.ts'
 import type { Partner } from './partner.ts'
 
-interface Obstacle {
-  readonly reason: string
-  readonly kind: 'away' | 'paused' | 'broken' | 'lost'
-}
-
-const KINDS: Readonly<Partial<Record<RelayError['code'], Obstacle['kind']>>> = {
-  RELAY_CHAIN_AWAY: 'away',
-  RELAY_CONTRADICTION: 'broken',
-  RELAY_CLIENT_EXPIRED: 'broken',
-}
-
-const remedyOf = ({ name }: Partner, kind: Obstacle['kind']): string =>
-  ({
-    away: 'Try again when that node runs',
+function adviceOf({ name }: Partner, { state, reason }: Fault): string {
+  const repair = `Both partners repair it, you with "bcos-ts relay repair ${name}"`
+  const remedies = {
+    incomplete:
+      'If that node is not behind, its chain has lost the end. Link again under another name',
+    closed: repair,
+    stopped: repair,
+    expired: repair,
+    unreachable: 'Try again when that node runs',
     paused: 'Its guardian ends the pause with "bcos-ts relay resume"',
-    broken: `Both partners repair it, you with "bcos-ts relay repair ${name}"`,
-    lost: 'If that node is not behind, its chain has lost the end. Link again under another name',
-  })[kind]
-
-/** The worst comes first. */
-async function obstaclesOf(partner: Partner): Promise<readonly Obstacle[]> {
-  const { channels } = partner.linked()
-  const ports = [new ChainPort(await partner.here()), new ChainPort(await partner.there())]
-  const chains = await Promise.all(ports.map(readChannels))
-  const obstacles: Obstacle[] = []
-  for (const [at, { port, ends }] of chains.entries()) {
-    const end = ends?.find(({ channel }) => channel === channels[at])
-    if (end === undefined) {
-      const kind = ends === undefined ? 'away' : 'lost'
-      const fact = kind === 'away' ? 'does not answer' : 'does not have its end'
-      obstacles.push({ kind, reason: `the node of ${port.name} ${fact}` })
-      continue
-    }
-    const { phase = 'open' } = (await port.stateOf(end.channel)) ?? {}
-    if (phase !== 'open') {
-      const kind = phase === 'paused' ? 'paused' : 'broken'
-      obstacles.push({ kind, reason: `${nameOf(end)} is ${phase}` })
-    }
-    for (const { code, message } of await problemsOf(end, chains, systemClock.nowMs()))
-      if (KINDS[code] !== undefined) obstacles.push({ kind: KINDS[code], reason: message })
   }
-  const rankOf = ({ kind }: Obstacle) => ['lost', 'away', 'broken', 'paused'].indexOf(kind)
-  return obstacles.toSorted((a, b) => rankOf(a) - rankOf(b))
+  return `${reason}. ${remedies[state]}`
 }
 
-/** Throws `RELAY_PARTNER_STOPPED` for an obstacle of any other kind than the `tolerated` ones. */
+async function faultsOf(partner: Partner): Promise<readonly Fault[]> {
+  const [own] = partner.linked().channels
+  const [here, there] = await Promise.all([
+    readChannels(new ChainPort(await partner.here())),
+    readChannels(new ChainPort(await partner.there())),
+  ])
+  const end = here.ends?.find(({ channel }) => channel === own)
+  if (end === undefined) return [faultOf(here, own)]
+  return (await verdictOf(end, [here, there], systemClock.nowMs())).faults
+}
+
+/** Throws `RELAY_PARTNER_STOPPED` unless the channel is open, or in a `tolerated` state. */
 export async function requireWorking(
   partner: Partner,
-  tolerated: readonly ('away' | 'paused')[] = [],
+  tolerated: readonly Fault['state'][] = [],
 ): Promise<void> {
-  const found = (await obstaclesOf(partner)).find(
-    ({ kind }) => !tolerated.some((one) => one === kind),
-  )
-  if (found !== undefined)
-    throw new PartnerStoppedError(partner.name, `${found.reason}. ${remedyOf(partner, found.kind)}`)
+  const found = (await faultsOf(partner)).find(({ state }) => !tolerated.includes(state))
+  if (found !== undefined) throw new PartnerStoppedError(partner.name, adviceOf(partner, found))
 }
 
 /** Throws `RELAY_NOT_REPAIRABLE` unless both chains answer, and have their ends. */
 export async function needsRepair(partner: Partner): Promise<boolean> {
-  const [worst] = await obstaclesOf(partner)
-  if (worst?.kind !== 'away' && worst?.kind !== 'lost') return worst?.kind === 'broken'
+  const faults = await faultsOf(partner)
+  const obstacle = faults.find(({ state }) => state === 'incomplete' || state === 'unreachable')
+  if (obstacle === undefined)
+    return faults.some(({ state }) => state === 'closed' || isBroken(state))
   const name = `${partner.member.name}/${partner.linked().channels[0]}`
-  throw new NotRepairableError(name, `${worst.reason}. ${remedyOf(partner, worst.kind)}`)
+  throw new NotRepairableError(name, adviceOf(partner, obstacle))
 }

@@ -2,14 +2,17 @@
  * The channels of a member to members of other alliances, and the relay that it keeps. For the other packages of bcos-ts; it can change in any release.
  * @module
  */
+export { findProblemsAndPauses } from '../channel-problems.ts'
+export { surplusOf } from '../reconcile.ts'
 export { keepSettings, keptRelayFiles, openKeptRelays } from './kept-settings.ts'
 export { decodeLine, digestOf, type PartnerLine, reachableUrl } from './line.ts'
 export { requireWorking } from './health.ts'
 export { acceptLine, connectEnds, endLink, prepareEnd } from './link.ts'
 export type { Member } from './member.ts'
+export { hasChannel } from './notices.ts'
 export { Partner, partnerNames, type WaitOptions } from './partner.ts'
 export { type Repair, repairChannel } from './repair.ts'
-export { balancesOf, shareToken, suppliesOf, type TokenSupply, type TokenTerms } from './tokens.ts'
+export { balancesOf, shareToken, suppliesOf, type TokenTerms } from './tokens.ts'
 export {
   burnSurplus,
   isOpen,

@@ -7,25 +7,29 @@ import { bareHex, bytesToBigInt, equalBytes, messageOf } from '@bcos-ts/common'
 import { acceptOwner, Client, httpTransport, type TransactionReceipt } from '@bcos-ts/sdk'
 import { createAccountFile, UsageError } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { CONTROL_ABI, MESSENGER_ABI, TRUST_ABI } from '../abi.ts'
 import { compiledContract } from '../artifacts.ts'
 import type { RelayChain } from '../chain-port.ts'
+import { checkConsensus, checkSuites, messengerOf } from '../connect.ts'
 import {
-  checkConsensus,
-  checkSuites,
-  messengerOf,
+  connectEnd,
+  creationOf,
+  deployLightClient,
+  doneStepOf,
+  messengerCallOf,
+  openEnd,
+  type TakeStep,
   trustArguments,
   trustIn,
   type TrustOptions,
-} from '../connect.ts'
-import { PartnerDiffersError } from '../errors.ts'
+} from '../end-steps.ts'
+import { PartnerDiffersError, PartnerStoppedError } from '../errors.ts'
 import { systemRightsOf } from '../rights.ts'
 import { relayAccountOf, type RelayChainSetting } from '../settings/relay-file.ts'
 import { keepFile } from './kept-settings.ts'
 import { encodeLine, type PartnerLine, reachableUrl } from './line.ts'
 import { announce, Notices } from './notices.ts'
 import { type ChannelPair, type Partner, type WaitOptions, waitFor } from './partner.ts'
-import { callOf, creationOf, doneStepOf, once } from './steps.ts'
+import { once } from './steps.ts'
 
 /** Requests per second that a partner may send. Its relay needs a few, and this many to catch up. */
 const PARTNER_RATE = 200
@@ -53,7 +57,14 @@ export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string>
   const here = await partner.here()
   await checkConsensus(here)
   if (state.channels === undefined) await registerAccounts(partner, here, own)
-  const messenger = await once(partner, 'messenger', () => creationOf(here, 'Messenger'))
+  const messenger = await once(partner, 'messenger', () => {
+    // The partner knows the lost messenger, and accepts no other one.
+    if (state.line === undefined) return creationOf(here, 'Messenger')
+    throw new PartnerStoppedError(
+      name,
+      'your chain has lost its end. Link again under another name',
+    )
+  })
   const courier = await once(partner, 'courier', () => creationOf(here, 'Courier'))
   const rights = {
     purpose: `partner-${name}`,
@@ -190,73 +201,57 @@ export async function connectEnds(
     )
   if (channels !== undefined) return true
   const opened = await openPair(partner, trust, waiting)
-  if (opened === undefined) return false
+  if (typeof opened === 'string') return false
   await partner.save({ channels: opened })
   await partner.member.backUp()
   return true
 }
 
-/** Opens the first channel, or the successor of the present one. Resolves with `undefined` unless both ends are connected in time. */
+/** What the partner has yet to do with its new end. */
+type PartnerTask = 'open' | 'connect'
+
+/** Opens the first channel, or the successor of the present one. Resolves with the partner's task unless both ends are connected in time. */
 export async function openPair(
   partner: Partner,
   trust: TrustOptions,
   waiting: WaitOptions,
-): Promise<ChannelPair | undefined> {
+): Promise<ChannelPair | PartnerTask> {
   const [, earlier = -1] = partner.state.channels ?? []
   const [here, there] = [await partner.here(), await partner.there()]
   await checkSuites(here, there)
   await checkConsensus(there)
-  const channel = await openEnd(partner, [here, there], trust)
+  const take: TakeStep = (step, contentOf) => once(partner, stepOf(partner, step), contentOf)
+  const client = await deployLightClient(here, () => trustIn(there), trust, take)
+  const [own] = partner.state.chains
+  const relays = own === undefined ? [] : [(await relayAccountOf(own, partner.file)).address]
+  const opened = await openEnd(
+    here,
+    { client: client.address, remote: there.messenger, relays },
+    take,
+  )
+  await announce(here, client)
+  await announce(here, opened)
   const notices = new Notices(there, partner.state.line?.account ?? '')
   const what = `the end of ${partner.name}`
   const remote = await waitFor(waiting, what, async () =>
     findEnd(here, there, await notices.list(), earlier),
   )
-  if (remote === undefined) return undefined
-  const messenger = { address: here.messenger, abi: MESSENGER_ABI }
-  await once(partner, stepOf(partner, 'connect'), () =>
-    callOf(here, messenger, 'connect', [channel, remote]),
-  )
+  if (remote === undefined) return 'open'
+  const pair = [opened.result, remote] as const
+  await connectEnd(here, pair, take)
   const connectedTo = await waitFor(waiting, `${what} to connect`, async () => {
     const [, , number, isConnected] = await messengerOf(there).call('channelOf', remote)
     return isConnected ? Number(number) : undefined
   })
-  if (connectedTo === undefined) return undefined
-  if (connectedTo !== channel)
+  if (connectedTo === undefined) return 'connect'
+  if (connectedTo !== opened.result)
     throw new PartnerDiffersError(partner.name, 'its end leads to another channel')
-  return [channel, remote]
+  return pair
 }
 
 /** Each channel has steps of its own. */
-function stepOf({ state: { channels } }: Partner, name: string): string {
+export function stepOf({ state: { channels } }: Partner, name: string): string {
   return channels === undefined ? name : `${name} after ${channels[0]}`
-}
-
-async function openEnd(
-  partner: Partner,
-  [here, there]: readonly [RelayChain, RelayChain],
-  trust: TrustOptions,
-): Promise<number> {
-  const client = await once(partner, stepOf(partner, 'light client'), async () =>
-    creationOf(here, 'LightClient', await trustIn(there)),
-  )
-  const args = trustArguments(trust)
-  if (args !== undefined)
-    await once(partner, stepOf(partner, 'trust'), () =>
-      callOf(here, { ...client, abi: TRUST_ABI }, 'configure', args),
-    )
-  const messenger = { address: here.messenger, abi: [...MESSENGER_ABI, ...CONTROL_ABI] }
-  const opened = await once(partner, stepOf(partner, 'open'), () =>
-    callOf(here, messenger, 'open', [client.address, there.messenger]),
-  )
-  const [own] = partner.state.chains
-  const relays = own === undefined ? [] : [(await relayAccountOf(own, partner.file)).address]
-  await once(partner, stepOf(partner, 'relays'), () =>
-    callOf(here, messenger, 'setRelays', [opened.result, relays]),
-  )
-  await announce(here, client)
-  await announce(here, opened)
-  return opened.result
 }
 
 /** The number of the partner's end, if it has announced one after the `earlier` one. Its light client must have started with a block of the own chain. */
@@ -266,8 +261,7 @@ async function findEnd(
   notices: readonly TransactionReceipt[],
   earlier: number,
 ): Promise<number | undefined> {
-  const messenger = { address: there.messenger, abi: MESSENGER_ABI }
-  const selector = callOf(there, messenger, 'open', [here.messenger, here.messenger]).data.subarray(
+  const selector = messengerCallOf(there, 'open', [here.messenger, here.messenger]).data.subarray(
     0,
     4,
   )

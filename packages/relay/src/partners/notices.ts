@@ -5,10 +5,14 @@
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
-import { Cns, type TransactionReceipt } from '@bcos-ts/sdk'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Client, Cns, generateAccount, type TransactionReceipt } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
-import type { RelayChain } from '../chain-port.ts'
-import type { DoneStep } from './partner.ts'
+import { ChainPort, type RelayChain } from '../chain-port.ts'
+import type { DoneStep } from '../end-steps.ts'
+import { readChannels } from '../routes.ts'
+import { readRelayFile } from '../settings/relay-file.ts'
+import { keptRelayFiles } from './kept-settings.ts'
 
 const nameOf = (account: string): string => `relay-${account}`
 
@@ -25,6 +29,26 @@ export async function announce(chain: RelayChain, { hash, address }: DoneStep): 
       'the name service',
       `0x${chain.account.address} cannot register names: ${message}. Let the group allow that, and repeat the command`,
     )
+}
+
+/** Whether a group has a channel in the settings that the member keeps, or one of these accounts has linked a partner there. */
+export async function hasChannel(
+  client: Client,
+  folder: string,
+  accounts: readonly string[],
+): Promise<boolean> {
+  const user = { client, account: generateAccount(await client.suite()) }
+  for (const file of await keptRelayFiles(folder)) {
+    for (const { name, group, messenger, isReadOnly } of (await readRelayFile(file))?.chains ??
+      []) {
+      if (messenger === undefined || isReadOnly === true || group !== client.groupId) continue
+      const port = new ChainPort({ ...user, name, messenger, courier: ZERO_ADDRESS })
+      if (((await readChannels(port)).ends?.length ?? 0) > 0) return true
+    }
+  }
+  for (const account of accounts)
+    if ((await new Cns(user).selectByName(nameOf(bareHex(account)))).length > 0) return true
+  return false
 }
 
 /** The successful transactions that an account has announced. */

@@ -9,6 +9,7 @@ import { makeFolder } from '@bcos-ts/common/internal/files'
 import { UsageError } from '@bcos-ts/shell'
 import { memberPath, withLock } from '@bcos-ts/shell/internal'
 import type { RelayChain } from '../chain-port.ts'
+import type { DoneStep } from '../end-steps.ts'
 import { InvalidSettingsError } from '../errors.ts'
 import { guardianIn, readRelayFile, type RelayChainSetting } from '../settings/relay-file.ts'
 import type { PartnerLine } from './line.ts'
@@ -16,16 +17,6 @@ import { type Member, writePrivate } from './member.ts'
 
 const NAME = /^[a-z][a-z0-9-]{0,23}$/
 const POLL_MS = 1000
-
-/** A committed transaction of the member. */
-export interface DoneStep {
-  readonly hash: string
-  readonly block: number
-  /** Of the contract that it has created, 40 digits. */
-  readonly address: string
-  /** The number that it has returned, such as that of a channel or a message. */
-  readonly result: number
-}
 
 export interface SharedToken {
   readonly supply: string

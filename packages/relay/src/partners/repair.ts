@@ -8,16 +8,18 @@
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import { ChannelControl } from '../channel-control.ts'
-import type { TrustOptions } from '../connect.ts'
+import type { TrustOptions } from '../end-steps.ts'
 import { NotRepairableError } from '../errors.ts'
 import { dateOf, trustOf } from '../light-client-tip.ts'
 import { type Decision, reconcileSenders } from '../reconcile.ts'
 import { endAt } from '../routes.ts'
+import { hasJustReplacedSealers } from '../sealer-changes.ts'
 import { chainNamed, relayChainsIn } from '../settings/relay-file.ts'
 import { needsRepair } from './health.ts'
-import { openPair } from './link.ts'
+import { openPair, stepOf } from './link.ts'
 import { type Partner, type WaitOptions, waitFor } from './partner.ts'
-import { amountOf, contractsOf, tokenAt } from './tokens.ts'
+import { isLost } from './steps.ts'
+import { amountOf, contractsOf, forgetLostTokens, tokenAt } from './tokens.ts'
 import { endOpenTransfers } from './transfers.ts'
 
 const DAY_MS = 86_400_000
@@ -27,12 +29,31 @@ const VOTE = 'Your vote is counted. The other guardians of your end must vote to
 export interface Repair {
   /** What it waits for; `undefined` when the new channel works. */
   readonly waitsFor: string | undefined
-  /** One sentence for each message on which the chains disagree, and for each transfer that no command has reported. */
+  /** Whether the channel has worked, so that only tokens were forgotten. */
+  readonly keepsChannel?: boolean
+  /** One sentence for each lost token, each message on which the chains disagree, and each transfer that no command has reported. */
   readonly findings: readonly string[]
 }
 
 /** It continues where it was. Throws `RELAY_NOT_REPAIRABLE`, `RELAY_PARTNER_DIFFERS`, and errors of the chains. */
 export async function repairChannel(partner: Partner, waiting: WaitOptions): Promise<Repair> {
+  const [own] = partner.linked().channels
+  const hasBegun = stepOf(partner, 'open') in partner.state.steps
+  const isNeeded = hasBegun || (await needsRepair(partner))
+  const forgotten = await forgetLostTokens(partner)
+  if (!isNeeded) {
+    if (forgotten.length > 0)
+      return { waitsFor: undefined, keepsChannel: true, findings: forgotten }
+    throw new NotRepairableError(
+      `${partner.member.name}/${own}`,
+      'it has neither stopped nor expired',
+    )
+  }
+  const { waitsFor, findings } = await replaceChannel(partner, waiting)
+  return { waitsFor, findings: [...forgotten, ...findings] }
+}
+
+async function replaceChannel(partner: Partner, waiting: WaitOptions): Promise<Repair> {
   const waitsFor = await closeEnds(partner, waiting)
   if (waitsFor !== undefined) return { waitsFor, findings: [] }
   const [own] = partner.linked().channels
@@ -52,17 +73,30 @@ const phaseOf = async (chain: RelayChain, channel: number) =>
 
 /** Opens the successor, and closes the old end. Resolves with what is missing. */
 async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string | undefined> {
+  const { name } = partner
   const [own, remote] = partner.linked().channels
   const [here, there] = [await partner.here(), await partner.there()]
   const control = new ChannelControl(here, own)
-  if (partner.state.successors === undefined) {
-    if (!(await needsRepair(partner)))
-      throw new NotRepairableError(`${here.name}/${own}`, 'it has neither stopped nor expired')
+  if (
+    partner.state.successors === undefined ||
+    (await isLost(partner, stepOf(partner, 'connect')))
+  ) {
     if ((await phaseOf(here, own)) === 'open') await control.pause()
     // A signed transfer gets its outcome now, while it cannot take the new channel.
     await endOpenTransfers(partner)
-    const successors = await openPair(partner, await trustAt(here, own), waiting)
-    if (successors === undefined) return `${partner.name} has not begun its repair yet.`
+    // A new light client needs a block of the present sealers. The partner's own repair makes one.
+    const canFollow = await waitFor(waiting, `the next block of ${name}`, async () =>
+      (await hasJustReplacedSealers(there.client)) ? undefined : true,
+    )
+    const successors = canFollow
+      ? await openPair(partner, await trustAt(here, own), waiting)
+      : 'open'
+    if (successors === 'connect')
+      return `${name} has begun its repair, and must repeat its command to connect its new end.`
+    if (successors === 'open')
+      return (await phaseOf(there, remote)) === 'open'
+        ? `${name} has not begun its repair yet.`
+        : `${name} has stopped its old end, and has yet to open the new one with its "relay repair".`
     await partner.save({ successors })
     await partner.member.backUp()
   }
@@ -71,10 +105,10 @@ async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string
     if (!(await control.close(successor))) return VOTE
     await partner.save({ closedFor: successor })
   }
-  const isClosed = await waitFor(waiting, `${partner.name} to close its end`, async () =>
+  const isClosed = await waitFor(waiting, `${name} to close its end`, async () =>
     (await phaseOf(there, remote)) === 'closed' ? true : undefined,
   )
-  return isClosed ? undefined : `${partner.name} has not closed its end yet.`
+  return isClosed ? undefined : `${name} must repeat its command to close its old end.`
 }
 
 /** The new light client trusts as the old one does. */
@@ -94,7 +128,7 @@ async function decideMessages(partner: Partner): Promise<Repair> {
   const tokens = await contractsOf(partner)
   const compare = () =>
     reconcileSenders(chains, { chain: here.name, channel: own }, (chain, sender) =>
-      tokens.some((one) => sender === (chain === name ? one.there : one.here)),
+      tokens.some((one) => sender === (chain === name ? one.there : one.here)?.address),
     )
   let isVoting = false
   for (const one of (await compare()).decisions.filter(({ chain }) => chain !== name))
@@ -105,8 +139,8 @@ async function decideMessages(partner: Partner): Promise<Repair> {
     return { waitsFor: 'Lost transfers return at the times above.', findings }
   if (decisions.length > 0) return { waitsFor: `${name} has transfers left to decide.`, findings }
   const ended = await endOpenTransfers(partner)
-  for (const { here: address } of tokens) {
-    const token = address === undefined ? undefined : await tokenAt(here, address)
+  for (const { here: contract } of tokens) {
+    const token = contract && (await tokenAt(here, contract.address))
     if (token !== undefined && (await amountOf(token, 'channel')) === BigInt(own))
       await token.send('useSuccessor')
   }

@@ -1,34 +1,39 @@
 /**
  * Transactions that take effect once, however often their command is interrupted and repeated.
  *
- * Invariant: a transaction is in the file of the partner, and that file is in the backups, before the transaction is sent.
+ * Invariants:
+ * - A transaction is in the file of the partner, and that file is in the backups, before the transaction is sent.
+ * - The file can be newer than a restored chain, so a committed step counts only while the chain has its receipt.
  * @module
  */
-import { bareHex, bytesToBigInt, concatBytes, to0x } from '@bcos-ts/common'
-import { type AbiItem, type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
-import { isNeverCommitted, type OutgoingTransaction, type TransactionReceipt } from '@bcos-ts/sdk'
-import { compiledContract } from '../artifacts.ts'
-import type { RelayChain } from '../chain-port.ts'
-import { functionOf } from '../target-port.ts'
-import type { DoneStep, Partner } from './partner.ts'
+import { EMPTY_BYTES, to0x } from '@bcos-ts/common'
+import { isNeverCommitted, type TransactionReceipt } from '@bcos-ts/sdk'
+import { type DoneStep, doneStepOf, type TakeStep } from '../end-steps.ts'
+import type { Partner } from './partner.ts'
 
-const WORD = 32
-
-/** `contentOf` runs only if a transaction must be signed. Throws the errors of `Client.send`, and `RECOVERY_KEY_NOT_BACKED_UP`. */
+/**
+ * `contentOf` runs only if a transaction must be signed, which includes one that the chain has lost. Throws the errors of
+ * `Client.send`, and `RECOVERY_KEY_NOT_BACKED_UP`.
+ */
 export async function once(
   partner: Partner,
-  step: string,
-  contentOf: () => OutgoingTransaction | Promise<OutgoingTransaction>,
+  ...[step, contentOf]: Parameters<TakeStep>
 ): Promise<DoneStep> {
+  const committed = await committedStep(partner, step)
+  if (committed !== undefined) return committed
   const known = partner.state.steps[step]
-  if (known !== undefined && 'hash' in known) return known
   const { client, account } = await partner.here()
   const send = async (submit: () => Promise<TransactionReceipt>): Promise<TransactionReceipt> => {
     await partner.member.backUp()
     return submit()
   }
-  // A pool that has dropped a transaction refuses the same bytes. The replacement has the same nonce.
-  let receipt = known && (await send(() => client.replace(account, known.raw)).catch(unlessNever))
+  let receipt: TransactionReceipt | undefined
+  if (known !== undefined && 'raw' in known) {
+    // A pool that has dropped a transaction refuses the same bytes. The replacement has the same nonce.
+    receipt = await send(() => client.replace(account, known.raw)).catch(unlessNever)
+  } else if (known !== undefined && !(await isLost(partner, step))) {
+    return once(partner, step, contentOf)
+  }
   if (receipt === undefined) {
     const raw = to0x((await client.sign(account, await contentOf())).raw)
     await partner.save({ steps: { ...partner.state.steps, [step]: { raw } } })
@@ -45,42 +50,37 @@ function unlessNever(error: unknown): undefined {
   throw error
 }
 
+/** Whether the file says that a block has the step. */
+export function wasCommitted({ state }: Partner, step: string): boolean {
+  return 'hash' in (state.steps[step] ?? {})
+}
+
+/** The step as the node has it now. Anybody can send a lost transaction again, which can give it another address or number. */
+export async function committedStep(partner: Partner, step: string): Promise<DoneStep | undefined> {
+  const known = partner.state.steps[step]
+  if (known === undefined || !('hash' in known)) return undefined
+  const receipt = await (await partner.here()).client.getTransactionReceipt(known.hash)
+  return receipt?.status === 0 ? doneStepOf(receipt) : undefined
+}
+
+/**
+ * Whether the chain has lost a committed step. A node that is only behind lacks its receipt too. So an empty transaction is sent
+ * first: a node that shows its receipt has all earlier blocks.
+ */
+export async function isLost(partner: Partner, step: string): Promise<boolean> {
+  if (!wasCommitted(partner, step) || (await committedStep(partner, step))) return false
+  const { client, account } = await partner.here()
+  await client.transact(account, { to: account.address, data: EMPTY_BYTES })
+  return (await committedStep(partner, step)) === undefined
+}
+
 export function forget(partner: Partner, step: string): Promise<void> {
-  const others = Object.entries(partner.state.steps).filter(([name]) => name !== step)
-  return partner.save({ steps: Object.fromEntries(others) })
+  return partner.save({ steps: without(partner.state.steps, step) })
 }
 
-export function doneStepOf(receipt: TransactionReceipt): DoneStep {
-  const address = bareHex(receipt.contractAddress)
-  const isCreation = /[^0]/.test(address)
-  return {
-    hash: receipt.transactionHash,
-    block: receipt.blockNumber,
-    address,
-    result: isCreation ? 0 : Number(bytesToBigInt(receipt.output.subarray(0, WORD))),
-  }
-}
-
-/** The transaction that deploys a contract of this package. */
-export async function creationOf(
-  { account }: Pick<RelayChain, 'account'>,
-  name: string,
-  args: readonly AbiValue[] = [],
-): Promise<OutgoingTransaction> {
-  const { abi, code } = await compiledContract(name, account.suite.name)
-  const types = abi.find(({ type }) => type === 'constructor')?.inputs?.map(({ type }) => type)
-  return { data: concatBytes(code, encodeAbi(types ?? [], args)) }
-}
-
-/** The transaction that calls a function. */
-export function callOf(
-  { account }: Pick<RelayChain, 'account'>,
-  contract: { readonly address: string; readonly abi: readonly AbiItem[] },
-  name: string,
-  args: readonly AbiValue[],
-): OutgoingTransaction {
-  return {
-    to: contract.address,
-    data: encodeCall(functionOf(contract.abi, name), args, account.suite),
-  }
+export function without<T>(
+  entries: Readonly<Record<string, T>>,
+  ...names: readonly string[]
+): Record<string, T> {
+  return Object.fromEntries(Object.entries(entries).filter(([name]) => !names.includes(name)))
 }

@@ -6,9 +6,11 @@ import { bareHex, isBcosError } from '@bcos-ts/common'
 import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
-import type { RelayChain } from '../chain-port.ts'
+import { ChainPort, type RelayChain } from '../chain-port.ts'
+import { callOf, creationOf } from '../end-steps.ts'
 import { PartnerDiffersError } from '../errors.ts'
 import { unlessRefused } from '../light-client-tip.ts'
+import { readToken, type Supply, supplyOf, type Token } from '../reconcile.ts'
 import { isCreation } from './link.ts'
 import { announce, Notices } from './notices.ts'
 import {
@@ -18,7 +20,7 @@ import {
   type SharedToken,
   waitFor,
 } from './partner.ts'
-import { callOf, creationOf, once } from './steps.ts'
+import { committedStep, isLost, once, without } from './steps.ts'
 
 const DAY_MS = 86_400_000
 
@@ -33,10 +35,10 @@ export interface TokenTerms {
 
 export interface Balance {
   readonly token: string
-  /** Of the member. */
-  readonly own: bigint
+  /** Of the member. `undefined` if its node does not have the contract. */
+  readonly own: bigint | undefined
   /** Of all accounts of its chain. */
-  readonly inGroup: bigint
+  readonly inGroup: bigint | undefined
   readonly supply: bigint
   readonly isIssuer: boolean
 }
@@ -47,7 +49,7 @@ export async function tokenAt({ client, account }: RelayChain, address: string):
 }
 
 /** The token with this name, also if it is not ready. */
-export function tokenNamed({ state }: Partner, name: string): SharedToken | undefined {
+function tokenNamed({ state }: Partner, name: string): SharedToken | undefined {
   return Object.hasOwn(state.tokens, name) ? state.tokens[name] : undefined
 }
 
@@ -67,18 +69,34 @@ export async function shareToken(
       terms.name,
       `this token has --${known.isIssuer ? 'issue' : 'accept'} ${known.supply}; repeat that, or choose another name`,
     )
-  const address = known?.address ?? (await connectContracts(partner, terms, waiting))
-  if (address === undefined) return false
-  await noteToken(partner, terms, address)
-  if (known?.address !== undefined) await setLimit(await partner.here(), address, terms)
+  if (await isLost(partner, `token ${terms.name}`)) throw lostToken(partner, terms.name)
+  const own = known?.address && (await ownAddressOf(partner, terms.name))
+  if (own) await setLimit(await partner.here(), own, terms)
+  // A member can lower its limit while the node of the partner is away.
+  const isReady = await contractsNamed(partner, terms.name).then(
+    (found) => found?.there !== undefined,
+    () => Boolean(own),
+  )
+  if (!isReady) {
+    const address = await connectContracts(partner, terms, waiting)
+    if (address === undefined) return false
+    await noteToken(partner, terms, address)
+  }
   await partner.member.backUp()
   return true
+}
+
+function lostToken({ name }: Partner, token: string): UsageError {
+  return new UsageError(
+    token,
+    `your chain has lost this token; "bcos-ts relay repair ${name}" forgets it. Create one with another name`,
+  )
 }
 
 function noteToken(
   partner: Partner,
   { name, supply, isIssuer }: TokenTerms,
-  address?: string,
+  address = tokenNamed(partner, name)?.address,
 ): Promise<void> {
   const token = { supply: String(supply), isIssuer, ...(address !== undefined && { address }) }
   return partner.save({ tokens: { ...partner.state.tokens, [name]: token } })
@@ -122,9 +140,22 @@ async function connectContracts(
     throw new PartnerDiffersError(partner.name, `its token ${name} ${difference}`)
   }
   const what = `the token ${name} of ${partner.name}`
+  // A token that was ready had the contract of the partner.
+  if (tokenNamed(partner, name)?.address !== undefined && (await findPeer()) === undefined)
+    throw new PartnerDiffersError(partner.name, `its chain has lost the token ${name}`)
   // Terms that differ are found before they use up the name.
-  if (isIssuer) await findPeer()
-  else if ((await waitFor(waiting, what, findPeer)) === undefined) return undefined
+  const early = isIssuer ? await findPeer() : await waitFor(waiting, what, findPeer)
+  if (!isIssuer && early === undefined) return undefined
+  // A new contract could get the address of a lost one, and issue its units a second time.
+  if (
+    early !== undefined &&
+    !(`token ${name}` in partner.state.steps) &&
+    (await connectedAt(there, early))
+  )
+    throw new PartnerDiffersError(
+      partner.name,
+      `its token ${name} belongs to a contract that your chain has lost`,
+    )
   await noteToken(partner, terms)
   const own = await once(partner, `token ${name}`, () =>
     creationOf(here, 'BridgedToken', [name, isIssuer ? supply : 0, here.messenger, channels[0]]),
@@ -135,11 +166,11 @@ async function connectContracts(
   if (peer === undefined) return undefined
   const { abi } = await compiledContract('BridgedToken')
   await once(partner, `peer of ${name}`, () => callOf(here, { ...own, abi }, 'setPeer', [peer]))
-  const other = await tokenAt(there, peer)
-  const connectedTo = await waitFor(waiting, `${what} to connect`, async () => {
-    const address = bareHex(String((await other.call('peer'))[0]))
-    return /[^0]/.test(address) ? address : undefined
-  })
+  const connectedTo = await waitFor(
+    waiting,
+    `${what} to connect`,
+    async () => (await connectedAt(there, peer))?.peer,
+  )
   if (connectedTo === undefined || connectedTo === own.address) return connectedTo
   throw new PartnerDiffersError(partner.name, `its token ${name} leads to another contract`)
 }
@@ -161,18 +192,25 @@ async function creationNamed(
   return undefined
 }
 
+/** The own contract of a token, if the node has it. Another contract can have the address of a lost one. */
+async function ownAddressOf(partner: Partner, token: string): Promise<string | undefined> {
+  return (await committedStep(partner, `token ${token}`))?.address
+}
+
+function readyTokensOf({ state }: Partner): readonly (readonly [string, SharedToken])[] {
+  return Object.entries(state.tokens).filter(([, { address }]) => address !== undefined)
+}
+
 /** It reads only the own chain. */
 export async function balancesOf(partner: Partner): Promise<readonly Balance[]> {
   const balances: Balance[] = []
-  for (const [token, { address, supply, isIssuer }] of Object.entries(partner.state.tokens)) {
-    if (address === undefined) continue
-    const here = await partner.here()
-    const contract = await tokenAt(here, address)
-    const own = await amountOf(contract, 'balanceOf', here.account.address)
+  for (const [token, { supply, isIssuer }] of readyTokensOf(partner)) {
+    const [here, address] = [await partner.here(), await ownAddressOf(partner, token)]
+    const contract = address === undefined ? undefined : await tokenAt(here, address)
     balances.push({
       token,
-      own,
-      inGroup: await amountOf(contract, 'totalSupply'),
+      own: contract && (await amountOf(contract, 'balanceOf', here.account.address)),
+      inGroup: contract && (await amountOf(contract, 'totalSupply')),
       supply: BigInt(supply),
       isIssuer,
     })
@@ -180,67 +218,83 @@ export async function balancesOf(partner: Partner): Promise<readonly Balance[]> 
   return balances
 }
 
-interface TokenContracts {
-  readonly token: string
-  readonly supply: bigint
-  /** A restored chain can have lost its contract. */
-  readonly here: string | undefined
-  readonly there: string | undefined
+/** The own contract of a token that is ready. Throws `CLI_USAGE`. */
+export async function requireToken(partner: Partner, token: string): Promise<string> {
+  const ready = readyTokensOf(partner).map(([name]) => name)
+  if (!ready.includes(token))
+    throw new UsageError(
+      token,
+      `complete "bcos-ts relay token" first. The tokens with ${partner.name} are: ${ready.join(', ') || 'none'}`,
+    )
+  const address = await ownAddressOf(partner, token)
+  if (address === undefined) throw lostToken(partner, token)
+  return address
 }
 
-const peerOf = async (chain: RelayChain, address: string): Promise<string | undefined> => {
-  if ((await chain.client.getCode(address)).length === 0) return undefined
-  const [peer] = (await unlessRefused((await tokenAt(chain, address)).call('peer'))) ?? []
-  return typeof peer === 'string' && /[^0]/.test(bareHex(peer)) ? bareHex(peer) : undefined
+/** Forgets the tokens whose contract the own chain has lost. Resolves with a sentence for each. */
+export async function forgetLostTokens(partner: Partner): Promise<readonly string[]> {
+  const findings: string[] = []
+  for (const name of Object.keys(partner.state.tokens)) {
+    if (!(await isLost(partner, `token ${name}`))) continue
+    const { tokens, steps } = partner.state
+    await partner.save({
+      tokens: without(tokens, name),
+      steps: without(steps, `token ${name}`, `peer of ${name}`),
+    })
+    await partner.member.backUp()
+    findings.push(
+      `Your chain has lost the token ${name}, which is now forgotten. Tell ${partner.name}, and create one with another name.`,
+    )
+  }
+  return findings
+}
+
+type Connected = Token & { readonly address: string }
+
+/** A restored chain can have lost its contract, or the connection of it. */
+interface TokenContracts {
+  readonly token: string
+  readonly here: Connected | undefined
+  readonly there: Connected | undefined
+}
+
+/** `undefined` unless the address has a token with a peer. */
+async function connectedAt(chain: RelayChain, address: string): Promise<Connected | undefined> {
+  const token = await readToken(new ChainPort(chain), address)
+  return token !== undefined && /[^0]/.test(token.peer) ? { ...token, address } : undefined
+}
+
+/** `undefined` for a token that was never ready. */
+export async function contractsNamed(
+  partner: Partner,
+  token: string,
+): Promise<TokenContracts | undefined> {
+  if (tokenNamed(partner, token)?.address === undefined) return undefined
+  const address = await ownAddressOf(partner, token)
+  const here = address === undefined ? undefined : await connectedAt(await partner.here(), address)
+  const there = here && (await connectedAt(await partner.there(), here.peer))
+  return { token, here, there: there?.peer === address ? there : undefined }
 }
 
 /** The two contracts of each token that is ready. */
 export async function contractsOf(partner: Partner): Promise<readonly TokenContracts[]> {
-  const [here, there] = [await partner.here(), await partner.there()]
-  const found: TokenContracts[] = []
-  for (const [token, { address, supply }] of Object.entries(partner.state.tokens)) {
-    if (address === undefined) continue
-    const peer = await peerOf(here, address)
-    const isWhole = peer !== undefined && (await peerOf(there, peer)) === address
-    found.push({
-      token,
-      supply: BigInt(supply),
-      here: peer && address,
-      there: isWhole ? peer : undefined,
-    })
-  }
-  return found
+  const found = await Promise.all(
+    readyTokensOf(partner).map(([name]) => contractsNamed(partner, name)),
+  )
+  return found.filter((one) => one !== undefined)
 }
 
-/** What exists of a token on both chains, without what is under way. */
-export interface TokenSupply {
-  readonly token: string
-  readonly issued: bigint
-  /** `undefined` if a chain has lost its contract. */
-  readonly total: bigint | undefined
-  readonly surplus: bigint
-}
-
-const totalOf = async (chain: RelayChain, address: string) =>
-  amountOf(await tokenAt(chain, address), 'totalSupply')
-
-/** It reads both chains. */
-export async function suppliesOf(partner: Partner): Promise<readonly TokenSupply[]> {
-  const supplies: TokenSupply[] = []
-  for (const { token, supply: issued, here, there } of await contractsOf(partner)) {
-    const total =
-      here === undefined || there === undefined
-        ? undefined
-        : (await totalOf(await partner.here(), here)) +
-          (await totalOf(await partner.there(), there))
-    supplies.push({
-      token,
-      issued,
-      total,
-      surplus: total !== undefined && total > issued ? total - issued : 0n,
-    })
+/** What exists of each token on both chains, and the names of those whose contract a chain has lost. */
+export async function suppliesOf(
+  partner: Partner,
+): Promise<{ readonly supplies: readonly Supply[]; readonly lost: readonly string[] }> {
+  const all = await contractsOf(partner)
+  return {
+    supplies: all.flatMap(({ token, here, there }) =>
+      here && there ? supplyOf(token, [here, there]) : [],
+    ),
+    lost: all.flatMap(({ token, there }) => (there === undefined ? token : [])),
   }
-  return supplies
 }
 
 export async function amountOf(

@@ -5,22 +5,17 @@
  */
 import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { assertPayable } from '@bcos-ts/sdk'
 import { UsageError } from '@bcos-ts/shell'
 import { compiledContract } from '../artifacts.ts'
-import { ChainPort } from '../chain-port.ts'
-import { PartnerStoppedError, TransferReturnedError } from '../errors.ts'
-import { outcomeOf } from '../reconcile.ts'
+import { ChainPort, type RelayChain } from '../chain-port.ts'
+import { callOf, type DoneStep } from '../end-steps.ts'
+import { PartnerDiffersError, TransferReturnedError } from '../errors.ts'
+import { outcomeOf, surplusOf } from '../reconcile.ts'
 import { requireWorking } from './health.ts'
-import {
-  type DoneStep,
-  type Partner,
-  type PartnerState,
-  type WaitOptions,
-  waitFor,
-} from './partner.ts'
-import { callOf, forget, once } from './steps.ts'
-import { amountOf, suppliesOf, tokenAt, tokenNamed } from './tokens.ts'
+import { type Partner, type PartnerState, type WaitOptions, waitFor } from './partner.ts'
+import { requireReceiver } from './receivers.ts'
+import { forget, once, wasCommitted } from './steps.ts'
+import { amountOf, contractsNamed, requireToken, suppliesOf, tokenAt } from './tokens.ts'
 
 const WORD = 32
 const STEP = 'transfer '
@@ -31,6 +26,8 @@ export interface Transfer {
   readonly amount: bigint
   /** An account of the other chain. @default that of the partner */
   readonly to?: string | undefined
+  /** Whether a closed group need not know that account. */
+  readonly mayBeUnregistered?: boolean | undefined
 }
 
 /** The state of a transfer that has not returned. */
@@ -55,22 +52,31 @@ export async function sendTokens(
 ): Promise<void> {
   const { line, channels } = partner.linked()
   const { token, amount, to = line.account } = transfer
-  const address = addressOf(partner, token)
+  const address = await requireToken(partner, token)
   const here = await partner.here()
   const step = stepOf(partner, transfer)
   const isContinued = isOpen(partner, transfer)
-  await requireWorking(partner, isContinued ? ['away', 'paused'] : [])
+  if (isContinued) await requireWorking(partner, ['unreachable', 'paused'])
   const sent = await once(partner, step, async () => {
-    const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
-    if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
-    await assertPayable((await partner.there()).client, to)
+    await requireWorking(partner)
+    if (wasCommitted(partner, step)) {
+      // The channel works, so the other chain has not taken this transfer.
+      await forget(partner, step)
+      throw new UsageError(
+        `${amount} ${token}`,
+        'your chain has lost this transfer, and it has not arrived; the same command makes a new one',
+      )
+    }
+    if ((await contractsNamed(partner, token))?.there === undefined)
+      throw new PartnerDiffersError(
+        partner.name,
+        `the two contracts of ${token} are no longer connected, so nothing was sent; repeat "bcos-ts relay token"`,
+      )
+    await requireBalance(here, address, transfer)
+    await requireReceiver(partner, to, to === line.account || transfer.mayBeUnregistered === true)
     const { abi } = await compiledContract('BridgedToken')
     return callOf(here, { address, abi }, 'transferAcross', [to, amount, NO_DEADLINE])
   })
-  // A later message has the number of one that a restored chain has lost.
-  if ((await here.client.getTransactionReceipt(sent.hash)) === undefined) {
-    throw new PartnerStoppedError(partner.name, `your node lacks the transaction ${sent.hash}`)
-  }
   const port = new ChainPort(here)
   const message = `${here.name}/${channels[0]}/${sent.result}`
   const isAnswered = await waitFor(waiting, `the answer to message ${message}`, async () => {
@@ -116,7 +122,7 @@ export async function endOpenTransfers(
         if (error !== unsent && !isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
       },
     )
-    if (!sent || (await here.client.getTransactionReceipt(sent.hash)) === undefined) {
+    if (!sent) {
       outcomes.push(
         `Your chain does not have the transfer of ${name}. It has arrived only if a line above says so.`,
       )
@@ -131,30 +137,27 @@ export async function endOpenTransfers(
 
 /** Destroys own tokens that exist twice. An interrupted call is continued. Throws `CLI_USAGE`, and errors of the chains. */
 export async function burnSurplus(partner: Partner, { token, amount }: Transfer): Promise<void> {
-  const [address, here] = [addressOf(partner, token), await partner.here()]
+  const [address, here] = [await requireToken(partner, token), await partner.here()]
   const step = `burn ${amount} ${token}`
   await once(partner, step, async () => {
-    const { surplus = 0n } = (await suppliesOf(partner)).find((one) => one.token === token) ?? {}
-    const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
+    const supply = (await suppliesOf(partner)).supplies.find((one) => one.token === token)
+    const surplus = supply === undefined ? 0n : surplusOf(supply)
     if (amount > surplus)
       throw new UsageError(`${amount} ${token}`, `the surplus is only ${surplus}`)
-    if (amount > balance) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
+    await requireBalance(here, address, { token, amount })
     const { abi } = await compiledContract('BridgedToken')
     return callOf(here, { address, abi }, 'burn', [amount])
   })
   await forget(partner, step)
 }
 
-function addressOf(partner: Partner, token: string): string {
-  const address = tokenNamed(partner, token)?.address
-  if (address !== undefined) return address
-  const ready = Object.entries(partner.state.tokens).flatMap(([name, one]) =>
-    one.address ? name : [],
-  )
-  throw new UsageError(
-    token,
-    `complete "bcos-ts relay token" first. The tokens with ${partner.name} are: ${ready.join(', ') || 'none'}`,
-  )
+async function requireBalance(
+  here: RelayChain,
+  address: string,
+  { token, amount }: Transfer,
+): Promise<void> {
+  const balance = await amountOf(await tokenAt(here, address), 'balanceOf', here.account.address)
+  if (balance < amount) throw new UsageError(`${amount} ${token}`, `you have only ${balance}`)
 }
 
 /**

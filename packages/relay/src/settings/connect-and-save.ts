@@ -5,12 +5,8 @@
 import { dirname, relative } from 'node:path'
 import { openChainSettings } from '@bcos-ts/shell'
 import { connectAccounts } from '../connect-accounts.ts'
-import {
-  type ChainToConnect,
-  connectChains,
-  type ConnectedChain,
-  type TrustOptions,
-} from '../connect.ts'
+import { type ChainToConnect, connectChains, type ConnectedChain } from '../connect.ts'
+import type { TrustOptions } from '../end-steps.ts'
 import { ReadOnlyChainError } from '../errors.ts'
 import { connectToEthereum } from '../ethereum/connect-to-ethereum.ts'
 import {

@@ -98,22 +98,35 @@ export function accountOfSuccessor(
   }
 }
 
-/** Throws `SDK_UNUSABLE_ACCOUNT` for an account of a closed group that is retired, or has lost its right to write. */
-export async function assertPayable(client: Client, account: string): Promise<void> {
-  const address = addressOf(account)
+/** The rights that a closed group stores for an account that may not write there. `undefined` for all others. */
+async function rightsIfRefused(client: Client, address: string): Promise<string | undefined> {
   const read = async (name: string, of?: string): Promise<string | undefined> =>
     (await readIfPresent(client, [GROUP_MEMBERS_ADDRESS, name, of], ['string']))?.[0]
   const group = decodeClosedGroup((await read('describe')) ?? '')
-  if (group === undefined) return
+  if (group === undefined) return undefined
   const origin = bareHex(address)
   const rights = (await read('rightsOf', address)) ?? ''
   const config = (key: string) => (key === rightsKey(origin) ? rights : undefined)
-  if (refusalOfSender(group, { origin, to: undefined }, config) === undefined) return
+  return refusalOfSender(group, { origin, to: undefined }, config) === undefined
+    ? undefined
+    : rights
+}
+
+/** Whether the group is closed, and does not let this account write. */
+export async function isUnregistered(client: Client, account: string): Promise<boolean> {
+  return (await rightsIfRefused(client, addressOf(account))) !== undefined
+}
+
+/** Throws `SDK_UNUSABLE_ACCOUNT` for an account of a closed group that is retired, or has lost its right to write. */
+export async function assertPayable(client: Client, account: string): Promise<void> {
+  const address = addressOf(account)
+  const rights = await rightsIfRefused(client, address)
+  if (rights === undefined) return
   const [acting = address] =
     (await readIfPresent(client, [SUCCESSORS_ADDRESS, 'actingAccount', address], ['address'])) ?? []
   if (acting !== address) throw new UnusableAccountError(address, true, named(acting))
   // An account that was never registered may still be. A contract needs no registration.
-  if (rights !== '' && !(await isContract(client, origin)))
+  if (rights !== '' && !(await isContract(client, bareHex(address))))
     throw new UnusableAccountError(address, false)
 }
 

@@ -2,7 +2,7 @@ import { connectAgent } from '@bcos-ts/provision/organisation'
 import type { Command } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
-import { assertNewAgent } from './warnings.ts'
+import { assertNewAgent, warnOfOnlySealer } from './warnings.ts'
 
 /** The command that lets a further machine add capacity. */
 export function addAssign(
@@ -22,17 +22,27 @@ export function addAssign(
       '--small-group',
       'also if the group has fewer than four sealers, and so ends with the loss of that node',
     )
+    .option(
+      '--stop-channels',
+      'also if that moves its only sealer, and so stops its channels to other chains',
+    )
     .option(...FOLDER_OPTION)
     .action(
       async (
         name: string,
         node: string,
-        flags: FolderFlag & { readonly force?: boolean; readonly smallGroup?: boolean },
+        flags: FolderFlag &
+          Partial<Readonly<Record<'force' | 'smallGroup' | 'stopChannels', boolean>>>,
       ) => {
         const { assignGroup } = await import('@bcos-ts/provision/internal')
+        const { hasChannel } = await import('@bcos-ts/relay/internal/partners')
         await assertNewAgent(connectAgent(flags.folder), { hasMemberKinds: true })
         const onProgress = (text: string): void => terminal.status(text)
-        const done = await assignGroup({ ...flags, group: name, node }, { clock, onProgress })
+        const { groups } = await connectAgent(flags.folder).view()
+        const done = await assignGroup(
+          { ...flags, group: name, node },
+          { clock, onProgress, hasChannel },
+        )
         terminal.clearStatus()
         terminal.print(
           node.toLowerCase() === 'all'
@@ -43,6 +53,8 @@ export function addAssign(
           terminal.say(
             `Warning: ${done.name} has at most two sealers, so after a change of its nodes, evidence of later blocks needs a later anchor.`,
           )
+        const before = groups.filter(({ number }) => number === done.number)
+        warnOfOnlySealer(terminal, before, ({ nodeId }) => nodeId !== done.assignedNode)
       },
     )
 }

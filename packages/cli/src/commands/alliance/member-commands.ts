@@ -10,7 +10,7 @@ import { askYesNo, isTty } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { APPROVE_HELP } from './approve-help.ts'
 import { printMembers, printTrouble } from './print-view.ts'
-import { warnOfAssets, warnOfFewSealers } from './warnings.ts'
+import { warnOfAssets, warnOfFewSealers, warnOfOnlySealer } from './warnings.ts'
 
 export interface FolderFlag {
   readonly folder: string
@@ -108,7 +108,7 @@ function addRevocation({ alliance, terminal }: AllianceParts): void {
     .option(...FOLDER_OPTION)
     .action(async (node: string, { folder }: FolderFlag) => {
       const control = connectAgent(folder)
-      const before = (await control.view()).members
+      const { members: before, groups } = await control.view()
       const isIt = ({ name, nodeId }: MemberView): boolean =>
         name.toLowerCase() === node.toLowerCase() || nodeId === node.toLowerCase()
       const { name = node, id, isSelf } = before.find(isIt) ?? {}
@@ -125,6 +125,8 @@ function addRevocation({ alliance, terminal }: AllianceParts): void {
           ? `The certificate is revoked. All nodes refuse it within a minute. The node of ${name} restarts with a new one.`
           : `${revocationVotes.length} of ${removalVotesNeeded} members want to revoke the certificate of ${name}.`,
       )
+      const revoked = before.find(isIt)?.nodeId ?? node.toLowerCase()
+      warnOfOnlySealer(terminal, groups, ({ nodeId }) => nodeId === revoked)
     })
 }
 

@@ -5,6 +5,7 @@ import { Argument } from 'commander'
 import { MAIN_FILE } from '../../main-file.ts'
 import { NODE_KEY_OPTION } from './key-options.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+import { warnOfOnlySealer } from './warnings.ts'
 
 const HAND_OVER_MS = 120_000
 
@@ -36,6 +37,9 @@ export function addRecovery({ alliance, terminal, clock }: AllianceParts): void 
           ? 'The node has a new key and its roles. The old key is revoked.'
           : `The node runs again, but with its old key: ${obstacle}.`,
       )
+      if (obstacle !== undefined) return
+      const { groups, self } = await connectAgent(request.folder).view()
+      warnOfOnlySealer(terminal, groups, ({ name, isFurther }) => name === self && !isFurther)
     })
   alliance
     .command('hand-over')

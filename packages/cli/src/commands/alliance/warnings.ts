@@ -40,6 +40,21 @@ export function warnOfFewSealers(
   )
 }
 
+/** For the groups whose only sealer gets another key or node. */
+export function warnOfOnlySealer(
+  terminal: Terminal,
+  groups: readonly GroupView[],
+  isReplaced: (sealer: NonNullable<GroupView['chain']>['nodes'][number]) => boolean,
+): void {
+  for (const { name, chain } of groups) {
+    const [only, other] = chain?.nodes.filter(({ role }) => role === 'sealer') ?? []
+    if (only === undefined || other !== undefined || !isReplaced(only)) continue
+    terminal.say(
+      `Warning: this replaces the only sealer of ${name}. If that group has channels to other chains, they stop; see: bcos-ts explain RELAY_CLIENT_STOPPED`,
+    )
+  }
+}
+
 /** The assets of an account that has no owner are lost with its key. */
 export function warnOfUnowned(terminal: Terminal, accounts: readonly AccountView[]): void {
   for (const { group, account } of accounts.filter(({ owner }) => owner === 'other'))

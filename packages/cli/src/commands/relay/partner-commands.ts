@@ -166,7 +166,7 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
   await runWithMember(terminal, member)
   terminal.clearStatus()
   // A partner that has ended the link needs this line before it answers again.
-  await requireWorking(partner, ['away'])
+  await requireWorking(partner, ['unreachable'])
   terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
   return EXIT_OK
 }
@@ -244,10 +244,15 @@ function addSend(context: RelayContext): void {
     name: string,
     units: string,
     token: string,
-    flags: PartnerFlags & { readonly to?: string },
+    flags: PartnerFlags & { readonly to?: string; readonly unregistered?: true },
   ): Promise<number> => {
     const to = flags.to === undefined ? undefined : addressOf(flags.to)
-    const transfer = { token, amount: unitsOf('the amount', units), to }
+    const transfer = {
+      token,
+      amount: unitsOf('the amount', units),
+      to,
+      mayBeUnregistered: flags.unregistered,
+    }
     const what = `${units} ${token} to ${to === undefined ? name : `0x${to} at ${name}`}`
     const waiting = waitOptionsOf(context, flags)
     let exitCode = EXIT_OK
@@ -274,6 +279,7 @@ function addSend(context: RelayContext): void {
     .argument('<amount>', 'whole units')
     .argument('<token>', 'its name')
     .option('--to <address>', "another account of the partner's group")
+    .option('--unregistered', 'also if a closed group has not registered that address')
     .action(action(send))
 }
 
@@ -284,23 +290,29 @@ function addBalance({ relay, terminal }: RelayContext): void {
     .option(...FOLDER_OPTION)
     .action(async ({ folder }: { readonly folder: string }) => {
       const member = memberIn(folder)
-      const [rows, open]: [string[][], string[]] = [[], []]
+      const [rows, notes]: [string[][], string[]] = [[], []]
       for (const name of partnerNames(member.folder)) {
         await Partner.followNode(member, name)
         const partner = await Partner.read(member, name)
-        for (const { token, own, inGroup, supply, isIssuer } of await balancesOf(partner))
+        for (const { token, own, inGroup, supply, isIssuer } of await balancesOf(partner)) {
+          const issued = `${supply} by ${isIssuer ? member.name : name}`
           rows.push([
             name,
-            `${own} ${token}`,
-            String(inGroup),
-            `${supply} by ${isIssuer ? member.name : name}`,
+            own === undefined ? `${token}: lost` : `${own} ${token}`,
+            String(inGroup ?? '-'),
+            issued,
           ])
-        open.push(...openTransfersOf(partner).map((one) => `${one} at ${name}`))
+          if (own === undefined)
+            notes.push(
+              `Lost: your node does not have ${token}. Unless it is only behind, "bcos-ts relay repair ${name}" forgets that token.`,
+            )
+        }
+        for (const one of openTransfersOf(partner))
+          notes.push(`Not finished: ${one} at ${name}. Repeat its "relay send" to see the outcome.`)
       }
       const head = ['partner', 'you have', 'in your group', 'issued']
       terminal.print(rows.length === 0 ? 'You share no token.' : tableOf(terminal, head, rows))
-      for (const one of open)
-        terminal.print(`Not finished: ${one}. Repeat its "relay send" to see the outcome.`)
+      for (const note of notes) terminal.print(note)
     })
 }
 

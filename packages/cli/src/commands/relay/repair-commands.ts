@@ -1,16 +1,25 @@
 /**
- * The commands with which two partners go on after a restore or an expiry.
+ * The commands that end a stopped channel with the right supply. `reconcile` lists the decisions for guardians, and `repair` takes those
+ * of one partner.
  * @module
  */
+import { ChannelControl, type Decision, reconcileChannel, type Supply } from '@bcos-ts/relay'
 import {
   burnSurplus,
   type Partner,
   repairChannel,
   suppliesOf,
-  type TokenSupply,
+  surplusOf,
 } from '@bcos-ts/relay/internal/partners'
-import { EXIT_FAILURE, EXIT_OK } from '@bcos-ts/shell'
-import type { RelayContext } from './arguments.ts'
+import { guardianIn, relayChainsIn } from '@bcos-ts/relay/settings'
+import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import {
+  channelNameOf,
+  FILE_OPTION,
+  type FileFlag,
+  messageNameOf,
+  type RelayContext,
+} from './arguments.ts'
 import { runWithMember } from './member.ts'
 import {
   commandOf,
@@ -26,17 +35,24 @@ export function addRepairCommands(context: RelayContext): void {
   commandOf(
     context,
     'repair',
-    'replace a channel after a restore or an expiry; the partner types the same',
+    'replace a channel that has stopped or expired; the partner types the same',
   ).action(
     action((name: string, flags: PartnerFlags) =>
       withPartner(name, flags, async (partner) => {
-        const { waitsFor, findings } = await repairChannel(partner, waitOptionsOf(context, flags))
+        const { waitsFor, keepsChannel, findings } = await repairChannel(
+          partner,
+          waitOptionsOf(context, flags),
+        )
         terminal.clearStatus()
         for (const line of findings) terminal.print(line)
         // The relay learns which channels to watch when it starts.
         await runWithMember(terminal, partner.member)
         if (waitsFor !== undefined) return unfinished(context, waitsFor)
-        terminal.print(`The new channel to ${name} is open.`)
+        terminal.print(
+          keepsChannel
+            ? `The channel to ${name} needs no repair.`
+            : `The new channel to ${name} is open.`,
+        )
         return (await printSupplies(context, partner)) ? EXIT_OK : EXIT_FAILURE
       }),
     ),
@@ -55,16 +71,76 @@ export function addRepairCommands(context: RelayContext): void {
 
 /** Resolves with whether no token needs a decision of people. */
 async function printSupplies({ terminal }: RelayContext, partner: Partner): Promise<boolean> {
-  const supplies = await suppliesOf(partner)
-  for (const one of supplies) terminal.print(describe(one, partner.name))
-  return supplies.every(({ total, surplus }) => total !== undefined && surplus === 0n)
+  const { supplies, lost } = await suppliesOf(partner)
+  for (const one of supplies) {
+    const advice = (surplus: bigint) =>
+      `The partner whose chain has lost transfers destroys the surplus; you would type "bcos-ts relay burn ${partner.name} ${surplus} ${one.token}".`
+    terminal.print(describeSupply(one, advice))
+  }
+  for (const token of lost)
+    terminal.print(`${token}: a chain has lost its contract. Create another token.`)
+  return lost.length === 0 && supplies.every((one) => surplusOf(one) === 0n)
 }
 
-function describe({ token, issued, total, surplus }: TokenSupply, partner: string): string {
-  if (total === undefined) return `${token}: a chain has lost its contract. Create another token.`
+export function addReconcileCommands({ relay, terminal, action }: RelayContext): void {
+  relay
+    .command('reconcile')
+    .description('compare both ends of a closed channel, and list what is left to do')
+    .argument('<channel>', 'chain and channel, such as bank/0')
+    .option('--from <number>', 'leave out earlier messages', '0')
+    .option(...FILE_OPTION)
+    .action(
+      action(async (end: string, { file, from }: FileFlag & { readonly from: string }) => {
+        const [name, first] = [channelNameOf(end), wholeNumber('--from', from, { min: 0 })]
+        const found = await reconcileChannel(await relayChainsIn(file), name, first)
+        const { differences, decisions, supplies } = found
+        for (const line of [
+          ...differences,
+          ...supplies.map((one) => `Token ${describeSupply(one, (surplus) => `Burn ${surplus}.`)}`),
+        ])
+          terminal.print(line)
+        if (decisions.length > 0) {
+          terminal.print('Let the guardians run these commands, and then run this one again:')
+          for (const line of decisions.flatMap(commandsOf))
+            terminal.print(`  bcos-ts relay ${line}`)
+          return EXIT_FAILURE
+        }
+        terminal.print('No decision is left.')
+        const isRight = supplies.every(({ total, issued = total }) => total === issued)
+        return isRight ? EXIT_OK : EXIT_FAILURE
+      }),
+    )
+  relay
+    .command('revoke')
+    .description('vote to take back the answer to a message that the other chain has lost')
+    .argument('<message>', 'chain, channel and number, such as bank/0/17')
+    .option('--cancel', 'vote to keep the answer after all')
+    .option('--key <file>', 'key (PEM) of a guardian (default: account in the settings)')
+    .option(...FILE_OPTION)
+    .action(async (message: string, flags: FileFlag & { key?: string; cancel?: true }) => {
+      const { chain, channel, sequence } = messageNameOf(message)
+      const control = new ChannelControl(await guardianIn(flags.file, chain, flags.key), channel)
+      const next = flags.cancel ? '' : ` After a day, run: bcos-ts relay settle ${message}`
+      terminal.print(
+        (await control.revokeAnswer(sequence, flags.cancel !== true))
+          ? `Decided.${next}`
+          : 'The vote is counted. More than half of the guardians must run the same command.',
+      )
+    })
+}
+
+function commandsOf({ chain, channel, sequence, action }: Decision): readonly string[] {
+  const message = `${chain}/${channel}/${sequence}`
+  if (action === 'revoke' || action === 'settle') return [`${action} ${message}`]
+  return [`answer ${message} ${action}`, `settle ${message}`]
+}
+
+function describeSupply(supply: Supply, adviceOn: (surplus: bigint) => string): string {
+  const { token, total, issued } = supply
   const start = `${token}: ${total} exist`
+  if (issued === undefined) return `${start}. Compare that with what was issued.`
   if (total === issued) return `${start}, as issued.`
-  return surplus === 0n
-    ? `${start}, and ${issued} were issued. The rest is under way, burnt or lost.`
-    : `${start}, and ${issued} were issued. The partner whose chain has lost transfers destroys the surplus; you would type "bcos-ts relay burn ${partner} ${surplus} ${token}".`
+  const rest =
+    total > issued ? adviceOn(surplusOf(supply)) : 'The rest is under way, burnt or lost.'
+  return `${start}, and ${issued} were issued. ${rest}`
 }
