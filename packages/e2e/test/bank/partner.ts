@@ -273,7 +273,7 @@ export class Partner {
     const second = await this.#network.startStandby(1, keys)
     const { time, report } = this.#init
     await until(time, 'the second node is connected', async () =>
-      (await partner.client.getNodeIDList()).includes(id),
+      (await partner.client.node.getNodeIDList()).includes(id),
     )
     await consensus.addObserver(id)
     const height = await partner.client.getBlockNumber()
