@@ -18,6 +18,7 @@ const WARNINGS: ReadonlySet<string> = new Set([
   'RELAY_CHAIN_AWAY',
   'RELAY_CLIENT_EXPIRES',
   'RELAY_END_PAUSED',
+  'RELAY_END_ALONE',
 ])
 
 /** A chain that only receives. */
@@ -74,7 +75,7 @@ async function checkVersion(chain: Chain): Promise<readonly Finding[]> {
   )
 }
 
-/** Another chain that is away, or a channel that a stranger has opened, is no fault of this node, so it is only a warning. */
+/** Another chain that is away, a decision of guardians, or a channel that a stranger has opened is no fault of this node, so it is only a warning. */
 function findingOf(
   { message, code, details }: RelayError,
   chains: readonly RelayChainSetting[],
