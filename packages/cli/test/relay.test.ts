@@ -55,7 +55,7 @@ it('connects two chains, writes the settings, and explains messages', async () =
   expect((await run('settle', 'shop/0/0')).err).toMatch(/RELAY_NOT_REPAIRABLE/)
   expect(await bcosTs(['doctor', folder])).toMatchObject({
     exitCode: 0,
-    out: expect.stringContaining('Nothing is wrong'),
+    out: expect.stringContaining('the other end of bank/0 is closed'),
   })
 
   const other = createServer().listen(0, '127.0.0.1')
