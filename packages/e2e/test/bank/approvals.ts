@@ -41,8 +41,9 @@ export class ApprovalSteps {
   readonly #group: string
   readonly #requests: Request[] = []
   readonly #ids = new Map<Request, string>()
-  /** The clock of this service begins at midnight, so that only the step `nextDay` ends a day. */
+  /** The clock of this service begins at midnight, so that no day ends within a step. */
   #clockShiftMs: number
+  #midnightMs: number
   #hasRule = false
 
   constructor(parts: ServiceParts) {
@@ -51,6 +52,7 @@ export class ApprovalSteps {
     this.#parts = parts
     this.#group = String(group.id)
     this.#clockShiftMs = -(time.nowMs() % DAY_MS)
+    this.#midnightMs = time.nowMs() - (time.nowMs() % DAY_MS)
     this.#time = {
       nowMs: () => time.nowMs() + this.#clockShiftMs,
       after: (delayMs, run) => time.after(delayMs, run),
@@ -69,8 +71,7 @@ export class ApprovalSteps {
   /** Resolves with what has happened, for the counts. */
   async take(step: ApprovalAction): Promise<string> {
     if (step.act === 'nextDay') {
-      this.#clockShiftMs += DAY_MS
-      this.#model.nextDay()
+      this.#beginNextDay()
       return 'next day'
     }
     await this.#prepare()
@@ -102,10 +103,19 @@ export class ApprovalSteps {
     return this.#service.stop()
   }
 
+  #beginNextDay(): void {
+    const nowMs = this.#time.nowMs()
+    this.#midnightMs = nowMs - (nowMs % DAY_MS) + DAY_MS
+    this.#clockShiftMs += this.#midnightMs - nowMs
+    this.#model.nextDay()
+  }
+
   /** The model must know each outcome, so the leader is honest, and the service can find every earlier payment. */
   async #prepare(): Promise<void> {
     const { books, network, time } = this.#parts
     const { id, client } = books.group
+    // The repair of a channel lets whole days pass.
+    if (this.#time.nowMs() - this.#midnightMs > DAY_MS / 2) this.#beginNextDay()
     network.leaders[id].cheat = undefined
     await until(
       time,
