@@ -22,6 +22,13 @@ export async function chainInvoices(members: Members) {
   const send = ({ own, account }: typeof seller, signature: string, values: unknown[]) =>
     own.contract(account, book).write({ signature, values: Object(values) })
 
+  const move = (from: typeof seller, to: typeof seller, receivable: number) =>
+    send(from, 'transferFrom(address,address,uint256)', [
+      from.account.address,
+      to.account.address,
+      receivable,
+    ])
+
   /** The buyer can read the terms of an unconfirmed invoice, as with its document. */
   async function create(invoiceNumber: string, units: bigint, assetId: string, confirms: boolean) {
     const terms = { invoiceNumber, dueDate: '2027-03-31', units, assetId }
@@ -42,12 +49,8 @@ export async function chainInvoices(members: Members) {
     confirmed: (number: string, units: bigint, asset: string) => create(number, units, asset, true),
     unconfirmed: (number: string, units: bigint, asset: string) =>
       create(number, units, asset, false),
-    sell: (receivable: number) =>
-      send(seller, 'transferFrom(address,address,uint256)', [
-        seller.account.address,
-        bank.account.address,
-        receivable,
-      ]),
+    sell: (receivable: number) => move(seller, bank, receivable),
+    sellBack: (receivable: number) => move(bank, seller, receivable),
     close: () => Promise.all([seller, buyer, bank].map(({ connection }) => connection.close())),
   }
 }

@@ -252,6 +252,11 @@ describe('the record', () => {
       write(buyer, 'makeOffer', { ...rest, amount: String(invoice.amount - 599) }),
     ).rejects.toThrow('--overpay')
     await write(buyer, 'makeOffer', { ...rest, amount: String(invoice.amount - 600) })
+    const whole = await invoiceThatIs('absent').then((one) => ({ ...one, asset: 'cny' }))
+    await arrive(whole)
+    const { receivable } = whole
+    await write(buyer, 'makeOffer', { ...rest, receivable, amount: '900' })
+    await expect(write(buyer, 'repayReceivable', { receivable })).rejects.toThrow('--in-full')
     await expect(payByField(invoice, { amount: '1' })).rejects.toThrow('more than the open 0 cny')
   })
 
@@ -273,6 +278,47 @@ describe('the record', () => {
     expect((await payByField(invoice, { amount: '9', to: 'bank' })).terms.creditor).toBe('seller')
     await write(bank, 'cancelReceivable', { receivable: invoice.receivable })
     expect((await payByField(invoice, { allowsOverpayment: true })).terms.to).toBe('bank')
+  })
+
+  it('stops a payment to a former owner', async () => {
+    const invoice = await invoiceThatIs('sold')
+    await chain.sellBack(invoice.receivable)
+    await shown(invoice)
+    for (const named of [{ invoiceNumber: invoice.number }, { reference: invoice.number }]) {
+      const request = payment(invoice, {
+        to: 'bank',
+        amount: '9',
+        keepsInvoiceOpen: true,
+        ...named,
+      })
+      await expect(write(buyer, 'pay', request)).rejects.toThrow('--overpay')
+    }
+  })
+
+  it('stops a part payment whose number is nearly that of a sold invoice', async () => {
+    const invoice = { ...newInvoice(), number: 'SO-2027-0905' }
+    await arrive(invoice)
+    await chain.sell(invoice.receivable)
+    const stopOf = async (number: string, place: Place) =>
+      (await begin(buyer, { ...invoice, number }, place, 9)).stop
+    for (const number of ['SO20270905', '2027-0905', '905', 'S0-2027-905', 'SO-2027-0905/2'])
+      expect([number, await stopOf(number, 'column')]).toEqual([number, 'similar'])
+    for (const number of ['SO20270905', 'invoice 2027-0905'])
+      expect([number, await stopOf(number, 'reference')]).toEqual([number, 'reference'])
+    const file = upload('to,amount,Payment ID\nseller,9,SO-2027-0905')
+    expect((await buyer.call('checkList', file)).refusals).toHaveLength(1)
+  })
+
+  it.each([
+    ['MU-803, MU-804', 'MU-803'],
+    ['Invoice ZZ-2001', 'ZZ-2001'],
+    ['2102', 'ZY-2102'],
+    ['PO20270907', 'PO-2027-0907'],
+  ])('remembers a prepayment for "%s" when %s arrives', async (typed, number) => {
+    const invoice = { ...newInvoice(), number }
+    await payByField(invoice, { invoiceNumber: typed })
+    await arrive(invoice)
+    await expect(payByField(invoice)).rejects.toThrow('may be paid already')
   })
 
   it('comes back from the chain after the loss of the journal', async () => {

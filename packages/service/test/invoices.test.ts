@@ -468,7 +468,7 @@ describe('a payment that names an open invoice', () => {
         ['to,amount,reference,Description\nseller,100,March,L-41', 'names the open invoice'],
         ['to,amount,Invoice No\nseller,140,L-41', 'more than the open 100 eur'],
         ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', '100 eur to seller in line 2'],
-        ['to,amount,Invoice No\nseller,100,L-14', 'has this amount'],
+        ['to,amount,Invoice No\nseller,100,L-14', 'resembles one for'],
       ] as const)
         expect((await check(list)).refusals).toMatchObject([
           { message: expect.stringContaining(cause) },

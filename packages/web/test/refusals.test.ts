@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { serviceErrorGuide } from '../../service/src/error-guide.ts'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { listCauseText } from '../src/app/parts/lists/causes.ts'
-import { type Language, translatorOf } from '../src/app/state/language.ts'
+import { type Language, translatorOf } from '../src/app/state/translator.ts'
 import { zh as businessZh } from '../src/app/texts/business-zh.ts'
 import { en as businessEn } from '../src/app/texts/business.ts'
 import { codeText } from '../src/app/texts/code-causes.ts'
@@ -51,7 +51,7 @@ const wordsIn = (language: Language): Parameters<typeof causeText>[0] => ({
   language,
   b: translatorOf(TEXTS[language], language),
   money: ({ amount = '' }) => amount,
-  exactParty: (name = '') => name,
+  exactParty: (name) => name,
   list: (items) => items.join(),
 })
 

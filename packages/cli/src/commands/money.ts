@@ -107,6 +107,11 @@ export function addBalance({ program, action, ...parts }: CommandContext): void 
     )
 }
 
+function oneInvoice(number: string, earlier: string | undefined): string {
+  if (earlier === undefined) return number
+  throw new UsageError('--invoice', 'a payment names one invoice; pay each by itself, or in a list')
+}
+
 export function addPay({ program, action, ...parts }: CommandContext): void {
   type Given = string | undefined
   paying(program.command('pay'))
@@ -117,6 +122,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .option(
       '--invoice <number>',
       'the invoice of the receiver that this pays, to its present owner',
+      oneInvoice,
     )
     .option('--keep-invoice-open', 'pay although it resembles a payment for an invoice')
     .option('--overpay', 'pay even if an invoice then gets more than its open amount')

@@ -57,7 +57,11 @@ interface ActionStore {
     index(payment: StoredPayment): void
     paymentsNaming(creditor: string, folded: string): readonly StoredPayment[]
     paymentsFor(receivable: number): AsyncIterable<StoredPayment>
-    paymentsMentioning(receivers: readonly string[], number: string): AsyncIterable<StoredPayment>
+    paymentsMentioning(
+      receivers: readonly string[],
+      number: string,
+      hasArrived: boolean,
+    ): AsyncIterable<StoredPayment>
     comparedUntilMs(): number
     saveFormerPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
     formerPaymentOf(receivable: number): StoredPayment | undefined

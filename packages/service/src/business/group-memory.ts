@@ -8,7 +8,7 @@ import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
 import type { ChainPosition, IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import type { FreeText, NumberStore } from '../invoices/number-index.ts'
+import type { FreeText, NumberKeys, NumberStore } from '../invoices/number-index.ts'
 import type { ReaderKeys } from './reader-keys.ts'
 
 const ASSET_CONTRACTS_MAX = 10_000
@@ -109,13 +109,15 @@ export interface Debts {
   namedIn(text: FreeText, payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
   /** The same member and amount give the same array. */
   withAmount(receiver: string, amount: string | undefined): readonly Debt[]
+  /** Those whose number ends with the same digits, or has the same digits with other separators. */
+  withDigits(receiver: string, invoiceNumber: string): readonly Debt[]
   ofReceivable(receivable: number): Debt | undefined
 }
 
 /** It is empty for a claim that is no debt with terms. */
 export interface DebtReading {
   readonly debt?: Debt
-  readonly folded?: string
+  readonly keys?: NumberKeys
   /** The terms are unreadable, for example because the document is on its way. */
   readonly missing?: { readonly sinceMs: number; readonly nextMs: number }
 }
@@ -186,10 +188,15 @@ export class InvoiceMemory {
   readonly debts: Cache<Debts>
   /** They spare a read of the chain when a payment to another member has their number. */
   readonly endedDebts: LruMap<number, Debt> = new LruMap(TERMS_MAX)
+  /** By member: the receivables that it has passed on up to a block. */
+  readonly sales: LruMap<string, { readonly block: number; readonly receivables: Set<number> }> =
+    new LruMap(TERMS_MAX)
+  readonly salesUpdates: Cache<ReadonlySet<number>>
   /** Terms never change, and opening them takes milliseconds. */
   readonly terms: LruMap<string, OpenedTerms> = new LruMap(TERMS_MAX)
 
   constructor(clock: Clock) {
     this.debts = new Cache(clock, DEBTS_VALID_MS)
+    this.salesUpdates = new Cache(clock, DEBTS_VALID_MS)
   }
 }

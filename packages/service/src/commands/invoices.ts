@@ -88,11 +88,17 @@ function today({ clock }: Desk): string {
   return new Date(nowMs - 60_000 * new Date(nowMs).getTimezoneOffset()).toISOString().slice(0, 10)
 }
 
+/** The open amount leaves out the payments that have the number only in their reference. */
+export const mentionsText = ({ mentionedAmount = '', asset }: Receivable): string =>
+  /[1-9]/.test(mentionedAmount)
+    ? `, of which references may have paid ${moneyText(mentionedAmount, asset)}`
+    : ''
+
 function termsCell(one: Receivable): string {
   if (one.amount === undefined) return one.hasTerms === true ? 'hidden' : ''
   const isPartlyPaid = isOpen(one) && (one.openAmount ?? one.amount) !== one.amount
   const open = isPartlyPaid ? `, ${moneyText(one.openAmount, one.asset)} open` : ''
-  return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}${open}, due on ${one.dueDate}`
+  return `no. ${one.invoiceNumber}, ${moneyText(one.amount, one.asset)}${open}${isOpen(one) ? mentionsText(one) : ''}, due on ${one.dueDate}`
 }
 
 export async function printInvoices(

@@ -8,7 +8,7 @@ import { moneyText } from '../business/amounts.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { partyName, safe } from '../text.ts'
 import { type Desk, sayIssuers, signerOf } from './desk.ts'
-import { owedIn, receivableOf, repaidText, repayQuestion, typed } from './invoices.ts'
+import { mentionsText, owedIn, receivableOf, repaidText, repayQuestion, typed } from './invoices.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
@@ -58,10 +58,13 @@ async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
       ? keptInvoices.map((one) => ` The payment does not end invoice ${one}.`).join('')
       : ` The ${name} has not arrived, so this counts as its prepayment.`
   // The payment has happened, so the open amount is not worth a failure.
-  const { openAmount, asset, state } = (await receivableOf(desk, receivable).catch(() => {})) ?? {}
-  if (openAmount === undefined || (state !== 'confirmed' && state !== 'unconfirmed')) return ''
-  return /[1-9]/.test(openAmount)
-    ? ` Of ${name}, ${moneyText(openAmount, asset)} stay open.`
+  const invoice = await receivableOf(desk, receivable).catch(() => {})
+  if (invoice?.state !== 'confirmed' && invoice?.state !== 'unconfirmed') return ''
+  const { openAmount = '', waitingAmount = '', asset } = invoice
+  if (/[1-9]/.test(openAmount))
+    return ` Of ${name}, ${moneyText(openAmount, asset)} stay open${mentionsText(invoice)}.`
+  return /[1-9]/.test(waitingAmount)
+    ? ` The rest of ${name} is on its way.`
     : ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
 }
 

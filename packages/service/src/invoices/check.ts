@@ -130,7 +130,10 @@ async function checkPrepayment(
   const [payments, mentions] = [record.payments.filter(isEqual), record.mentions.filter(isEqual)]
   if (payments.length + mentions.length > 0 && /\d/.test(record.invoiceNumber))
     stop('repeated', { ...record, payments, mentions }, 'keepsInvoiceOpen')
-  const likely = (await ownDebts(scope)).withAmount(record.creditor, payment.amount).at(-1)
+  const { creditor, invoiceNumber } = record
+  const open = await ownDebts(scope)
+  const likely =
+    open.withDigits(creditor, invoiceNumber)[0] ?? open.withAmount(creditor, payment.amount).at(-1)
   if (likely !== undefined) stop('similar', await recordOf(scope, likely), 'keepsInvoiceOpen')
 }
 
@@ -148,7 +151,7 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
     const isSecond = invoice.ending === undefined ? isSold : invoice.amount === amount
     if (isSecond || keepsInvoiceOpen !== true)
       stop(
-        'reference',
+        namedNumberOf(payment) === undefined ? 'reference' : 'similar',
         await recordOf(scope, invoice),
         isSecond ? 'allowsOverpayment' : 'keepsInvoiceOpen',
       )
@@ -187,9 +190,12 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
   const invoice = await findDebt(scope, ending.receivable ?? 0)
   if (invoice === undefined || invoice.ending !== undefined) return
   const record = await recordOf(scope, invoice)
-  if (!exceeds(record, invoice, isRest ? unitsFor(invoice, ending) : invoice.units)) return
+  // The owner may still accept a smaller rest.
+  const offers = isRest ? [] : record.endings.filter(({ kind }) => kind === 'makeOffer')
+  const units = isRest ? unitsFor(invoice, ending) : invoice.units
+  if (offers.length === 0 && !exceeds(record, invoice, units)) return
   if (isRest) stop('overpaid', { ...record, endings: [] }, 'allowsOverpayment')
-  stop('paidBefore', { ...record, endings: [] }, 'paysInFull')
+  stop('paidBefore', { ...record, endings: offers }, 'paysInFull')
 }
 
 /** The creditor could sell a confirmed invoice, and the member would owe the buyer. A deposit does not stop the confirmation. */

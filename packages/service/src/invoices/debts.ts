@@ -13,14 +13,16 @@ import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'
 import { unlessOutage } from '../errors.ts'
 import { type Claim, findClaim } from './claims.ts'
+import { receivablesSoldBy } from './former-owners.ts'
 import {
   addNumber,
   type FreeText,
+  keysOf,
+  type NumberKeys,
   NumbersInMemory,
   receivablesNamedIn,
   receivablesWith,
 } from './number-index.ts'
-import { foldedNumber } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
 import { knownTerms } from './sealed-terms.ts'
 
@@ -96,16 +98,16 @@ export async function debtsWithNumber(
   receiver: string,
   invoiceNumber: string,
 ): Promise<readonly Debt[]> {
-  return debtsOwedTo(scope, receiver, (numbers) => receivablesWith(numbers, invoiceNumber))
+  return debtsOwedTo(scope, receiver, false, (numbers) => receivablesWith(numbers, invoiceNumber))
 }
 
-/** The same for the invoices that the texts of a payment name. */
+/** The same for the invoices that the texts of a payment name. A text can only stop, so a former owner counts too. */
 export function debtsNamedIn(
   scope: ScopeWithStore,
   texts: readonly FreeText[],
   { to = '', amount }: Pick<Terms, 'to' | 'amount'>,
 ): Promise<readonly Debt[]> {
-  return debtsOwedTo(scope, to, (numbers) =>
+  return debtsOwedTo(scope, to, true, (numbers) =>
     texts.flatMap((text) => receivablesNamedIn(numbers, text, amount)),
   )
 }
@@ -114,6 +116,7 @@ export function debtsNamedIn(
 async function debtsOwedTo(
   scope: ScopeWithStore,
   receiver: string,
+  countsFormerOwner: boolean,
   search: (numbers: Debts['numbers']) => readonly number[],
 ): Promise<readonly Debt[]> {
   const open = await ownDebts(scope)
@@ -121,37 +124,51 @@ async function debtsOwedTo(
   const receivables = new Set([...search(open.numbers), ...search(scope.store.invoices)])
   if (receivables.size === 0) return []
   const memberOf = await membersOf(scope)
-  const isOwed = (debt: Debt): boolean => membersOwed(debt, memberOf).includes(memberOf(receiver))
+  const member = memberOf(receiver)
+  const isOwed = async (debt: Debt): Promise<boolean> =>
+    membersOwed(debt, memberOf).includes(member) ||
+    (countsFormerOwner &&
+      debt.isConfirmed &&
+      (await receivablesSoldBy(scope.group, member)).has(debt.number))
   const found: Debt[] = []
   for (const number of receivables) {
     const kept = open.ofReceivable(number) ?? scope.group.invoices.endedDebts.get(number)
-    const debt = kept === undefined || isOwed(kept) ? await findDebt(scope, number) : undefined
+    const debt =
+      kept === undefined || (await isOwed(kept)) ? await findDebt(scope, number) : undefined
     // An invoice that its creditor has withdrawn before its confirmation was never a debt.
     const isWithdrawn = debt?.ending === 'cancelled' && !debt.isConfirmed
-    if (debt !== undefined && isOwed(debt) && !isWithdrawn) found.push(debt)
+    if (debt !== undefined && !isWithdrawn && (await isOwed(debt))) found.push(debt)
   }
   return found
 }
 
+const digitTraitsOf = ({ lastDigits, allDigits }: NumberKeys): string[] =>
+  [...new Set([lastDigits, allDigits])].flatMap((digits) => (digits ? `#${digits}` : []))
+
 class DebtIndex implements Debts {
   readonly numbers = new NumbersInMemory()
-  /** By member and amount. */
-  readonly #byAmount = new Map<string, Debt[]>()
+  /** By member, and by the amount or the digits of the number. */
+  readonly #byTrait = new Map<string, Debt[]>()
   readonly #byReceivable = new Map<number, Debt>()
   readonly #memberOf: MemberOf
 
   constructor(readings: readonly DebtReading[], memberOf: MemberOf) {
     this.#memberOf = memberOf
-    for (const { debt, folded = '' } of readings) {
-      if (debt === undefined) continue
+    for (const { debt, keys } of readings) {
+      if (debt === undefined || keys === undefined) continue
       this.#byReceivable.set(debt.number, debt)
-      addNumber(this.numbers, folded, [debt.number, debt.amount])
-      for (const member of new Set(membersOwed(debt, memberOf))) {
-        const equal = this.#byAmount.get(`${member} ${debt.amount}`) ?? []
-        equal.push(debt)
-        this.#byAmount.set(`${member} ${debt.amount}`, equal)
-      }
+      addNumber(this.numbers, keys, [debt.number, debt.amount])
+      for (const member of new Set(membersOwed(debt, memberOf)))
+        for (const trait of [debt.amount, ...digitTraitsOf(keys)]) {
+          const equal = this.#byTrait.get(`${member} ${trait}`) ?? []
+          equal.push(debt)
+          this.#byTrait.set(`${member} ${trait}`, equal)
+        }
     }
+  }
+
+  withDigits(receiver: string, invoiceNumber: string): readonly Debt[] {
+    return digitTraitsOf(keysOf(invoiceNumber)).flatMap((trait) => this.#with(receiver, trait))
   }
 
   namedIn(text: FreeText, { to = '', amount }: Pick<Terms, 'to' | 'amount'>): readonly Debt[] {
@@ -161,7 +178,11 @@ class DebtIndex implements Debts {
   }
 
   withAmount(receiver: string, amount: string | undefined): readonly Debt[] {
-    return this.#byAmount.get(`${this.#memberOf(receiver)} ${amount}`) ?? NO_DEBTS
+    return this.#with(receiver, amount)
+  }
+
+  #with(receiver: string, trait: string | undefined): readonly Debt[] {
+    return this.#byTrait.get(`${this.#memberOf(receiver)} ${trait}`) ?? NO_DEBTS
   }
 
   ofReceivable(receivable: number): Debt | undefined {
@@ -204,10 +225,10 @@ async function readDebt(
     return { missing: { sinceMs, nextMs: nowMs + Math.min(nowMs - sinceMs, PAUSE_MS_MAX) } }
   }
   if (owed === undefined || owed.ending !== undefined) return {}
-  const [debt, folded] = [await debtOf(scope, number, owed), foldedNumber(owed.invoiceNumber)]
+  const [debt, keys] = [await debtOf(scope, number, owed), keysOf(owed.invoiceNumber)]
   // The console can confirm an invoice too, and leaves no operation that would remember its number.
-  if (debt.isConfirmed) addNumber(scope.store.invoices, folded, [number, debt.amount])
-  return { debt, folded }
+  if (debt.isConfirmed) addNumber(scope.store.invoices, keys, [number, debt.amount])
+  return { debt, keys }
 }
 
 async function debtOf(

@@ -2,7 +2,15 @@
  * Finds invoices by their numbers. This is the only place that decides which invoices a free text names.
  * @module
  */
-import { digitsIn, foldedNumber, isDistinctive, numbersIn, USUAL_DIGITS } from './numbers.ts'
+import {
+  digitsIn,
+  foldedNumber,
+  isDistinctive,
+  joinedDigits,
+  longDigitsIn,
+  numbersIn,
+  USUAL_DIGITS,
+} from './numbers.ts'
 
 export type NumberEntry = readonly [receivable: number, amount: string]
 
@@ -22,12 +30,27 @@ export interface FreeText {
 
 const digitsKey = (digits: string | undefined, amount: string): string => `${digits} ${amount}`
 
-export function addNumber(store: NumberStore, folded: string, entry: NumberEntry): void {
+/** The forms in which texts are compared with the number of an invoice. */
+export interface NumberKeys {
+  readonly folded: string
+  /** Its last digits, unless they can be a day, a month or a year. */
+  readonly lastDigits: string | undefined
+  readonly allDigits: string
+}
+
+export function keysOf(invoiceNumber: string): NumberKeys {
+  const folded = foldedNumber(invoiceNumber)
+  const last = digitsIn(folded).at(-1)
+  const lastDigits = USUAL_DIGITS.test(last ?? '') ? undefined : last
+  return { folded, lastDigits, allDigits: joinedDigits(invoiceNumber) }
+}
+
+export function addNumber(store: NumberStore, keys: NumberKeys, entry: NumberEntry): void {
+  const { folded, lastDigits, allDigits } = keys
   if (folded.length > store.lengthMax) store.lengthMax = folded.length
   store.addEntry(folded, entry)
-  const digits = digitsIn(folded).at(-1)
-  if (digits !== undefined && !USUAL_DIGITS.test(digits))
-    store.addEntry(digitsKey(digits, entry[1]), entry)
+  if (lastDigits !== undefined) store.addEntry(digitsKey(lastDigits, entry[1]), entry)
+  for (const digits of longDigitsIn(allDigits)) store.addEntry(`#${digits}`, entry)
 }
 
 export const receivablesWith = (store: NumberStore, invoiceNumber: string): number[] =>
@@ -49,6 +72,8 @@ export function receivablesNamedIn(
       if (owed === amount || (isWeak ? isDistinctive(folded) : isClear)) named.push(receivable)
   for (const digits of digitsIn(foldedNumber(text)))
     for (const [receivable] of store.entriesAt(digitsKey(digits, amount))) named.push(receivable)
+  for (const digits of longDigitsIn(text))
+    for (const [receivable] of store.entriesAt(`#${digits}`)) named.push(receivable)
   return named
 }
 
@@ -73,6 +98,6 @@ export function matcherOf(
   owedAmount: string,
 ): (text: FreeText, amount: string | undefined) => boolean {
   const store = new NumbersInMemory()
-  addNumber(store, foldedNumber(invoiceNumber), [0, owedAmount])
+  addNumber(store, keysOf(invoiceNumber), [0, owedAmount])
   return (text, amount) => receivablesNamedIn(store, text, amount).length > 0
 }

@@ -39,6 +39,20 @@ export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
 
+/** The digits of a text, without separators and leading zeros. */
+export const joinedDigits = (text: string): string =>
+  text.normalize('NFKC').replaceAll(/\D/g, '').replace(/^0+/, '')
+
+const DATE =
+  /^(?:19|20)\d\d[./-][01]?\d(?:[./-][0-3]?\d)?$|^[0-3]?\d[./-][0-3]?\d[./-](?:19|20)\d\d$/
+
+/** People leave the separators of a long number out, or its letters. So its digits alone name it, unless they are a date. */
+export const longDigitsIn = (text: string): readonly string[] =>
+  (text.normalize('NFKC').match(/\d+(?:[-/._]\d+)*/g) ?? [])
+    .filter((run) => !DATE.test(run))
+    .map(joinedDigits)
+    .filter(({ length }) => length >= 6)
+
 /** A spreadsheet keeps 15 digits of a number. It shows a longer one with an exponent, or with zeros for the lost digits. */
 export const hasLostDigits = (text: string): boolean =>
   /^(?:\d(?:[.,]\d+)?E\+\d+|\d[.,]\d+E\d\d|[1-9]\d{14}0{4,}(?:[.,]0+)?)$/i.test(text)
@@ -58,7 +72,7 @@ export const namingTextsOf = (terms: Terms): readonly string[] =>
 /** A reference that names an invoice has the {@link searchTermOf} its number among these. */
 export function searchTermsIn(reference: string): readonly string[] {
   const folded = [foldedNumber(reference), ...wordsOf(reference).map((word) => word.folded)]
-  return ['', ...folded.flatMap(digitsIn)]
+  return ['', ...folded.flatMap(digitsIn), ...longDigitsIn(reference)]
 }
 
 /** The digits of an invoice number that the fewest other references are likely to have. Empty for a number without digits. */

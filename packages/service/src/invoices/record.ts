@@ -113,7 +113,7 @@ async function* candidatesOf(
   for (const name of new Set([creditor, party]))
     yield* invoices.paymentsNaming(name, foldedNumber(invoiceNumber))
   const receivers = receiversOf(subject, await membersOf(scope))
-  yield* invoices.paymentsMentioning([...receivers, party], invoiceNumber)
+  yield* invoices.paymentsMentioning([...receivers, party], invoiceNumber, invoice !== undefined)
 }
 
 /** The transfers that this member has ordered in other groups, for the creditor in this group. */
@@ -134,6 +134,7 @@ async function* ordersInto(
     for await (const one of other.store.invoices.paymentsMentioning(
       receivers,
       subject.invoiceNumber,
+      true,
     ))
       if (one.terms.transfer?.group === group.number && !(await isReturned(other, one)))
         // The receivables in the terms are those of the other group.

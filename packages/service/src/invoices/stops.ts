@@ -9,7 +9,7 @@ import { hiddenNameIn } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
 import { ServiceError } from '../errors.ts'
 import { isListRow } from '../lists/keys.ts'
-import { type InvoiceRecord, sumsOf } from './record.ts'
+import { type InvoiceRecord, sumsOf, unitsFor } from './record.ts'
 import { restAdvice, termsText } from './terms-text.ts'
 
 const PAYMENTS_SHOWN = 3
@@ -58,10 +58,12 @@ export function stop(
 
 function nameOf(invoice: Debt): string {
   const { number, creditor, owner, ending, isConfirmed } = invoice
-  const isSold = ending === undefined && isConfirmed && owner.name !== creditor.name
-  const sold = isSold ? `, which ${owner.name} owns now` : ''
-  return `invoice ${number} of ${creditor.name}${termsText(invoice)}${sold}`
+  const isSold = ending === undefined && isConfirmed && owner.name !== creditor.name && !owner.isOwn
+  return `invoice ${number} of ${creditor.name}${termsText(invoice)}${isSold ? `, which ${owner.name} owns now` : ''}`
 }
+
+/** For the start of a sentence, where a comma must end the clause on its owner. */
+const subjectOf = (invoice: Debt): string => nameOf(invoice).replace(/ owns now$/, '$&,')
 
 function paymentText(payment: InvoicePayment): string {
   const { terms, state, timeMs, line } = payment
@@ -92,38 +94,39 @@ type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => str
 
 /** A text for a stop with a choice ends with the condition of that choice. */
 const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> = {
-  reference: (invoice) =>
+  reference: (invoice, _, { openAmount }) =>
     invoice.ending === undefined
-      ? `the reference names the open ${nameOf(invoice)}, so nothing was paid. ${repayText(invoice)}. To pay a part of it, give its number with --invoice (invoiceNumber in the API), or in the column "invoice" of a list. If the payment is for something else`
+      ? `the reference names the open ${nameOf(invoice)}, so nothing was paid. ${openAmount === invoice.amount ? `${repayText(invoice)}. To pay a part of it` : 'To pay for it'}, give its number with --invoice (invoiceNumber in the API), or in the column "invoice" of a list. If the payment is for something else`
       : `the reference names ${nameOf(invoice)}, which ${endingText(invoice)}, so nothing was paid. If the payment is for something else`,
   ended: (invoice) =>
     `${endingText(invoice)} ${nameOf(invoice)}, so nothing was paid. To pay for it all the same`,
   overpaid: (invoice, record, { openAmount }) => {
     const hasOthers = record.payments.length + record.endings.length + record.mentions.length > 0
     const cause =
-      record.mentions.length > 0
-        ? `${nameOf(invoice)} may be paid already, in whole or in part`
+      record.mentions.length > 0 ||
+      record.payments.some(({ terms }) => unitsFor(invoice, terms) === 0n)
+        ? `${subjectOf(invoice)} may be paid already, in whole or in part`
         : `the amount is more than the open ${moneyText(openAmount, invoice.asset)} of ${nameOf(invoice)}`
     return `${cause}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
   },
   paidBefore: (invoice, record) => {
     const { number, isConfirmed, assetId } = invoice
-    const paid = `${nameOf(invoice)} may be paid already`
+    const paid = `${subjectOf(invoice)} may be paid already`
     return isConfirmed
       ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restAdvice(number, hiddenNameIn(assetId) !== undefined)}. If all is left`
       : `${paid}, so it was not confirmed: ${paymentsText(record)}. If it is paid, run "bcos-ts invoice reject ${number}". If you owe it all the same`
   },
   unconfirmed: (invoice) =>
-    `${nameOf(invoice)} is not confirmed, so its payment would not end it; run "bcos-ts invoice confirm ${invoice.number}" first`,
+    `${subjectOf(invoice)} is not confirmed, so its payment would not end it; run "bcos-ts invoice confirm ${invoice.number}" first`,
   ownerChanged: (invoice) =>
-    `the payment was meant for a former owner of ${nameOf(invoice)}, so nothing was paid. Request it again, and it goes to the present owner`,
+    `the payment was not meant for the present owner of ${nameOf(invoice)}, so nothing was paid. Request it anew, and it goes to the present owner`,
   arrived: (invoice) =>
-    `${nameOf(invoice)} has arrived since this payment was requested, so nothing was paid. ${repayText(invoice)}`,
+    `${subjectOf(invoice)} has arrived since this payment was requested, so nothing was paid. ${repayText(invoice)}`,
   asset: (invoice) =>
-    `${nameOf(invoice)} is in another asset, so nothing was paid. To pay it all the same`,
+    `${subjectOf(invoice)} is in another asset, so nothing was paid. To pay it all the same`,
   ambiguous: (invoice, { rival }) =>
     `the invoices ${invoice.number} and ${rival?.number} both have the number ${JSON.stringify(invoice.invoiceNumber)}; reject a copy, name the creditor as the receiver, or repay the right one with "bcos-ts invoice repay"`,
   own: (invoice) => `this member owns ${nameOf(invoice)} itself; cancel it instead`,
   similar: (invoice) =>
-    `${invoice.creditor.name} has no invoice with this number, but its open invoice ${JSON.stringify(invoice.invoiceNumber)} has this amount, so nothing was paid. Correct the number. If the payment is for another invoice`,
+    `the receiver has no invoice with exactly this number, but the payment resembles one for ${nameOf(invoice)}${invoice.ending === undefined ? '' : `, which ${endingText(invoice)}`}, so nothing was paid. Name the creditor, and one invoice by its whole number. If the payment is for another invoice`,
 }

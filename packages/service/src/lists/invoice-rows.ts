@@ -12,6 +12,7 @@ import { foldedNumber } from '../invoices/numbers.ts'
 import { choiceText } from '../invoices/stops.ts'
 import { Slices } from '../operations/slices.ts'
 import type { RowOrder } from './batch-store.ts'
+import { isLasting } from './keys.ts'
 import type { Row } from './listed-file.ts'
 
 export type Meaning =
@@ -61,7 +62,9 @@ async function checkRow(
   mayInsist: boolean,
   keepsInvoiceOpen?: true,
 ): Promise<{ readonly meaning: Meaning; readonly terms?: Terms }> {
-  const { request, asset, invoice, remarks } = row
+  const { request, asset, invoice, serial } = row
+  // A short serial number only counts the rows.
+  const remarks = isLasting(serial) ? `${serial} and ${row.remarks}` : row.remarks
   const invoiceNumber = foldedNumber(invoice) === '' ? undefined : invoice
   const given = { ...request, asset: asset.name, invoiceNumber }
   try {

@@ -5,9 +5,11 @@
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { isAddress } from '../business/parties.ts'
-import { addNumber, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
+import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
 import {
   foldedNumber,
+  joinedDigits,
+  longDigitsIn,
   namedNumberOf,
   namingTextsOf,
   searchTermOf,
@@ -92,10 +94,7 @@ export class InvoiceIndex implements NumberStore {
     const isRest = kind === 'makeOffer' && terms.isRepayment === true
     const isOfDebtor = isRest || OF_DEBTOR.has(kind)
     if (isOfDebtor && receivable !== undefined && invoiceNumber !== undefined)
-      addNumber(this, foldedNumber(invoiceNumber), [
-        receivable,
-        terms.owedAmount ?? terms.amount ?? '',
-      ])
+      addNumber(this, keysOf(invoiceNumber), [receivable, terms.owedAmount ?? terms.amount ?? ''])
     if (!isRest && kind !== 'repayReceivable' && !isOwnPayment(operation)) return
     const receivables = [...keptInvoices, receivable ?? []].flat()
     this.#write(receivables.map((one) => [`kept/${this.#group}/${one}/${id}`, id]))
@@ -121,15 +120,25 @@ export class InvoiceIndex implements NumberStore {
     return this.#operationsIn(below(`kept/${this.#group}/${receivable}/`))
   }
 
-  /** The payments to these members whose texts may name this invoice. An address among the receivers stands for all addresses. */
+  /**
+   * The payments to these members whose texts may name this invoice. An address among the receivers stands for all addresses.
+   * Without `hasArrived`, it leaves out the payments that name another invoice in their field, of which a list has thousands.
+   */
   async *paymentsMentioning(
     receivers: readonly string[],
     invoiceNumber: string,
+    hasArrived: boolean,
   ): AsyncGenerator<OperationRecord> {
-    for (const receiver of new Set(receivers.map(receiverKey))) {
-      const prefix = `mention/${this.#group}/${receiver} ${searchTermOf(invoiceNumber)}/`
-      for await (const record of this.#operationsIn({ gt: prefix, lt: prefix + ONLY_OWN_NUMBER }))
-        if (isOwnPayment(record)) yield record
+    const joined = hasArrived ? longDigitsIn(joinedDigits(invoiceNumber)) : []
+    const terms = [searchTermOf(invoiceNumber), ...joined]
+    const places = receivers.flatMap((one) => terms.map((term) => `${receiverKey(one)} ${term}`))
+    for (const place of new Set(places)) {
+      const { gt, lt } = below(`mention/${this.#group}/${place}/`)
+      for await (const one of this.#operationsIn({
+        gt,
+        lt: hasArrived ? lt : gt + ONLY_OWN_NUMBER,
+      }))
+        if (isOwnPayment(one)) yield one
     }
   }
 
@@ -169,7 +178,6 @@ export class InvoiceIndex implements NumberStore {
       if (folded.length > this.lengthMax) this.lengthMax = folded.length
     }
     const texts = namingTextsOf(terms)
-    // Only release 0.4.0 needs such a payment in this index.
     const mark = isNamed && isOneNumber(texts, folded) ? ONLY_OWN_NUMBER : ''
     const prefix = `mention/${this.#group}/${receiverKey(terms.to)}`
     const found = new Set(texts.flatMap((text) => searchTermsIn(text)))

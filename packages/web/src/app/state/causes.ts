@@ -4,7 +4,7 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import type { InvoiceStop } from '@bcos-ts/service/internal'
-import { type Language, translatorOf } from './language.ts'
+import { type Language, translatorOf } from './translator.ts'
 
 /** Why something was not done. Only an answer of the service has a code. */
 export interface Refusal {

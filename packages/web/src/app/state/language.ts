@@ -1,4 +1,3 @@
-import { withoutBidi } from '@bcos-ts/common'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import * as access from '../texts/access.ts'
@@ -12,6 +11,7 @@ import * as overview from '../texts/overview.ts'
 import * as sentences from '../texts/sentences.ts'
 import { zh as sharedZh } from '../texts/zh.ts'
 import { isText, readStored } from './storage.ts'
+import { type Language, type TextValues, translatorOf } from './translator.ts'
 
 const en = {
   ...sharedEn,
@@ -36,32 +36,16 @@ const zh = {
   ...sentences.zh,
 }
 
-export type Language = 'en' | 'zh'
+export { type Language, translatorOf }
 export type TextName = keyof typeof en
 
 /** The text of a name. Words in braces are replaced by values. */
-export type Translate = (
-  name: TextName,
-  values?: Readonly<Record<string, string | number | bigint>>,
-) => string
+export type Translate = (name: TextName, values?: TextValues) => string
 
 const TEXTS: Readonly<Record<Language, Readonly<Record<TextName, string>>>> = { en, zh }
 
 export function translator(language: Language): Translate {
   return translatorOf(TEXTS[language], language)
-}
-
-/** Pages that load on demand bring their own texts. */
-export function translatorOf<TName extends string>(
-  texts: Readonly<Record<TName, string>>,
-  language: Language,
-): (name: TName, values?: Parameters<Translate>[1]) => string {
-  const formats = new Intl.NumberFormat(language)
-  return (name, values = {}) =>
-    texts[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => {
-      const value = values[key]
-      return typeof value === 'string' ? withoutBidi(value) : formats.format(value ?? 0)
-    })
 }
 
 /** The choice of the user, or the language of the browser. */

@@ -1,5 +1,5 @@
 import type { Problem } from '@bcos-ts/service/internal'
-import type { Language } from '../state/language.ts'
+import type { Language } from '../state/translator.ts'
 
 type Text = Readonly<Record<Language, string>>
 

@@ -55,7 +55,7 @@ export const en = {
   stop_reference: 'The text of this payment names invoice {number} of {creditor}.',
   stop_repeated: 'Another payment of this amount already names invoice {number} of {creditor}.',
   stop_similar:
-    '{creditor} has no invoice with this number, but its open invoice {number} has this amount. Check the number.',
+    'The receiver has no invoice with exactly this number, but the payment resembles one for invoice {number} of {creditor}. Check the receiver and the number.',
   stop_unconfirmed:
     'Invoice {number} of {creditor} is not confirmed. First press “Confirm the debt” on the Desk.',
   sum_amount: 'Invoiced: {money}',
@@ -130,7 +130,8 @@ export const zh: typeof en = {
   stop_paidBefore: '{creditor} 的发票 {number} 可能已经支付过。',
   stop_reference: '这笔付款的文字中提到了 {creditor} 的发票 {number}。',
   stop_repeated: '已有一笔相同金额的付款注明了 {creditor} 的发票 {number}。',
-  stop_similar: '{creditor} 没有该号码的发票，但其未结清的发票 {number} 金额与此相同。请核对号码。',
+  stop_similar:
+    '收款方没有号码完全一致的发票，但这笔付款与 {creditor} 的发票 {number} 相似。请核对收款方和号码。',
   stop_unconfirmed: '{creditor} 的发票 {number} 尚未确认。请先在工作台点击“确认债务”。',
   sum_amount: '发票金额 {money}',
   sum_mentionedAmount: '其他付款的备注中提及 {money}',

@@ -5,12 +5,19 @@
 import type { InvoiceStop } from '@bcos-ts/service/internal'
 import { isPositive } from '../../state/amounts.ts'
 import { type Refusal, translatedCause } from '../../state/causes.ts'
+import type { Language, TextValues } from '../../state/translator.ts'
+import type { en as business } from '../../texts/business.ts'
 import { INVOICE_CAUSES } from '../../texts/invoice-causes.ts'
 import { en } from '../../texts/invoices.ts'
 import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
-import type { Words } from './words.ts'
 
-type StopWords = Pick<Words, 'b' | 'money' | 'exactParty' | 'list' | 'language'>
+interface StopWords {
+  readonly language: Language
+  readonly b: (name: keyof typeof en | keyof typeof business, values?: TextValues) => string
+  readonly money: (terms: Pick<InvoiceStop, 'amount' | 'asset'>) => string
+  readonly exactParty: (name: string) => string
+  readonly list: (items: readonly string[]) => string
+}
 
 const CAUSES = [...PAYMENT_CAUSES, ...INVOICE_CAUSES]
 const SUMS = ['amount', 'paidAmount', 'waitingAmount', 'mentionedAmount', 'openAmount'] as const

@@ -3,7 +3,7 @@
  * @module
  */
 import { translatedCause } from '../../state/causes.ts'
-import { type Language, translatorOf } from '../../state/language.ts'
+import { type Language, translatorOf } from '../../state/translator.ts'
 import { LIST_CAUSES } from '../../texts/list-causes.ts'
 import { zh } from '../../texts/lists-zh.ts'
 import { en } from '../../texts/lists.ts'

@@ -1,0 +1,22 @@
+/**
+ * Fills in texts. Tests in Node.js import this module, so it must not bring the types of the browser with it.
+ * @module
+ */
+import { withoutBidi } from '@bcos-ts/common'
+
+export type Language = 'en' | 'zh'
+
+export type TextValues = Readonly<Record<string, string | number | bigint>>
+
+/** Pages that load on demand bring their own texts. */
+export function translatorOf<TName extends string>(
+  texts: Readonly<Record<TName, string>>,
+  language: Language,
+): (name: TName, values?: TextValues) => string {
+  const formats = new Intl.NumberFormat(language)
+  return (name, values = {}) =>
+    texts[name].replaceAll(/\{(\w+)\}/g, (_, key: string) => {
+      const value = values[key]
+      return typeof value === 'string' ? withoutBidi(value) : formats.format(value ?? 0)
+    })
+}
