@@ -228,11 +228,11 @@ const TEXTS = {
     'Transfers above the stock are returned. Issue or pay {asset} to that account in {group}, or lower the limit with "bcos-ts asset link".',
   lostOrder: 'it is stopped, because {otherGroup} has lost the order of the transfer {transfer}',
   lostOrderRemedy:
-    'The receiver has the money in {group}, so do not send it again. Let the payer pay the account transfers in {otherGroup}, without --to-group. Then run "bcos-ts asset link" again.',
+    'The receiver has the money in {group}, so do not send it again. Let the payer pay the account transfers in {otherGroup}, without --to-group. Then run "bcos-ts asset link" again, with --corrected.',
   lostDelivery:
     'it is stopped, because {otherGroup} has lost the delivery of the transfer {transfer}',
   lostDeliveryRemedy:
-    'The payer has paid in {group}. Pay the receiver in {otherGroup} from the account transfers. Then run "bcos-ts asset link" again.',
+    'The payer has paid in {group}. Pay the receiver in {otherGroup} from the account transfers. Then run "bcos-ts asset link" again, with --corrected.',
   spareSealerCheck: 'loss of a sealer',
   noSpareSealer: 'these groups pause whenever one sealer is down or restarts: {groups}',
   noSpareSealerRemedy:

@@ -38,7 +38,9 @@ const logFile = () =>
     JOURNAL,
     readdirSync(JOURNAL).find((name) => name.endsWith('.log'))!,
   )
-const keysIn = (path: string) => Array.from(readLevelFolder(path)!.entries(), ({ key }) => key)
+/** The journal writes the key `stamp` by itself. */
+const keysIn = (path: string) =>
+  Array.from(readLevelFolder(path)!.entries(), ({ key }) => key).filter((key) => key !== 'stamp')
 
 beforeEach(() => member.reset())
 afterAll(() => member.dispose())

@@ -44,6 +44,8 @@ describe.each([true, false])('the money of an open order, public: %s', (isPublic
     const money = { account, asset, amount: '31' }
     await expect(write(bank, 'pay', { ...money, to: 'bank' })).rejects.toThrow(refusal)
     await expect(write(bank, 'redeem', money)).rejects.toThrow(refusal)
+    const list = { group, account, asset, name: 'staff', content: btoa('bank,16\nbank,15') }
+    await expect(bank.call('checkList', list)).rejects.toThrow(refusal)
     const payments = await Promise.allSettled(
       Array.from({ length: 10 }, () => write(bank, 'pay', { ...money, amount: '4', to: 'bank' })),
     )
@@ -131,7 +133,8 @@ describe('an issuer', () => {
         return items.some((one) => one.asset === asset && !one.isOpen)
       })
 
-      await all.linkBoth(asset)
+      await expect(all.linkBoth(asset)).rejects.toThrow(`the transfer ${id}`)
+      await all.linkBoth(asset, true)
       await untilAlarm(kind, asset, false)
       expect(await all.end(await all.order(asset, 5))).toMatchObject({ state: 'delivered' })
     },

@@ -132,9 +132,14 @@ export class TwoGroups {
     return asset
   }
 
-  async linkBoth(asset: string): Promise<void> {
-    await write(this.of.bank, 'linkAsset', { asset, toGroup: SECOND_GROUP, limit: '500' })
-    await this.inSecond('bank', 'linkAsset', { asset, toGroup: GROUP, limit: '500' })
+  async linkBoth(asset: string, isCorrected?: true): Promise<void> {
+    await write(this.of.bank, 'linkAsset', {
+      asset,
+      toGroup: SECOND_GROUP,
+      limit: '500',
+      isCorrected,
+    })
+    await this.inSecond('bank', 'linkAsset', { asset, toGroup: GROUP, limit: '500', isCorrected })
   }
 
   async fund(asset: string, amount: number): Promise<void> {

@@ -16,6 +16,7 @@ const TO_GROUP = ['--to-group <group>', 'name or number of the other group'] as 
 interface LinkFlags extends DeskFlags {
   readonly toGroup: string
   readonly limit: string
+  readonly corrected?: boolean
   readonly issue?: string
 }
 
@@ -35,6 +36,7 @@ export function addLinks({ program, action, ...parts }: CommandContext): void {
     .requiredOption(...TO_GROUP)
     .requiredOption('--limit <amount>', 'what this member delivers on one day, in each direction')
     .option('--issue <amount>', 'also issue this amount to the account transfers, in both groups')
+    .option('--corrected', 'the transfers that have stopped the link are corrected')
     .action(
       action((asset: string, flags: LinkFlags) =>
         atDesk(parts, flags, (all, desk) => all.linkAsset(desk, { ...flags, asset })),

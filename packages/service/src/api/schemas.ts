@@ -230,6 +230,7 @@ export const Terms: z.ZodType<Api.Terms> = named(
         'The receivables that a payment names, and does not end.',
       ),
       paysInFull: z.boolean(),
+      isCorrected: z.boolean(),
       lostUpTo: z.int32(),
       isRepayment: z.boolean(),
       minutes: z.int32(),

@@ -112,6 +112,10 @@ export const TRANSFER_BODIES: {
       asset,
       toGroup,
       limit: amount.describe('What the service delivers on one day, in UTC. 0 closes the link.'),
+      isCorrected: z
+        .boolean()
+        .describe('People have corrected the transfers that have stopped the link.')
+        .optional(),
     }),
   ),
   transfer: named(

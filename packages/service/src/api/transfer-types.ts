@@ -73,7 +73,11 @@ export interface TransferTerms extends Optional<{
 
 /** The requests for links and transfers. */
 export interface TransferRequests {
-  readonly linkAsset: { readonly asset: string; readonly toGroup: string; readonly limit: string }
+  readonly linkAsset: {
+    readonly asset: string
+    readonly toGroup: string
+    readonly limit: string
+  } & Optional<{ isCorrected: boolean }>
   readonly transfer: {
     readonly to: string
     readonly toGroup: string

@@ -314,6 +314,7 @@ export type Terms = Optional<{
   toGroup: string
   /** What a link delivers on one day. */
   limit: string
+  isCorrected: boolean
   transfer: TransferTerms
   list: ListPlace
   /** The batch that two people would allow. */

@@ -23,6 +23,7 @@ const ID = /^0x[0-9a-f]{64}$/
 interface TypedLink extends Omit<TypedMoney, 'amount'> {
   readonly toGroup: string
   readonly limit: string
+  readonly corrected?: boolean | undefined
   readonly issue?: string | undefined
 }
 
@@ -48,13 +49,14 @@ export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
     throw new UsageError('--to-group', `name another group of this member than ${safe(here.name)}`)
   const { amount: limit, asset } = await moneyOf(desk, { ...given, amount: given.limit })
   const { issue } = given
+  const link = { limit, ...(given.corrected === true && { isCorrected: true }) }
   const issued = issue && (await moneyOf(desk, { ...given, amount: issue })).amount
   const to = `${member}/${LINK_ACCOUNT}`
   return perform(desk, ['linkAsset', asset, there.number, limit, issued], async (step) => {
-    const { terms } = await step('linkAsset', { asset, toGroup: String(there.number), limit })
+    const { terms } = await step('linkAsset', { asset, toGroup: String(there.number), ...link })
     const otherAsset = terms.transfer?.otherAsset ?? ''
     const inOther = { group: String(there.number) }
-    await step('linkAsset', { asset: otherAsset, toGroup: desk.group, limit }, inOther)
+    await step('linkAsset', { asset: otherAsset, toGroup: desk.group, ...link }, inOther)
     const linked = `Linked ${terms.asset} in ${here.name} and ${there.name}, for up to ${moneyText(terms.limit, terms.asset)} a day in each direction.`
     if (!issued)
       return `${linked} Transfers are paid from the account ${to}, and returned while that has too little.`

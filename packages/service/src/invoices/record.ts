@@ -79,10 +79,8 @@ async function collect(
     const role = seen.has(payment.key) ? undefined : roleOf(payment)
     add(role, role && (await presentStateOf(scope, payment)))
   }
-  if (invoice !== undefined) {
-    add('mentions', await formerPaymentOf(scope, invoice))
-    for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
-  }
+  if (invoice !== undefined) add('mentions', await formerPaymentOf(scope, invoice))
+  for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
   if (scope.operation === undefined)
     for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
   return { ...subject, ...found }
@@ -134,7 +132,7 @@ async function* ordersInto(
     for await (const one of other.store.invoices.paymentsMentioning(
       receivers,
       subject.invoiceNumber,
-      true,
+      subject.invoice !== undefined,
     ))
       if (one.terms.transfer?.group === group.number && !(await isReturned(other, one)))
         // The receivables in the terms are those of the other group.

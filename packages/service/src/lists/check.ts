@@ -3,7 +3,7 @@
  * @module
  */
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
-import type { ActionScope, Scope } from '../business/action.ts'
+import type { ActionScope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
 import { digestOf } from '../digest.ts'
 import { MAIN } from '../host.ts'
@@ -131,7 +131,7 @@ const paidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
   })
 
 async function fundedTotal(
-  scope: Scope,
+  scope: CheckParts,
   listed: ListedAsset & Pick<ListedFile, 'account'>,
   rows: readonly StoredRow[],
   others: readonly Batch[],
@@ -144,6 +144,8 @@ async function fundedTotal(
     (sum, other) => sum + unitsIn(other.rows, asset, 'notStarted'),
     unitsOf(total.dueAmount, { ...asset, isHidden: false }),
   )
+  if (balance >= due)
+    await scope.operations.assertUnreserved({ account, asset: id, amount: amountText(due, asset) })
   // The balance may already lack the payments that are on their way.
   const doubt = balance < due ? 'short' : 'uncertain'
   const funding =

@@ -151,6 +151,11 @@ export class Operations {
     }
   }
 
+  /** Throws `SERVICE_REFUSED` if a payment with these terms would spend the money of open transfers. */
+  assertUnreserved(terms: OperationRecord['terms']): Promise<void> {
+    return this.#parts.checkLinks({ kind: 'pay', terms })
+  }
+
   /** Stores an operation of the service itself, unless its key has one that may take effect. That is visible when this returns. */
   order(
     own: Pick<OperationRecord, 'key' | 'terms' | 'counted'> & { readonly kind: Kind },

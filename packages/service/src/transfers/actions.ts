@@ -92,7 +92,12 @@ async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Pr
   const asset = await scope.names.pinnedAsset(request.asset)
   await assertOwn(scope, asset)
   const limit = amountText(unitsOf(request.limit, asset), asset)
-  const terms = { account: LINK_ACCOUNT, asset: asset.name, limit }
+  const terms = {
+    account: LINK_ACCOUNT,
+    asset: asset.name,
+    limit,
+    isCorrected: request.isCorrected,
+  }
   if (!/[1-9]/.test(limit)) {
     const link = await requiredLink(scope, asset, request.toGroup)
     const { otherGroup: group, otherGroupName: toGroup, otherAsset, address, account } = link
@@ -237,9 +242,9 @@ export const TRANSFERS: Actions<'linkAsset' | 'transfer' | 'endTransfer'> = {
     approval: 'always',
     check: checkLink,
     plan: planLink,
-    text: ({ asset, toGroup, limit = '' }) =>
+    text: ({ asset, toGroup, limit = '', isCorrected }) =>
       /[1-9]/.test(limit)
-        ? `Link ${asset} with the group ${toGroup}, and deliver up to ${moneyText(limit, asset)} a day from the account ${LINK_ACCOUNT}`
+        ? `Link ${asset} with the group ${toGroup}, and deliver up to ${moneyText(limit, asset)} a day from the account ${LINK_ACCOUNT}${isCorrected === true ? '. The transfers that a group has lost count as corrected' : ''}`
         : `Close the link of ${asset} with the group ${toGroup}`,
   },
   transfer: {

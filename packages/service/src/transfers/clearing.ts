@@ -5,6 +5,7 @@
 import { every, messageOf } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { type LinkAlarm, writeLinkAlarms } from '@bcos-ts/shell/internal'
+import type { Terms } from '../api/types.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import type { Connection } from '../business/connection.ts'
 import { lineOf } from '../business/successors.ts'
@@ -103,11 +104,33 @@ export class Clearing {
   async check(here: GroupContext, request: Spender): Promise<void> {
     const { account, asset = '', transfer } = request.terms
     if (account === LINK_ACCOUNT) await this.#stockOf(here).check(request)
+    if (request.kind === 'linkAsset') return this.#checkNewLink(here, request.terms)
     if (transfer?.role !== 'order') return
     const { id, issuer } = await here.names.asset(asset)
     const isUsed = (link: Link) => link.asset.id === id && link.otherGroup === transfer.group
     const [stop] = issuer.isOwn ? await this.stopsIn(here, isUsed) : []
     if (stop !== undefined) fail('SERVICE_REFUSED', stop)
+  }
+
+  /** A new link ends the comparison of the earlier one, in each direction. A recovery can have taken one of the two. */
+  async #checkNewLink(here: GroupContext, terms: Terms): Promise<void> {
+    const { asset = '', limit = '', transfer, isCorrected } = terms
+    if (isCorrected === true || !/[1-9]/.test(limit) || !this.#hasAccount) return
+    const there = await here.otherScope(String(transfer?.group))
+    const ends = [
+      [here, `${assetIdOf(await here.names.asset(asset))} ${transfer?.group}`],
+      [there, `${transfer?.otherAsset} ${here.group.number}`],
+    ] as const
+    for (const [scope, pair] of ends) {
+      const link = scope && (await latestIn(scope)).find((one) => pairOf(one) === pair)
+      const [stop] = scope && link ? await this.#stopsOf(scope, link) : []
+      if (stop !== undefined) fail('SERVICE_REFUSED', stop)
+    }
+  }
+
+  async #stopsOf(scope: GroupContext, link: Link): Promise<readonly string[]> {
+    const name = await scope.group.name()
+    return (await this.#lostHalvesOf(scope, link)).map((one) => lostHalfText(one, link, name))
   }
 
   /** See {@link Stock.claim}. */
@@ -121,15 +144,14 @@ export class Clearing {
     isWanted: (link: Link) => boolean = () => true,
   ): Promise<readonly string[]> {
     if (!this.#hasAccount) return []
-    const stopsOf = async (scope: GroupContext, link: Link) => {
-      const name = await scope.group.name()
-      return (await this.#lostHalvesOf(scope, link)).map((one) => lostHalfText(one, link, name))
-    }
     const ofBothEnds = async (link: Link): Promise<readonly string[]> => {
       const there = await here.otherScope(String(link.otherGroup))
       const pair = `${link.otherAsset} ${here.group.number}`
       const back = there && (await latestIn(there)).find((one) => pairOf(one) === pair)
-      return [...(await stopsOf(here, link)), ...(back ? await stopsOf(there, back) : [])]
+      return [
+        ...(await this.#stopsOf(here, link)),
+        ...(back ? await this.#stopsOf(there, back) : []),
+      ]
     }
     const links = (await latestIn(here)).filter(isWanted)
     return (await Promise.all(links.map((link) => ofBothEnds(link).catch(() => [])))).flat()

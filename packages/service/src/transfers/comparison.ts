@@ -124,5 +124,5 @@ export function lostHalfText({ transfer, lost }: LostHalf, link: Link, group: st
     lost === 'order'
       ? `Its receiver has the money in ${group}, so do not send it again: let its payer pay the account ${LINK_ACCOUNT} in ${other}, without --to-group`
       : `Its payer has paid in ${group}, so pay its receiver in ${other} from the account ${LINK_ACCOUNT}`
-  return `the link of ${asset.name} is stopped, because ${other} has lost the ${lost} of the transfer ${transfer}. "bcos-ts transfers --all -g ${group} --json" has its details. ${correction}. Then run "bcos-ts asset link" again`
+  return `the link of ${asset.name} is stopped, because ${other} has lost the ${lost} of the transfer ${transfer}. "bcos-ts transfers --all -g ${group} --json" has its details. ${correction}. When all such transfers are corrected, run "bcos-ts asset link" again with --corrected (isCorrected in the API)`
 }

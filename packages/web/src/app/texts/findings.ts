@@ -214,10 +214,10 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '超出备付金的转账会被退回。请在 {group} 中向该账户发行或支付 {asset}，或用 bcos-ts asset link 调低限额。',
   lostOrder: '关联已停止：{otherGroup} 丢失了转账 {transfer} 的指令',
   lostOrderRemedy:
-    '收款方已在 {group} 中收到这笔钱，请勿再次转账。请让付款方在 {otherGroup} 中直接向账户 transfers 付款（不加 --to-group），然后重新运行 bcos-ts asset link。',
+    '收款方已在 {group} 中收到这笔钱，请勿再次转账。请让付款方在 {otherGroup} 中直接向账户 transfers 付款（不加 --to-group），然后加上 --corrected 重新运行 bcos-ts asset link。',
   lostDelivery: '关联已停止：{otherGroup} 丢失了转账 {transfer} 付给收款方的那笔付款',
   lostDeliveryRemedy:
-    '付款方已在 {group} 中付款。请在 {otherGroup} 中从账户 transfers 向收款方付款，然后重新运行 bcos-ts asset link。',
+    '付款方已在 {group} 中付款。请在 {otherGroup} 中从账户 transfers 向收款方付款，然后加上 --corrected 重新运行 bcos-ts asset link。',
   spareSealerCheck: '共识节点容错',
   noSpareSealer: '只要有一个共识节点停机或重启，以下群组就会暂停出块：{groups}',
   noSpareSealerRemedy: '请为每个重要的群组配置四个共识节点，并备份根密钥。',

@@ -17,7 +17,7 @@ import {
 } from './words.ts'
 
 const ASSETS_MS = 30_000
-const CHOICES = ['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull'] as const
+const CHOICES = ['keepsInvoiceOpen', 'allowsOverpayment', 'paysInFull', 'isCorrected'] as const
 
 type Fact = readonly [name: BusinessText, value: ComponentChild]
 
