@@ -115,6 +115,8 @@ export class Model {
   readonly invoices: Invoice[] = []
   /** The confirmed invoices with terms, by their numbers. */
   readonly debts: Map<number, Pick<Payment, 'asset' | 'amount'>> = new Map()
+  /** The staff knows that the service has started anew without the records of these invoices. */
+  readonly forgottenDebts: Set<number> = new Set()
   readonly endedInvoices: Set<number> = new Set()
   /** The assets with payments for a viewing key that this member has lost for good. */
   readonly lostReadings: Readonly<Record<'home' | 'authority', Set<Asset>>> = {

@@ -6,6 +6,7 @@ import type { Operation, Page } from '@bcos-ts/service/internal'
 import { Violation } from '../bank/findings.ts'
 import { jsonIn } from './machine.ts'
 import { type Actor, type Content, isHonest, type Name, type Order, type Payment } from './model.ts'
+import { within } from './system.ts'
 import { skip, type World } from './world.ts'
 
 /** The ways in which a key reaches the service. The draft of the IETF puts it in quotes. */
@@ -119,6 +120,11 @@ export async function demand(world: World, what: string, content: Content): Prom
 /** The same for an operation that moves no money of the model. */
 export async function perform({ office }: World, path: string, body: object): Promise<Operation> {
   let answer = await office.ask<Operation>('ann', path, body)
+  // A new recovery key reaches each group by the votes of its sealers. Until then the service says to repeat the request.
+  const isEarly = () =>
+    answer.text.includes('repeat this when the agents of its sealers have voted')
+  if (isEarly())
+    await within(60, async () => ((answer = await office.ask('ann', path, body)), !isEarly()))
   if (answer.body.state === 'awaitingApproval')
     answer = await office.ask(
       'bo',

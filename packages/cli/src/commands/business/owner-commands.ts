@@ -90,7 +90,7 @@ function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 't
         await gateway.close()
       }
       parts.terminal.print(
-        'The service pays again. It would pay an idempotency key or a list of the lost folder a second time, so compare your open orders with "bcos-ts payments" first. Then set your approval rules again.',
+        'The service pays again. It would pay an idempotency key, a list or an invoice of the lost folder a second time, so compare your open orders with "bcos-ts payments" first. Then set your approval rules again.',
       )
     })
 }

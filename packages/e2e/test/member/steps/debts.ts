@@ -58,7 +58,8 @@ export const DEBTS: Moves = {
     async take(world, { which, place }) {
       const { model } = world
       const owed = (await invoices(world)).filter(
-        ({ number, debtor }) => debtor.isOwn && model.debts.has(number),
+        ({ number, debtor }) =>
+          debtor.isOwn && model.debts.has(number) && !model.forgottenDebts.has(number),
       )
       const { number: debt, invoiceNumber = '' } = recent(owed, which) ?? skip()
       const { asset } = model.debts.get(debt)!

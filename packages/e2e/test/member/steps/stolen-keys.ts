@@ -83,6 +83,7 @@ async function startAnew(world: World): Promise<void> {
   // The meaning of short names is lost with the backups. The service refuses an ambiguous one, and asks for the issuer.
   for (const asset of model.assets)
     if (asset.issuer === 'home' && !asset.name.includes('/')) asset.name = `home/${asset.name}`
+  for (const receivable of model.debts.keys()) model.forgottenDebts.add(receivable)
   for (const order of model.orders) Object.assign(order, { isForgotten: true, shown: undefined })
 }
 
