@@ -21,3 +21,12 @@ export { rolesInClaim } from './claims.ts'
 export { detailsOfText, type ErrorReason, hasReason, hasWording } from './error-reasons.ts'
 export { KeyedQueue, SerialQueue } from './queues.ts'
 export { csvText } from './csv.ts'
+export {
+  asError,
+  catchRejection,
+  guardedLogger,
+  guardedMetrics,
+  inBackground,
+  isThenable,
+  saysYes,
+} from './callbacks.ts'

@@ -20,6 +20,7 @@ import {
   type PeerInfo,
 } from '@bcos-ts/protocol/ports'
 import { P2pAmop } from './amop.ts'
+import { containedTransport } from './contained-transport.ts'
 import { Dialer } from './dialer.ts'
 import { encodeFrame, type P2pFrame } from './frame.ts'
 import { type NodeIdLists, NodeLists } from './node-lists.ts'
@@ -80,6 +81,8 @@ export interface P2pComponents {
   readonly random: RandomSource
   readonly logger: Logger
   readonly metrics: Metrics
+  /** Receives an unexpected exception of a handler of messages or connections. @default it is thrown */
+  readonly onFailure?: ((error: Error) => void) | undefined
 }
 
 /** The network of one node: sessions over a transport, routing by protocol id, topics, AMOP. */
@@ -110,7 +113,7 @@ export class P2pHost implements P2pNetwork {
     // A change of the system clock must not close sessions or keep dead ones.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const parts = { ...components, clock }
-    this.#transport = init.transport
+    this.#transport = containedTransport(init.transport, components.onFailure)
     this.self = init.transport.self.nodeId
     this.#parts = parts
     this.#log = parts.logger.child('P2P', 'Service')
@@ -137,7 +140,7 @@ export class P2pHost implements P2pNetwork {
     this.amop = amop
     this.#dialer = new Dialer({
       ...parts,
-      transport: init.transport,
+      transport: this.#transport,
       log: this.#log,
       isConnected: (nodeId) =>
         this.isConnected(nodeId) && this.#table.get(nodeId)?.relay === undefined,

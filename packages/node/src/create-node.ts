@@ -2,10 +2,14 @@ import {
   type Clock,
   type Logger,
   type Metrics,
+  noMetrics,
   type RandomSource,
   type Startable,
   startAll,
   stopAll,
+  systemClock,
+  systemRandom,
+  systemTimers,
   type Timers,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, SignatureBatches } from '@bcos-ts/crypto'
@@ -35,6 +39,7 @@ import type { GroupRegistry } from './groups/group-registry.ts'
 import { openGroup } from './groups/open-group.ts'
 import { getsThread, openWorkerGroup } from './groups/open-worker-group.ts'
 import { SIGNATURE_DEADLINE_MS } from './open-keys.ts'
+import { guardedParts } from './parts/guarded-parts.ts'
 import type { LoadedParts } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
@@ -100,12 +105,31 @@ export interface BcosNode extends Startable {
   readonly entrance?: (groupId: number) => GroupEntrance | undefined
 }
 
+type WithDefault = 'clock' | 'timers' | 'random' | 'metrics' | 'savePeers'
+
+/**
+ * The options of {@link createNode}. By default a node has the clock, timers and random numbers of the system, records no
+ * metrics, and refuses to save a changed list of peers.
+ */
+export type NodeOptions = Omit<NodeInit, 'config' | WithDefault> &
+  Partial<Pick<NodeInit, WithDefault>> & { readonly config: NodeConfigInit }
+
+const DEFAULTS: Pick<NodeInit, WithDefault> = {
+  clock: systemClock,
+  timers: systemTimers,
+  random: systemRandom,
+  metrics: noMetrics,
+  savePeers: async () => 'the program of this node has given no savePeers to createNode',
+}
+
 /** Creates a node. The order of the statements shows the dependencies and the order of starting. */
-export function createNode(
-  given: Omit<NodeInit, 'config'> & { readonly config: NodeConfigInit },
-): BcosNode {
-  const init: NodeInit = { ...given, config: completeConfig(given.config) }
-  const { config, clock, timers, logger, metrics } = init
+export function createNode(given: NodeOptions): BcosNode {
+  const init: NodeInit = guardedParts({
+    ...DEFAULTS,
+    ...given,
+    config: completeConfig(given.config),
+  })
+  const { config, clock, timers, logger } = init
   const flow = createFlowControl(config.flow, clock)
   const network = networkOf(init, flow)
   const groups: GroupManager = new GroupManager({
@@ -146,8 +170,9 @@ export function createNode(
   const { rpc, forwarder } = rpcOf(init, service, groups)
   const setForwarding = (routes: NodeConfig['forwarding']): void => forwarder.setRoutes(routes)
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
-  const services = { node: service, groups, network, rpc, flow, settingsOf, logger, metrics }
-  const servers = init.servers({ ...services, setForwarding })
+  const services = { node: service, groups, network, rpc, flow, settingsOf, logger }
+  // Servers read the metrics, so they get the object of the program.
+  const servers = init.servers({ ...services, setForwarding, metrics: given.metrics ?? noMetrics })
   const order: readonly Startable[] = [network, groups, stalls, forwarder, ...servers]
   const shown = withBlockingChains(groups)
   return {
@@ -184,7 +209,7 @@ function rpcOf(init: NodeInit, service: NodeService, groups: GroupManager) {
 }
 
 function networkOf(init: NodeInit, flow: FlowControl): P2pHost {
-  const { config, transport, clock, timers, random, logger, metrics } = init
+  const { config, transport, clock, timers, random, logger, metrics, onFailure } = init
   return new P2pHost(
     {
       transport,
@@ -195,7 +220,7 @@ function networkOf(init: NodeInit, flow: FlowControl): P2pHost {
       hasTunnels: config.p2p.enableTunnels,
       outgoing: (groupId) => flow.outgoingOf(groupId),
     },
-    { clock, timers, random, logger, metrics },
+    { clock, timers, random, logger, metrics, onFailure },
   )
 }
 

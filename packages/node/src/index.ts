@@ -9,7 +9,13 @@ export type { NodeConfigInit } from './config/complete-config.ts'
 export { type GroupConfig, parseGroupConfig } from './config/group-config.ts'
 export type { GroupSettings } from './config/group-settings.ts'
 export { type NodeConfig, parseNodeConfig } from './config/node-config.ts'
-export { type BcosNode, createNode, type NodeInit, type ServerServices } from './create-node.ts'
+export {
+  type BcosNode,
+  createNode,
+  type NodeInit,
+  type NodeOptions,
+  type ServerServices,
+} from './create-node.ts'
 export * from './deprecated.ts'
 export { type DevAccount, type DevNode, type DevNodeInit, startDevNode } from './dev-node.ts'
 export { encryptNode, type EncryptNodeInit, renewCipher } from './encrypt-node.ts'

@@ -154,7 +154,6 @@ function createOne(
     servers: (services) => init.servers(services, position),
     clock: init.clock ?? systemClock,
     timers: init.timers ?? systemTimers,
-    random: systemRandom,
     logger: silentLogger,
     metrics: new PrometheusMetrics(),
     onFailure: init.onFailure,

@@ -134,7 +134,8 @@ describe('own JSON-RPC methods', () => {
         run: async ({ group }, [plus]) => group.chain.height() + Number(plus),
       },
       nothing: { params: [], run: () => {} },
-      large: { params: [], run: () => 1n },
+      large: { params: [], run: () => [2n ** 70n] },
+      circular: { params: [], run: () => globalThis },
     }
     const [node] = (
       await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })
@@ -142,7 +143,8 @@ describe('own JSON-RPC methods', () => {
     expect(await node!.result('greet', 'you')).toEqual({ name: 'you' })
     expect(await node!.result('height', 1, 7)).toBe(7)
     expect(await node!.result('nothing')).toBeNull()
-    const codes = [['greet', 5], ['height', 2, 0], ['large']] as const
+    expect(await node!.result('large')).toEqual(['1180591620717411303424'])
+    const codes = [['greet', 5], ['height', 2, 0], ['circular']] as const
     const answers = await Promise.all(codes.map(([name, ...params]) => node!.ask(name, ...params)))
     expect(answers).toMatchObject([-32_602, -40_001, -32_603].map((code) => ({ error: { code } })))
   })
@@ -156,7 +158,7 @@ describe('own JSON-RPC methods', () => {
       nested: { params: [], run: () => ({ all: [bytes.subarray(1), bytes.buffer, Buffer.of()] }) },
       fail: { params: ['object'], run: (_, [members]) => fail(members) },
       failWithBytes: { params: [], run: () => fail({ code: 7, data: { bytes } }) },
-      failWithoutJson: { params: [], run: () => fail({ code: 7, data: 1n }) },
+      failWithoutJson: { params: [], run: () => fail({ code: 7, data: globalThis }) },
     }
     const [node] = (
       await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })

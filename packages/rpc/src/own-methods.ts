@@ -18,8 +18,8 @@ interface Declared {
 }
 
 /**
- * A method about the node. Its result must be JSON, in which bytes become hexadecimal text with `0x`. An exception with
- * an integer `code` keeps its code, message and `data`. Any other becomes error -32603, with a textual code in `data.code`.
+ * A method about the node. Its result must be JSON, in which bytes become hexadecimal text with `0x`, and a `bigint`
+ * becomes decimal text. An exception with an integer `code` keeps its code, message and `data`. Any other becomes error -32603, with a textual code in `data.code`.
  */
 export interface NodeMethod extends Declared {
   readonly isOfGroup?: false
@@ -84,12 +84,13 @@ async function resultOf(run: () => unknown): Promise<JsonValue> {
 }
 
 function jsonOf(value: unknown): JsonValue {
-  const json: JsonValue = JSON.parse(JSON.stringify(value ?? null, bytesAsHex))
+  const json: JsonValue = JSON.parse(JSON.stringify(value ?? null, asJson))
   return json
 }
 
 /** Reads the member again, because `toJSON` has already turned a `Buffer` into an object. */
-function bytesAsHex(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+function asJson(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+  if (typeof value === 'bigint') return value.toString()
   const original = this[key]
   const isBytes = original instanceof Uint8Array || original instanceof ArrayBuffer
   return isBytes ? `0x${toHex(new Uint8Array(original))}` : value

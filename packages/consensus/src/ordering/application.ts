@@ -1,6 +1,5 @@
-import { copyOfArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument, isThenable } from '@bcos-ts/common/internal'
 import { HostFailedError, InvalidOrdererError } from '../errors.ts'
-import { isThenable } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererSnapshots } from './init.ts'
 
 export interface ApplicationInit {

@@ -11,10 +11,9 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, guardedLogger, saysYes } from '@bcos-ts/common/internal'
 import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
-import { guardedLogger, saysYes } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
 import { Keyring } from './keyring.ts'
 import { checkedStore, checkOptions, unknownOptions } from './options.ts'

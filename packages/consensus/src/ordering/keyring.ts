@@ -3,10 +3,9 @@
  * @module
  */
 import { concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument, saysYes } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
-import { saysYes } from './callbacks.ts'
 import type { MemberName, OrdererInit } from './init.ts'
 
 /** The signature of the transactions that contain values. */

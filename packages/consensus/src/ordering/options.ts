@@ -2,10 +2,9 @@
  * Checks the options of `createOrderer`, which a program in JavaScript can give in any form.
  * @module
  */
-import { integerArgument } from '@bcos-ts/common/internal'
+import { integerArgument, isThenable } from '@bcos-ts/common/internal'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
-import { isThenable } from './callbacks.ts'
 import type { MemberName, OrdererInit, OrdererSnapshots, OrdererStore } from './init.ts'
 
 type Init = OrdererInit<MemberName>

@@ -1,5 +1,11 @@
 import { every, messageOf, toHex } from '@bcos-ts/common'
-import { copyOfArgument, InvalidArgumentError, SerialQueue } from '@bcos-ts/common/internal'
+import {
+  catchRejection,
+  copyOfArgument,
+  InvalidArgumentError,
+  saysYes,
+  SerialQueue,
+} from '@bcos-ts/common/internal'
 import {
   ConsensusError,
   HostFailedError,
@@ -9,7 +15,6 @@ import {
 import { AwaitedValues, type Settle } from './awaited-values.ts'
 import type { Submission } from './batch-log.ts'
 import { encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
-import { catchRejection, saysYes } from './callbacks.ts'
 import { type Context, contextOf } from './context.ts'
 import { isAbstaining, LOST_VOTES } from './engine-host.ts'
 import { HEARTBEAT_MS } from './heartbeat.ts'

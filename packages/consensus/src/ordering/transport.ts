@@ -1,6 +1,6 @@
 import { messageOf } from '@bcos-ts/common'
+import { catchRejection } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
-import { catchRejection } from './callbacks.ts'
 import type { Context } from './context.ts'
 import { originOfRequest, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { MemberName, OrdererInit } from './init.ts'

@@ -12,6 +12,7 @@ import {
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
+import { asError } from '@bcos-ts/common/internal'
 import type { Group } from '@bcos-ts/ledger'
 import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol'
 import type {
@@ -73,10 +74,6 @@ const POLL_MS = 2000
 const DOUBLINGS_MAX = 7
 /** Failures with a longer time between them are not counted together. */
 const CALM_MS = 600_000
-
-function asError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error))
-}
 
 /**
  * Runs the groups of a node, and creates, starts, stops, removes and recovers groups while the node runs. Operations on

@@ -13,11 +13,11 @@ export interface PeerIdentity {
 export interface ConnectionHandler {
   /** Data in order, split at any position. They may be kept. */
   onData(piece: Uint8Array): void
-  /** Called exactly once, also after {@link Connection.close}. No other call follows. */
+  /** Called exactly once, also after {@link Connection.close}, with the first reason. No other call follows. */
   onClose(reason: string): void
 }
 
-/** A duplex byte stream to an authenticated peer. Methods never throw. */
+/** A duplex byte stream to an authenticated peer. Methods should not throw: a host closes a connection that does. */
 export interface Connection {
   readonly peer: PeerIdentity
   /** Remote end, `host:port`. */
@@ -41,7 +41,10 @@ export interface Transport {
   readonly self: PeerIdentity
   /** Starts to accept connections. Resolves with the address that peers can dial. Throws `NETWORK_LISTEN_FAILED`. */
   listen(onConnection: (connection: Connection) => void): Promise<string>
-  /** Throws `NETWORK_DIAL_FAILED`, or `NETWORK_INVALID_ENDPOINT`. */
+  /**
+   * Throws `DialFailedError` of `@bcos-ts/network` (`NETWORK_DIAL_FAILED`), or `NETWORK_INVALID_ENDPOINT`. A host takes any
+   * other exception as a failed attempt too, and dials again later.
+   */
   dial(endpoint: string): Promise<Connection>
   /**
    * Opens the pipe and makes the handshake over it, without a time limit. The connection ends with the pipe. Tunnels need

@@ -1,5 +1,5 @@
 import { sleep, type Timers } from '@bcos-ts/common'
-import { asError } from '../as-error.ts'
+import { asError } from '@bcos-ts/common/internal'
 
 /** A running subscription. */
 export interface Subscription {

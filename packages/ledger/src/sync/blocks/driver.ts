@@ -11,6 +11,7 @@ import {
   toHex,
   unreachable,
 } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import type { CryptoSuite, HashText, NodeId } from '@bcos-ts/protocol'
 import { TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, SyncStatus, P2pNetwork } from '@bcos-ts/protocol/ports'
@@ -314,7 +315,7 @@ export class BlockSyncDriver {
         return send([to], { type: 'blocksRequest', from, count })
       }
       case 'apply':
-        this.#importing = this.#import(effect)
+        this.#importing = inBackground(this.#host.timers, this.#import(effect))
         return undefined
       case 'requestProof':
         return this.#host.requestProof(effect.to, effect.hash)

@@ -1,4 +1,5 @@
 import type { Timers } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import { hashWordOf, SlotIndex } from '../../slots/slot-index.ts'
@@ -137,7 +138,8 @@ export class TransactionInbox {
       this.#cancel = undefined
       const slice = this.#nextSlice()
       const reading = slice.length === 0 ? undefined : this.#reader.read(slice)
-      if (reading instanceof Promise) void this.#whenRead(reading, slice)
+      if (reading instanceof Promise)
+        void inBackground(this.#timers, this.#whenRead(reading, slice))
       else this.#finish(slice)
     })
   }

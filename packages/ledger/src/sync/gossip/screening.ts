@@ -12,6 +12,7 @@
  * @module
  */
 import { type Clock, isBcosError, type Logger, messageOf } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import { type Address, type HashText, type Transaction, ZERO_HASH } from '@bcos-ts/protocol'
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
 import type { Hazard, UnsafeTransaction, WorkExcess, WorkWatch } from '@bcos-ts/protocol/ports'
@@ -126,7 +127,11 @@ export class Screening {
     const { timers, committer } = this.#host
     this.#cancelTimer = timers.after(
       delayMs,
-      () => void committer.exclusively(async () => this.#run()),
+      () =>
+        void inBackground(
+          timers,
+          committer.exclusively(async () => this.#run()),
+        ),
     )
   }
 

@@ -7,6 +7,7 @@ import {
   type Timers,
   unreachable,
 } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   DEFAULT_RULES,
@@ -196,7 +197,7 @@ export class JoinDriver {
 
   /** Runs after earlier work. A failure ends the attempt, but never the node. */
   #do(job: () => Promise<void>): void {
-    this.#work = this.#after(this.#work, job)
+    this.#work = inBackground(this.#parts.timers, this.#after(this.#work, job))
   }
 
   async #after(earlier: Promise<void>, job: () => Promise<void>): Promise<void> {

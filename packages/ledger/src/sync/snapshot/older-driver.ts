@@ -7,6 +7,7 @@ import {
   messageOf,
   type Timers,
 } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
 import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
 import type { OlderBlock } from '@bcos-ts/protocol/ports'
@@ -98,7 +99,7 @@ export class OlderBlocks {
     if (this.#received.length === task.count) {
       const received = this.#received
       this.#received = []
-      this.#work = this.#write(received, from)
+      this.#work = inBackground(this.#parts.timers, this.#write(received, from))
     }
     return true
   }

@@ -1,4 +1,5 @@
 import { isBcosError, type Logger, type Timers } from '@bcos-ts/common'
+import { inBackground } from '@bcos-ts/common/internal'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { SyncPacket } from '../packet.ts'
 import type { SnapshotSource } from './draft.ts'
@@ -47,7 +48,7 @@ export class SnapshotServer {
     try {
       const wanted = (): HashText | undefined => this.#waiting.get(peer)
       for (let next = wanted(); next !== undefined; next = wanted()) {
-        await this.#serve(peer, next)
+        await inBackground(this.#components.timers, this.#serve(peer, next))
         if (wanted() === next) break
       }
     } finally {

@@ -8,13 +8,13 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { asError } from '@bcos-ts/common/internal'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
   ChannelType,
   encodeChannelFrame,
 } from '@bcos-ts/protocol/channel'
-import { asError } from '../../as-error.ts'
 import { NoConnectionError, RequestTooLongError } from '../../errors.ts'
 import { JsonReader, readJson } from '../../json/read.ts'
 import { startDeadline } from '../timeout.ts'

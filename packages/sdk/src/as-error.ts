@@ -1,4 +1,0 @@
-/** Converts any thrown value to an error. */
-export function asError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error))
-}
