@@ -7,7 +7,7 @@ import { missingLines } from './api/outline.ts'
 import { publicSources } from './api/public-types.ts'
 import { entriesOf, isInternal, readRelease, releaseNames } from './api/releases.ts'
 import { surfacePages } from './api/surface.ts'
-import { exportsOf } from './api/type-losses.ts'
+import { exportsOf, typeLosses } from './api/type-losses.ts'
 
 const REMEDY = 'Keep old names, and make new members optional: see docs/reference/releases.md'
 const ROOT = join(import.meta.dirname, '..')
@@ -39,8 +39,9 @@ describe('what programs and files outside rely on', () => {
     expect(missing, REMEDY).toEqual([])
   })
 
-  it('has the entries and types of the latest release', () => {
-    expect(unexplainedLosses(latest, now), REMEDY).toEqual([])
+  // The latest release can have lost a type that programs of the one before rely on.
+  it.each(releaseNames().slice(-2))('has the entries and types of %s', (release) => {
+    expect(unexplainedLosses(release, now), REMEDY).toEqual([])
   })
 
   it('has a new value only if a page or an example uses it', () => {
@@ -58,6 +59,15 @@ describe('what programs and files outside rely on', () => {
       )
     expect(unused, 'Show it in a page, or export it from ./internal').toEqual([])
   })
+})
+
+it('finds that a custom SM2 engine for 0.3.0 does not compile with 0.4.0', () => {
+  const entry = '@bcos-ts/secure-link/national'
+  const { program, files: all } = entriesOf('0.3.0')
+  const before = { program, files: new Map([[entry, all.get(entry)!]]) }
+  expect(typeLosses(before, entriesOf('0.4.0'))).toEqual([
+    `${entry} NationalLinkInit.sm2.signDigest(): is narrowed from Uint8Array<ArrayBufferLike> to Uint8Array<ArrayBuffer>`,
+  ])
 })
 
 it('every export of an entry file has a doc comment: pnpm docs:comments lists the others', () => {

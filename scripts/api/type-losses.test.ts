@@ -82,6 +82,8 @@ const FREE: readonly (readonly [name: string, source: string])[] = [
   ['a constant', 'export declare const a: { a: 1; NEW }'],
 ]
 
+const returning = (type: string): string => `export declare function f(): ${type}`
+
 /** What a reader loses, and other changes of a signature. */
 const LOSSES: readonly (readonly [before: string, after: string, loss: string])[] = [
   ['export const a = 1, b = 1', 'export const a = 1', 'b: is gone'],
@@ -109,6 +111,56 @@ const LOSSES: readonly (readonly [before: string, after: string, loss: string])[
     'g(2): is gone',
   ],
   ["export type A = 'a' | 'b'", "export type A = 'a'", 'A: refuses "b"'],
+  ['export declare function f(): 1', 'export declare function f(): void', 'f(): can be undefined'],
+  [
+    'export function f(a: readonly [1]): void {}',
+    'export function f(a: readonly [1, 1]): void {}',
+    'f(1).1: is required',
+  ],
+  // What a program loses that implements a port.
+  [
+    `${returning('Uint8Array')}; export interface A { own: typeof f }`,
+    `${returning('Uint8Array<ArrayBuffer>')}; export interface A { own: typeof f }`,
+    'A.own(): is narrowed from Uint8Array<ArrayBufferLike> to Uint8Array<ArrayBuffer>',
+  ],
+  ['export interface A { f(): void }', 'export interface A { f(): 1 }', 'A.f(): refuses undefined'],
+  [
+    "export interface A { f: (a: 'a') => 1 }",
+    "export interface A { f: (a: 'a' | 'b') => 1 }",
+    'A.f(1): can be "b"',
+  ],
+  [
+    'export interface A { f: (a: { a: 1 }) => 1 }',
+    'export interface A { f: (a: { a: 1 } | { b: 1 }) => 1 }',
+    'A.f(1).a: is gone',
+  ],
+  [
+    'export interface A { f(a: string): 1 }',
+    'export interface A { f(a: string): 1; f(a: number): 1 }',
+    'A.f(1): can be number',
+  ],
+  // What a program loses that keeps bytes in a variable, or passes them to a `Blob`.
+  [
+    returning('Uint8Array'),
+    returning('Uint8Array<ArrayBuffer>'),
+    'f(): is narrowed from Uint8Array<ArrayBufferLike> to Uint8Array<ArrayBuffer>',
+  ],
+  [
+    returning('Uint8Array<any>'),
+    returning('Uint8Array'),
+    'f(): is narrowed from Uint8Array<any> to Uint8Array<ArrayBufferLike>',
+  ],
+  [
+    returning('Uint8Array<ArrayBuffer>'),
+    returning('Uint8Array'),
+    'f(): can be Uint8Array<ArrayBufferLike>',
+  ],
+  [
+    returning('Uint8Array'),
+    `import type { hash } from 'other'; ${returning('ReturnType<typeof hash>')}`,
+    'f(): has a type of another package, which no record holds',
+  ],
+  [returning('Uint8Array'), returning('Int8Array'), 'f(): can be Int8Array<ArrayBufferLike>'],
 ]
 
 /** Changes that no program notices. */
@@ -124,6 +176,18 @@ const HARMLESS: readonly (readonly [before: string, after: string])[] = [
   ],
   ['export function h(a: 1, b?: 1): void {}', 'export function h(...a: [1, 1?]): void {}'],
   ["export type A = 'a'", "export type A = 'a' | 'b'"],
+  [
+    "export type K = 'a' | 'b'; export interface A { f: (a?: K) => 1 }",
+    "export type K = 'a' | 'b' | 'c'; export interface A { f: (a?: K) => 1 }",
+  ],
+  ['export function f(a: () => 1): void {}', 'export function f(a: () => void): void {}'],
+  [returning('void'), returning('1')],
+  [returning('Uint8Array'), returning('Uint8Array<any>')],
+  [returning('Uint8Array<ArrayBuffer>'), returning('Uint8Array<any>')],
+  [
+    'export function f(a: Uint8Array<ArrayBuffer>): void {}',
+    'export function f(a: Uint8Array): void {}',
+  ],
 ]
 
 const withMember = (source: string, member: keyof typeof MEMBERS): string =>

@@ -21,11 +21,10 @@ const PRIMITIVES = Object.entries({
   number: TypeFlags.NumberLike,
   bigint: TypeFlags.BigIntLike,
   boolean: TypeFlags.BooleanLike,
-  undefined: TypeFlags.Undefined,
+  undefined: TypeFlags.VoidLike,
   null: TypeFlags.Null,
 })
-const UNCHECKED =
-  TypeFlags.Any | TypeFlags.Void | TypeFlags.Never | TypeFlags.InstantiableNonPrimitive
+const UNCHECKED = TypeFlags.Any | TypeFlags.Never | TypeFlags.InstantiableNonPrimitive
 /** Generic types can expand without end. */
 const DEPTH_MAX = 12
 const TRIAL_DEPTH = 2
@@ -57,6 +56,8 @@ interface Place {
   readonly path: string
   readonly use: Use
   readonly depth: number
+  /** Whether a program has had to spell out this type: that of a parameter of its own function, unless an alias names it. */
+  readonly isSpelledOut?: boolean
 }
 
 const inside = ({ path, use, depth }: Place, step: string, isInput = false): Place => ({
@@ -116,23 +117,34 @@ class Comparison {
     this.losses.add(`${path}: ${what}`)
   }
 
+  /** Reports a value that the receiving side does not take. */
+  #refuse(place: Place, value: string): void {
+    this.#lose(place, place.use === 'reads' ? `can be ${value}` : `refuses ${value}`)
+  }
+
   #compare(types: Pair<ts.Type>, place: Place): void {
+    if (!isAny(types[0]) && isAny(types[1]) && types[1] !== this.#checkers[1].getAnyType())
+      this.#lose(place, 'has a type of another package, which no record holds')
     if (types.some(({ flags }) => flags & UNCHECKED)) return
     const [before, now] = [partsOf(types[0]), partsOf(types[1])]
     const [given, taken] = place.use === 'reads' ? [now, before] : [before, now]
-    if (taken.some(({ flags }) => flags & (UNCHECKED | TypeFlags.Unknown))) return
+    if (taken.some(({ flags }) => flags & (UNCHECKED | TypeFlags.Void | TypeFlags.Unknown))) return
+    // An answer may have further codes and kinds, but a program may still write each one.
+    const mayGrow = place.use === 'reads' && place.isSpelledOut !== true
     const kinds = new Set(taken.map(kindOf))
     for (const one of given.filter(({ flags }) => !(flags & UNCHECKED))) {
-      // An answer may have further codes and kinds, but a program may still write each one.
-      const isLiteralLost = place.use === 'writes' && !taken.some((other) => covers(other, one))
-      if (kinds.has(kindOf(one)) && !isLiteralLost) continue
-      const text = one.isLiteral() ? JSON.stringify(one.value) : kindOf(one)
-      this.#lose(place, place.use === 'reads' ? `can be ${text}` : `refuses ${text}`)
+      if (mayGrow ? kinds.has(kindOf(one)) : taken.some((other) => covers(other, one))) continue
+      this.#refuse(place, one.isLiteral() ? JSON.stringify(one.value) : kindOf(one))
     }
-    const objects = now.filter((one) => kindOf(one) === 'object')
-    for (const old of before.filter((one) => kindOf(one) === 'object'))
-      this.#best(this.#byLikeness(old, objects), place, (comparison, match, here) =>
+    const objects = [before.filter(isObject), now.filter(isObject)] as const
+    for (const old of objects[0])
+      this.#best(this.#byLikeness(old, objects[1]), place, (comparison, match, here) =>
         comparison.#objects([old, match], here),
+      )
+    if (mayGrow || place.use === 'writes') return
+    for (const found of objects[1])
+      this.#best(objects[0], place, (comparison, match, here) =>
+        comparison.#objects([match, found], here),
       )
   }
 
@@ -164,6 +176,9 @@ class Comparison {
   }
 
   #objects(types: Pair<ts.Type>, place: Place): void {
+    // Every use of bytes has the same two types, and each needs its own line.
+    if (types.every((type, side) => this.#isBuiltIn(type, side) && isBinary(type)))
+      return this.#binary(types, place)
     const seen: Map<ts.Type, Set<ts.Type>> = this.#seen[place.use]
     const partners = seen.get(types[0]) ?? new Set()
     if (partners.has(types[1])) return
@@ -173,7 +188,9 @@ class Comparison {
       const [before, now] = this.#both(types, argumentsOf)
       for (const [index, old] of before.entries())
         if (now[index] !== undefined) this.#add([old, now[index]], inside(place, '[]'))
-      if (types[0].getSymbol()?.name === types[1].getSymbol()?.name) return
+      // Tuples have no name. Their members show their length.
+      const name = types[0].getSymbol()?.name
+      if (name !== undefined && name === types[1].getSymbol()?.name) return
     }
     this.#members(types, place, !isBuiltIn)
     if (isBuiltIn) return
@@ -184,6 +201,25 @@ class Comparison {
       )
     const [before, now] = [types[0].getStringIndexType(), types[1].getStringIndexType()]
     if (before !== undefined && now !== undefined) this.#add([before, now], inside(place, '[]'))
+  }
+
+  /**
+   * Buffers and their views have the same members, and differ by name. A result must also take what it took before,
+   * because a variable or a list gets its type from the first value.
+   */
+  #binary(types: Pair<ts.Type>, place: Place): void {
+    const [before, now] = this.#both(types, (checker, type) => ({
+      name: type.symbol.name,
+      text: checker.typeToString(type),
+      memory: argumentsOf(checker, type).slice(0, 1).flatMap(partsOf),
+    }))
+    if (before.name !== now.name)
+      return this.#refuse(place, place.use === 'reads' ? now.text : before.text)
+    if (now.memory.some(isAny)) return
+    if (before.memory.some(isAny) || !hasAll(now.memory, before.memory))
+      this.#lose(place, `is narrowed from ${before.text} to ${now.text}`)
+    else if (place.use === 'reads' && !hasAll(before.memory, now.memory))
+      this.#refuse(place, now.text)
   }
 
   #isBuiltIn(type: ts.Type, side: number): boolean {
@@ -219,6 +255,11 @@ class Comparison {
     if (before.length > 0 && now.length === 0) this.#lose(place, 'cannot be called')
     for (const old of before)
       this.#best(now, place, (comparison, match, here) => comparison.#signature([old, match], here))
+    // A function of a program must also serve each new overload.
+    for (const found of place.use === 'writes' && now.length > 1 ? now : [])
+      this.#best(before, place, (comparison, match, here) =>
+        comparison.#signature([match, found], here),
+      )
   }
 
   #signature([before, now]: Pair<ts.Signature>, place: Place): void {
@@ -226,7 +267,9 @@ class Comparison {
     if (place.use === 'reads' && found.required > old.required)
       this.#lose(place, 'needs more arguments')
     for (let position = 0; position < old.all; position++) {
-      const here = inside(place, `(${position + 1})`, true)
+      const isSpelledOut =
+        place.use === 'writes' && !hasAlias(this.#checkers[0], before.parameters[position])
+      const here = { ...inside(place, `(${position + 1})`, true), isSpelledOut }
       const typeIn = (one: ts.Signature): ts.Type => one.getTypeParameterAtPosition(position)
       if (position >= found.all) this.#lose(here, 'is gone')
       else this.#add([typeIn(before), typeIn(now)], here)
@@ -242,6 +285,16 @@ function kindOf(type: ts.Type): string {
   const parts = type.isIntersection() ? type.types : [type]
   return PRIMITIVES.find(([, flag]) => parts.some(({ flags }) => flags & flag))?.[0] ?? 'object'
 }
+
+const isObject = (type: ts.Type): boolean => kindOf(type) === 'object'
+const isAny = ({ flags }: ts.Type): boolean => (flags & TypeFlags.Any) !== 0
+
+const isBinary = (type: ts.Type): boolean =>
+  /^(?:\w+\d(?:Clamped)?Array|DataView|(?:Shared)?ArrayBuffer)$/.test(type.getSymbol()?.name ?? '')
+
+/** Compares built-in types of two programs by their names. */
+const hasAll = (wide: readonly ts.Type[], types: readonly ts.Type[]): boolean =>
+  types.every((one) => wide.some((other) => other.getSymbol()?.name === one.getSymbol()?.name))
 
 const covers = (wide: ts.Type, type: ts.Type): boolean =>
   kindOf(wide) === kindOf(type) &&
@@ -288,6 +341,15 @@ function argumentsOf(checker: ts.TypeChecker, type: ts.Type): readonly ts.Type[]
 }
 
 const isReference = (type: ts.Type): type is ts.TypeReference => 'target' in type
+
+/** Reads the declaration, because the type of an optional parameter has lost its alias. */
+function hasAlias(checker: ts.TypeChecker, parameter: ts.Symbol | undefined): boolean {
+  const declaration = parameter?.valueDeclaration
+  const node = declaration && ts.isParameter(declaration) ? declaration.type : undefined
+  if (node === undefined) return false
+  const parts = ts.isUnionTypeNode(node) ? node.types : [node]
+  return parts.some((one) => checker.getTypeFromTypeNode(one).aliasSymbol !== undefined)
+}
 
 const requiredCount = ({ declaration }: ts.Signature): number =>
   [...(declaration?.parameters ?? [])].filter(

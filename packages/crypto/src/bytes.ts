@@ -3,11 +3,15 @@
  * @module
  */
 
+/** Before TypeScript 5.7, `Uint8Array` has no type argument, so only the first of these two constructors takes one. */
+declare const _constructors: (new <_TMemory>() => Uint8Array) & Uint8ArrayConstructor
+
 /**
- * A `Uint8Array` whose memory is no `SharedArrayBuffer`, as `Blob`, `fetch` and WebCrypto demand. From TypeScript 5.7 on,
- * this is `Uint8Array<ArrayBuffer>`. Older compilers do not know that form, and read `Uint8Array`.
+ * A `Uint8Array` whose memory is no `SharedArrayBuffer`. From TypeScript 5.7 on, this is `Uint8Array<any>`: `Blob`, `fetch`
+ * and WebCrypto take it, and a variable that starts with it takes any other `Uint8Array`. Older compilers read `Uint8Array`.
  */
-export type Bytes = ReturnType<Uint8Array['slice']>
+// oxlint-disable-next-line typescript/no-explicit-any
+export type Bytes = InstanceType<typeof _constructors<any>>
 
 /** An engine whose functions return {@link Bytes}. The ports themselves also admit engines that return any `Uint8Array`. */
 export type WithBytes<T> = T extends Uint8Array

@@ -6,6 +6,7 @@ import { bytesArgument } from '@bcos-ts/common/internal'
 import { HashMD } from '@noble/hashes/_md.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { type CHash, clean, createHasher } from '@noble/hashes/utils.js'
+import type { Bytes } from './bytes.ts'
 import { checkedHash } from './checked-hash.ts'
 
 /** Signed results keep the rounds in integer registers. */
@@ -134,6 +135,6 @@ export const sm3: CHash<Sm3> = /* @__PURE__ */ checkedHash(
 )
 
 /** HMAC (RFC 2104) with SM3, 32 bytes. The key can have any length. */
-export function hmacSm3(key: Uint8Array, message: Uint8Array): ReturnType<typeof sm3> {
+export function hmacSm3(key: Uint8Array, message: Uint8Array): Bytes {
   return hmac(sm3, bytesArgument(key, 'key'), bytesArgument(message, 'message'))
 }

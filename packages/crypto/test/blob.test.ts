@@ -19,3 +19,10 @@ it('gives cipher texts of the type that the Blob of a browser takes', () => {
   ]
   for (const part of parts) expect(part.buffer).toBeInstanceOf(ArrayBuffer)
 })
+
+it('gives results beside which a list takes any other bytes', () => {
+  const block: Uint8Array = new Uint8Array(16)
+  const parts = [portableSm4Ecb.encrypt(block, block)]
+  parts.push(block)
+  expect(parts.map(({ length }) => length)).toEqual([32, 16])
+})

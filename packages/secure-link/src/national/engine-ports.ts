@@ -1,4 +1,5 @@
-import type { Sm2KeyPair, Sm2Verifier, signSm2Digest, verifySm2Digest } from '@bcos-ts/crypto/sm2'
+import type { Bytes } from '@bcos-ts/crypto'
+import type { Sm2KeyPair, Sm2Verifier } from '@bcos-ts/crypto/sm2'
 import type { Sm2Multiplier } from '@bcos-ts/crypto/sm2-encryption'
 import type { GcmEngine } from '@bcos-ts/crypto/sm4-gcm'
 
@@ -28,7 +29,11 @@ export interface HandshakeEngine {
   sign(message: Uint8Array, keys: Sm2KeyPair): Uint8Array
   readonly verifier: Sm2Verifier
   /** The same for digests without the identity of the signer. */
-  readonly signDigest: typeof signSm2Digest
-  readonly verifyDigest: typeof verifySm2Digest
+  readonly signDigest: (digest: Uint8Array, secretKey: Uint8Array) => Bytes
+  readonly verifyDigest: (
+    signature: Uint8Array,
+    digest: Uint8Array,
+    publicKey: Uint8Array,
+  ) => boolean
   readonly multiplier: Sm2Multiplier
 }
