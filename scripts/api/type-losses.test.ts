@@ -158,7 +158,7 @@ const LOSSES: readonly (readonly [before: string, after: string, loss: string])[
   [
     returning('Uint8Array'),
     `import type { hash } from 'other'; ${returning('ReturnType<typeof hash>')}`,
-    'f(): has a type of another package, which no record holds',
+    'f(): has a type that cannot be compared',
   ],
   [returning('Uint8Array'), returning('Int8Array'), 'f(): can be Int8Array<ArrayBufferLike>'],
 ]

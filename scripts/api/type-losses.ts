@@ -123,8 +123,9 @@ class Comparison {
   }
 
   #compare(types: Pair<ts.Type>, place: Place): void {
-    if (!isAny(types[0]) && isAny(types[1]) && types[1] !== this.#checkers[1].getAnyType())
-      this.#lose(place, 'has a type of another package, which no record holds')
+    // No record holds the types of other packages, so they read as `any`. The bytes of @noble/hashes are a narrower type.
+    if (isBinary(types[0]) && isAny(types[1]))
+      this.#lose(place, 'has a type that cannot be compared')
     if (types.some(({ flags }) => flags & UNCHECKED)) return
     const [before, now] = [partsOf(types[0]), partsOf(types[1])]
     const [given, taken] = place.use === 'reads' ? [now, before] : [before, now]
@@ -136,14 +137,17 @@ class Comparison {
       if (mayGrow ? kinds.has(kindOf(one)) : taken.some((other) => covers(other, one))) continue
       this.#refuse(place, one.isLiteral() ? JSON.stringify(one.value) : kindOf(one))
     }
-    const objects = [before.filter(isObject), now.filter(isObject)] as const
-    for (const old of objects[0])
-      this.#best(this.#byLikeness(old, objects[1]), place, (comparison, match, here) =>
+    this.#unions([before.filter(isObject), now.filter(isObject)], place)
+  }
+
+  /** Matches the objects among the members of two unions. */
+  #unions([before, now]: Pair<readonly ts.Type[]>, place: Place): void {
+    for (const old of before)
+      this.#best(this.#byLikeness(old, now), place, (comparison, match, here) =>
         comparison.#objects([old, match], here),
       )
-    if (mayGrow || place.use === 'writes') return
-    for (const found of objects[1])
-      this.#best(objects[0], place, (comparison, match, here) =>
+    for (const found of place.isSpelledOut === true ? now : [])
+      this.#best(before, place, (comparison, match, here) =>
         comparison.#objects([match, found], here),
       )
   }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { nodeSm2, nodeSm4Gcm } from '../src/node/index.ts'
 import { encryptSm2 } from '../src/sm2-encryption.ts'
+import { hmacSm3 } from '../src/sm3.ts'
 import { portableSm4Gcm } from '../src/sm4-gcm.ts'
 import { portableSm4Cbc, portableSm4Ctr, portableSm4Ecb } from '../src/sm4.ts'
 import { keysOf } from './fixed-keys.ts'
@@ -23,6 +24,6 @@ it('gives cipher texts of the type that the Blob of a browser takes', () => {
 it('gives results beside which a list takes any other bytes', () => {
   const block: Uint8Array = new Uint8Array(16)
   const parts = [portableSm4Ecb.encrypt(block, block)]
-  parts.push(block)
-  expect(parts.map(({ length }) => length)).toEqual([32, 16])
+  const codes = [hmacSm3(block, block)]
+  expect([parts.push(block), codes.push(block)]).toEqual([2, 2])
 })

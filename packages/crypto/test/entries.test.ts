@@ -41,7 +41,7 @@ describe('entries of the package', () => {
   })
 
   it('bring in nothing that was not asked for', () => {
-    expect(filesOf('./sm3')).toEqual(['checked-hash.ts', 'sm3.ts'])
+    expect(filesOf('./sm3')).toEqual(['bytes.ts', 'checked-hash.ts', 'sm3.ts'])
     expect(filesOf('./keccak256')).toEqual(['checked-hash.ts', 'keccak256.ts'])
     // The codes of errors are a type, so nothing of error-guide.ts is loaded.
     expect(filesOf('./sm4')).toEqual([
