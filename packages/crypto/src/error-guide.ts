@@ -39,7 +39,7 @@ const GUIDE = {
   },
   CRYPTO_CERTIFICATE_CHAIN: {
     cause:
-      'A certificate does not lead to a trusted one: expired, not yet valid, unknown issuer, bad signature, an issuer that is no authority, a path that is too long, a name that its authority may not certify, or another purpose.',
+      'A certificate does not lead to a trusted one: expired, not yet valid, unknown issuer, bad signature, an issuer that is no authority, a path that is too long, a name that its authority may not certify, an unsupported critical extension, or another purpose.',
     evidence:
       '`the certificate "…" is not trusted: …` names the invalid certificate and the reason.',
     remedy:
@@ -59,10 +59,11 @@ const GUIDE = {
     remedy: 'Compare the public keys and ids of both sides, and begin a new agreement.',
   },
   CRYPTO_MESSAGE_SIGNATURE: {
-    cause: 'A PKCS#7 message was changed, is not signed, or has a signer whom you do not trust.',
+    cause:
+      'A PKCS#7 message was changed, is not signed, is signed with another SM2 id, or has a signer whom you do not trust.',
     evidence: '`the signed message is refused: …`.',
     remedy:
-      "Do not use the content. Get the signer's certificate from a source that you trust, never from the message.",
+      "Do not use the content. Get the signer's certificate from a source that you trust, never from the message. If the signer uses another SM2 id, pass it as `userId`.",
   },
   CRYPTO_FOREIGN_SIGNATURE: {
     cause:

@@ -8,6 +8,7 @@ import {
   KEY_USES,
   type KeyUse,
 } from '@bcos-ts/common/crypto'
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { assertChoice } from '../arguments.ts'
 import { OID } from '../der/oid.ts'
@@ -39,7 +40,7 @@ export function keyUsage(...uses: readonly KeyUse[]): Extension {
 }
 
 /** SHA-1 of the subject's public key. Distinguishes certificates with equal names (RFC 5280 §4.2.1.2). */
-function keyIdentifierOf(publicKeyInfo: Uint8Array): Uint8Array {
+export function keyIdentifierOf(publicKeyInfo: Uint8Array): Uint8Array {
   const spki = new DerReader(publicKeyInfo, 'public key').sequence()
   spki.element()
   return sha1(spki.bytesOfBits())
@@ -98,6 +99,44 @@ export function readKeyUsage(extensions: readonly Extension[]): readonly KeyUse[
   const bits = valueOf(extensions, OID.keyUsage)?.bits()
   if (bits === undefined) return undefined
   return KEY_USES.filter((_, i) => ((bits.bytes[i >> 3] ?? 0) & (0x80 >> (i & 7))) !== 0)
+}
+
+const PURPOSES: Readonly<Record<string, string>> = {
+  serverAuth: '1.3.6.1.5.5.7.3.1',
+  clientAuth: '1.3.6.1.5.5.7.3.2',
+  codeSigning: '1.3.6.1.5.5.7.3.3',
+  emailProtection: '1.3.6.1.5.5.7.3.4',
+  timeStamping: '1.3.6.1.5.5.7.3.8',
+  OCSPSigning: '1.3.6.1.5.5.7.3.9',
+  documentSigning: '1.3.6.1.5.5.7.3.36',
+} satisfies Record<Exclude<ExtendedKeyUsage, `${number}.${string}`>, string>
+
+/** A purpose of a key by its name (RFC 5280 §4.2.1.12, RFC 9336), or by its object identifier. */
+export type ExtendedKeyUsage =
+  | 'serverAuth'
+  | 'clientAuth'
+  | 'codeSigning'
+  | 'emailProtection'
+  | 'timeStamping'
+  | 'OCSPSigning'
+  | 'documentSigning'
+  | `${number}.${string}`
+
+/** The name of a purpose, or its object identifier if it has none. */
+export function purposeNameOf(oid: string): string {
+  return Object.keys(PURPOSES).find((name) => PURPOSES[name] === oid) ?? oid
+}
+
+/** Throws `COMMON_INVALID_ARGUMENT` unless the value is absent, or a list of purposes. */
+export function assertExtendedKeyUsages(list: unknown): void {
+  const names = Object.keys(PURPOSES)
+  const isPurpose = (one: unknown): boolean =>
+    typeof one === 'string' && (names.includes(one) || /^\d(?:\.\d+)+$/.test(one))
+  if (list === undefined || (Array.isArray(list) && list.every(isPurpose))) return
+  throw new InvalidArgumentError(
+    'extendedKeyUsages',
+    `must be an array of object identifiers, or of the names ${names.join(', ')}`,
+  )
 }
 
 /** The object identifiers of the extended key usage; `undefined` without it, which permits every purpose. */

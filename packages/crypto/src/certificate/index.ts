@@ -28,6 +28,7 @@ export {
   authorityKeyIdentifier,
   type BasicConstraints,
   basicConstraints,
+  type ExtendedKeyUsage,
   type Extension,
   keyUsage,
   type KeyUse,

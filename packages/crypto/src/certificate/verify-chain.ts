@@ -2,7 +2,12 @@ import { equalBytes, isBcosError } from '@bcos-ts/common'
 import { OID } from '../der/oid.ts'
 import { type ChainFailure, CertificateChainError } from '../errors.ts'
 import type { Certificate } from './certificate.ts'
-import { readPurposes } from './extension.ts'
+import {
+  assertExtendedKeyUsages,
+  type ExtendedKeyUsage,
+  purposeNameOf,
+  readPurposes,
+} from './extension.ts'
 import { permitsNames } from './name-constraints.ts'
 import { nameText } from './name.ts'
 import { type CertificateVerifier, ecVerifiers, signatureAdvice } from './signer.ts'
@@ -12,7 +17,7 @@ const CHAIN_LENGTH_MAX = 8
 /** Issuers that are tried for one leaf. Certificates with equal names can form very many paths. */
 const ATTEMPTS_MAX = 64
 
-/** Supported extensions, and those that are irrelevant between nodes. */
+/** The extensions that are checked, and those that cannot make a chain invalid here. */
 const KNOWN_EXTENSIONS: ReadonlySet<string> = /* @__PURE__ */ new Set([
   OID.basicConstraints,
   OID.keyUsage,
@@ -21,9 +26,22 @@ const KNOWN_EXTENSIONS: ReadonlySet<string> = /* @__PURE__ */ new Set([
   OID.subjectAltName,
   OID.extendedKeyUsage,
   OID.nameConstraints,
+  // cRLDistributionPoints says only where revocation lists are.
+  '2.5.29.31',
+  // certificatePolicies, policyMappings and inhibitAnyPolicy decide only if a policy is required (RFC 5280 §6.1.5).
+  // policyConstraints can require one, so it is not in this list.
+  '2.5.29.32',
+  '2.5.29.33',
+  '2.5.29.54',
 ])
 
-const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const
+/** Names for refusals, of the extensions that authorities are known to mark as critical. */
+const UNSUPPORTED_EXTENSIONS: Readonly<Record<string, string>> = {
+  '2.5.29.36': 'policyConstraints',
+  '1.3.6.1.5.5.7.1.3': 'qcStatements',
+  '2.16.840.1.113730.1.1': 'nsCertType',
+}
+
 const ANY_PURPOSE = '2.5.29.37.0'
 
 /** Whom to trust, at what time, and with which algorithms. */
@@ -41,6 +59,8 @@ export interface ChainOptions {
   readonly verifiers?: readonly CertificateVerifier[]
   /** The role in TLS that the extended key usage of each certificate must permit. Not checked when absent. */
   readonly purpose?: 'client' | 'server'
+  /** The extended key usage of each certificate that has one must permit one of these. Not checked when absent. */
+  readonly extendedKeyUsages?: readonly ExtendedKeyUsage[] | undefined
   /** A DNS name for which the caller will accept the leaf. The name constraints of the authorities must permit it. */
   readonly dnsName?: string
 }
@@ -53,6 +73,7 @@ export interface ChainOptions {
  * `CRYPTO_CERTIFICATE_CHAIN` with the reason in its details.
  */
 export function verifyChain(leaf: Certificate, options: ChainOptions): readonly Certificate[] {
+  assertExtendedKeyUsages(options.extendedKeyUsages)
   return complete([], leaf, { ...options, attempts: 0 })
 }
 
@@ -100,18 +121,33 @@ function isTrusted(certificate: Certificate, trust: readonly Certificate[]): boo
   return trust.some((one) => isSame(one, certificate))
 }
 
-function checkAlone(certificate: Certificate, { atMs, purpose }: ChainOptions): void {
+function checkAlone(certificate: Certificate, options: ChainOptions): void {
+  const { atMs, purpose, extendedKeyUsages } = options
   if (atMs !== undefined && atMs < certificate.notBeforeMs) fail('not-yet-valid', certificate)
   if (atMs !== undefined && atMs > certificate.notAfterMs) fail('expired', certificate)
-  const isKnown = certificate.extensions.every(
-    ({ isCritical, oid }) => !isCritical || KNOWN_EXTENSIONS.has(oid),
-  )
-  if (!isKnown) fail('unknown-critical-extension', certificate)
-  if (purpose === undefined) return
-  const isFor = (one: string): boolean => one === PURPOSES[purpose] || one === ANY_PURPOSE
-  if (!holds(() => readPurposes(certificate.extensions)?.some(isFor) ?? true)) {
-    fail('wrong-purpose', certificate)
+  const unknown = certificate.extensions
+    .filter(({ isCritical, oid }) => isCritical && !KNOWN_EXTENSIONS.has(oid))
+    .map(({ oid }) =>
+      oid in UNSUPPORTED_EXTENSIONS ? `${oid} (${UNSUPPORTED_EXTENSIONS[oid]})` : oid,
+    )
+  if (unknown.length > 0) {
+    const advice = `it marks ${unknown.join(' and ')} as critical, which cannot be checked here; ask its issuer for a certificate without that mark`
+    fail('unknown-critical-extension', certificate, advice)
   }
+  if (purpose !== undefined) checkPurposes(certificate, [`${purpose}Auth`])
+  if (extendedKeyUsages !== undefined) checkPurposes(certificate, extendedKeyUsages)
+}
+
+function checkPurposes(certificate: Certificate, wanted: readonly string[]): void {
+  const isPermitted = holds(() => {
+    const stated = readPurposes(certificate.extensions)
+    if (stated === undefined || stated.includes(ANY_PURPOSE)) return true
+    const names = stated.map(purposeNameOf)
+    if (wanted.some((one) => names.includes(purposeNameOf(one)))) return true
+    const advice = `its extended key usage permits only [${names.join(', ')}], but it needs one of [${wanted.join(', ')}]`
+    return fail('wrong-purpose', certificate, advice)
+  })
+  if (!isPermitted) fail('wrong-purpose', certificate, 'its extended key usage cannot be read')
 }
 
 /** Constraints apply to all certificates below the issuer, except for the renewals of an authority by itself. */

@@ -53,7 +53,8 @@ export function decodePem(text: string): readonly [PemBlock, ...PemBlock[]] {
   return [first, ...rest]
 }
 
-function readBody(body: string): Omit<PemBlock, 'label'> {
+/** Reads the text between the two lines of a block. Throws `CRYPTO_INVALID_PEM`. */
+export function readBody(body: string): Omit<PemBlock, 'label'> {
   const headers = new Map<string, string>()
   // Keys copied from JSON or environment variables contain \\n in place of line breaks.
   let rest = body.replaceAll(/\\[rn]/g, '\n').trimStart()

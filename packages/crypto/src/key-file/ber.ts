@@ -83,9 +83,13 @@ function contentOf(octetString: Uint8Array): Uint8Array {
   return octetString.subarray(contentAt)
 }
 
-/** The same element with definite lengths and whole strings. Throws `CRYPTO_INVALID_DER`. */
+/**
+ * The same element with definite lengths and whole strings. Zeros may follow it: a PDF fills the place of a signature with
+ * them. Throws `CRYPTO_INVALID_DER`.
+ */
 export function berToDer(bytes: Uint8Array): Uint8Array {
   const { der, end } = convert(bytes, 0, bytes.length, 0)
-  if (end !== bytes.length) fail('bytes follow the structure')
+  if (bytes.subarray(end).some((byte) => byte !== 0))
+    fail(`bytes follow the structure, and are not all zeros: pass only the first ${end} bytes`)
   return der
 }

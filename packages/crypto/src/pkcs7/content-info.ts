@@ -2,12 +2,12 @@
  * The outer layer of a message, which names its type (RFC 5652 §3), and the text forms around it.
  * @module
  */
-import { bytesToText } from '@bcos-ts/common'
+import { fromHex, textOfFile } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { assertChoice } from '../arguments.ts'
 import type { Bytes } from '../bytes.ts'
 import { OID } from '../der/oid.ts'
-import { encodePem, fromBase64 } from '../der/pem.ts'
+import { encodePem, readBody } from '../der/pem.ts'
 import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
@@ -27,6 +27,8 @@ export const ATTRIBUTE = {
   messageDigest: '1.2.840.113549.1.9.4',
   signingTime: '1.2.840.113549.1.9.5',
 } as const
+
+const PEM_START = /-----BEGIN (?:PKCS ?#?7[ A-Z]*|CMS)-----/
 
 export const SM2_SIGNATURE = '1.2.156.10197.1.301.1'
 
@@ -62,7 +64,7 @@ export function writeContentInfo(type: ContentType, oids: MessageOids, body: Uin
   return der.sequence(typeOid(type, oids), der.explicit(0, body)).slice()
 }
 
-/** Returns a reader for the body of a message in DER, BER, PEM or base64. It reads a copy. */
+/** Returns a reader for the body of a message in DER, BER, PEM, base64 or hexadecimal digits. It reads a copy. */
 export function readContentInfo(
   message: Uint8Array | string,
   type: 'signed' | 'enveloped',
@@ -87,16 +89,29 @@ export function readContentInfo(
 function binaryOf(message: Uint8Array | string): Uint8Array {
   if (typeof message !== 'string') {
     const bytes = bytesArgument(message, 'message')
-    return bytes[0] === TAG.sequence ? bytes : binaryOf(bytesToText(bytes))
+    return bytes[0] === TAG.sequence ? bytes : binaryOf(textOfFile(bytes))
   }
-  const [before = '', rest, surplus] = message.split(/-----BEGIN (?:PKCS7|CMS)-----/, 3)
+  const [before = '', rest, surplus] = message.split(PEM_START, 3)
   if (surplus !== undefined) throw new InvalidPemError('it has several messages: pass one of them')
   if (rest === undefined && before.includes('-----BEGIN '))
     throw new InvalidPemError('it has no block with the label PKCS7 or CMS')
-  if (rest === undefined) return fromBase64(before)
+  if (rest === undefined) return bytesOfBareText(before)
   const end = rest.indexOf('-----END ')
   if (end < 0) throw new InvalidPemError('a block has no end')
-  return fromBase64(rest.slice(0, end))
+  return readBody(rest.slice(0, end)).der
+}
+
+function bytesOfBareText(text: string): Uint8Array {
+  if (/^Content-Type: *multipart\//im.test(text))
+    throw new UnsupportedError(
+      'S/MIME with several parts',
+      'let openssl cms write with -outform DER, and pass a detached content as the option content',
+    )
+  // A PDF holds a signature as hexadecimal digits in angle brackets. In base64, a message begins with M instead of 30.
+  const digits = /^<?(30[\da-f]*)>?$/i.exec(text.replaceAll(/\s/g, ''))?.[1]
+  if (digits === undefined) return readBody(text).der
+  // PDF reads a missing last digit as 0.
+  return fromHex(digits.length % 2 === 0 ? digits : `${digits}0`)
 }
 
 /** The PEM text of a signed or enveloped message, with the label `PKCS7`. */

@@ -4,7 +4,7 @@
  */
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
-import { assertKnownOptions } from '../arguments.ts'
+import { assertChoice, assertKnownOptions } from '../arguments.ts'
 import type { Bytes } from '../bytes.ts'
 import type { Certificate } from '../certificate/certificate.ts'
 import { nameText } from '../certificate/name.ts'
@@ -32,6 +32,7 @@ import {
   publicKeyFor,
   readIdentifier,
   writeIdentifier,
+  writeKeyIdentifier,
 } from './party.ts'
 
 const SM2_ENCRYPTION = '1.2.156.10197.1.301.3'
@@ -49,11 +50,24 @@ export interface SealEnvelopeOptions {
   readonly oids?: MessageOids
   /** The format of the encrypted key. The SM2 cipher of Bouncy Castle reads `c1c2c3`. @default 'asn1' */
   readonly keyFormat?: Sm2CipherFormat
+  /**
+   * `cfca` writes as the SADK of CFCA does: it names recipients by key id, names the cipher SM4 without its mode, and
+   * leaves out the first byte 04 of a key in the format `c1c2c3` or `c1c3c2`.
+   * @default 'standard'
+   */
+  readonly profile?: 'standard' | 'cfca'
+  /**
+   * How the envelope names a recipient. The key id of a certificate without that extension is the SHA-1 of its key.
+   * By default, it is `keyId` for the profile `cfca`, and else `issuerAndSerial`.
+   */
+  readonly recipientId?: 'issuerAndSerial' | 'keyId'
   /** @default systemRandom */
   readonly random?: RandomSource
   /** Portable code by default. */
   readonly engines?: Pkcs7Engines
 }
+
+const OPTIONS = ['recipients', 'oids', 'keyFormat', 'profile', 'recipientId', 'random', 'engines']
 
 /** The recipient who opens an envelope. */
 export interface OpenEnvelopeOptions {
@@ -68,28 +82,34 @@ export interface OpenEnvelopeOptions {
  */
 export function sealEnvelope(content: Uint8Array, options: SealEnvelopeOptions): Bytes {
   content = bytesArgument(content, 'content')
-  assertKnownOptions(options, ['recipients', 'oids', 'keyFormat', 'random', 'engines'])
+  assertKnownOptions(options, OPTIONS)
   const { oids = 'national', keyFormat: format = 'asn1', random = systemRandom } = options
   const { multiplier, sm4Cbc } = options.engines ?? portablePkcs7Engines
   const recipients = certificatesArgument(options.recipients, 'recipients')
   if (recipients.length === 0) throw new InvalidArgumentError('recipients', 'must not be empty')
-  const version = der.integer(oids === 'national' ? 1 : 0)
+  const { profile = 'standard' } = options
+  assertChoice(profile, 'profile', ['standard', 'cfca'])
+  const isCfca = profile === 'cfca'
+  const { recipientId = isCfca ? 'keyId' : 'issuerAndSerial' } = options
+  assertChoice(recipientId, 'recipientId', ['issuerAndSerial', 'keyId'])
+  const hasKeyIds = recipientId === 'keyId'
+  const usualVersion = oids === 'national' ? 1 : 0
+  const version = der.integer(hasKeyIds ? 2 : usualVersion)
+  const encryption = { format, hasPrefix: !isCfca, random, multiplier }
   // One draw of 32 bytes keeps the key out of the pool that serves short draws.
   const drawn = random.bytes(2 * KEY_BYTES)
   const [key, iv] = [drawn.subarray(0, KEY_BYTES), drawn.subarray(KEY_BYTES)]
   const recipientInfos = recipients.map((one) =>
     der.sequence(
       version,
-      writeIdentifier(one),
-      der.algorithm(SM2_ENCRYPTION),
-      der.octetString(
-        encryptSm2(key, publicKeyFor(one, 'encryption'), { format, random, multiplier }),
-      ),
+      hasKeyIds ? writeKeyIdentifier(one) : writeIdentifier(one),
+      der.algorithm(SM2_ENCRYPTION, isCfca ? der.nothing() : undefined),
+      der.octetString(encryptSm2(key, publicKeyFor(one, 'encryption'), encryption)),
     ),
   )
   const encrypted = der.sequence(
     typeOid('data', oids),
-    der.algorithm(OID.sm4Cbc, der.octetString(iv)),
+    der.algorithm(isCfca ? SM4 : OID.sm4Cbc, der.octetString(iv)),
     der.element(implicitTag(0), sm4Cbc.encrypt(key, iv, content)),
   )
   const body = der.sequence(version, der.setOf(...recipientInfos), encrypted)
@@ -97,7 +117,7 @@ export function sealEnvelope(content: Uint8Array, options: SealEnvelopeOptions):
 }
 
 /**
- * Returns the content of an envelope in DER, BER, PEM or base64, with SM4 in CBC or ECB mode. Whether an envelope opens
+ * Returns the content of an envelope in DER, BER, PEM, base64 or hexadecimal digits, with SM4 in CBC or ECB mode. Whether an envelope opens
  * tells something about its content, so verify a signature over it first where strangers can send one.
  *
  * Every failure that depends on a secret throws the same `CRYPTO_CIPHER`. Faults of the visible structure throw
@@ -145,7 +165,7 @@ function encryptedKeyOf(list: DerReader, certificate: Certificate): Uint8Array {
     if (tag !== TAG.sequence) continue
     const info = new DerReader(content, 'recipient of an envelope')
     info.count()
-    if (!readIdentifier(info)(certificate)) continue
+    if (readIdentifier(info)([certificate]) === undefined) continue
     readAlgorithm(info, 'the encryption of the key', KEY_CIPHERS)
     return info.octets()
   }

@@ -6,7 +6,7 @@ import { equalBytes } from '@bcos-ts/common'
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import { objectArgument } from '../arguments.ts'
 import type { Certificate } from '../certificate/certificate.ts'
-import { type KeyUse, valueOf } from '../certificate/extension.ts'
+import { keyIdentifierOf, type KeyUse, valueOf } from '../certificate/extension.ts'
 import { nameText } from '../certificate/name.ts'
 import { OID } from '../der/oid.ts'
 import type { DerReader } from '../der/read.ts'
@@ -69,15 +69,30 @@ export function writeIdentifier({ issuer, serialNumber }: Certificate): Uint8Arr
   return der.sequence(issuer.der, der.integer(serialNumber))
 }
 
-/** Reads an issuer with a serial number, or a key identifier, and returns a test for the certificate that it names. */
-export function readIdentifier(reader: DerReader): (certificate: Certificate) => boolean {
-  if (reader.nextTag === implicitTag(0)) {
-    const { content } = reader.element()
-    return ({ extensions }) => {
-      const identifier = valueOf(extensions, OID.subjectKeyIdentifier)?.octets()
-      return identifier !== undefined && equalBytes(identifier, content)
-    }
+/** The key identifier that a certificate states, or else the SHA-1 of its key (RFC 5280 §4.2.1.2). */
+export function writeKeyIdentifier({ extensions, publicKeyInfo }: Certificate): Uint8Array {
+  const stated = valueOf(extensions, OID.subjectKeyIdentifier)?.octets()
+  return der.element(implicitTag(0), stated ?? keyIdentifierOf(publicKeyInfo))
+}
+
+/** Returns the certificate that a message names. */
+export type CertificateFinder = (certificates: readonly Certificate[]) => Certificate | undefined
+
+/** Reads an issuer with a serial number, or a key identifier. */
+export function readIdentifier(reader: DerReader): CertificateFinder {
+  if (reader.nextTag !== implicitTag(0)) {
+    const { whole } = reader.element(TAG.sequence)
+    return (certificates) => certificates.find((one) => equalBytes(writeIdentifier(one), whole))
   }
-  const { whole } = reader.element(TAG.sequence)
-  return (certificate) => equalBytes(writeIdentifier(certificate), whole)
+  const { content } = reader.element()
+  // The extension is compared in DER, so that a damaged one in an unused certificate stops nothing.
+  const stated = der.octetString(content)
+  const statesIt = ({ extensions }: Certificate): boolean =>
+    extensions.some(
+      ({ oid, value }) => oid === OID.subjectKeyIdentifier && equalBytes(value, stated),
+    )
+  // CFCA can compute the identifier from the key, whatever the certificate states.
+  const hasKey = ({ key, publicKeyInfo }: Certificate): boolean =>
+    key.kind === 'ec' && equalBytes(keyIdentifierOf(publicKeyInfo), content)
+  return (certificates) => certificates.find(statesIt) ?? certificates.find(hasKey)
 }

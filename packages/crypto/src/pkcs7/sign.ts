@@ -2,7 +2,7 @@
  * Writes SignedData (GB/T 35275-2017 §8, RFC 5652 §5).
  * @module
  */
-import { compareBytes, systemClock, toHex } from '@bcos-ts/common'
+import { compareBytes, concatBytes, EMPTY_BYTES, systemClock, toHex } from '@bcos-ts/common'
 import { bytesArgument, integerArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { assertChoice, assertKnownOptions } from '../arguments.ts'
 import type { Bytes } from '../bytes.ts'
@@ -11,6 +11,7 @@ import { OID } from '../der/oid.ts'
 import { signatureToDer } from '../der/signature.ts'
 import { contextTag } from '../der/tag.ts'
 import * as der from '../der/write.ts'
+import { sm2Z } from '../sm2.ts'
 import {
   ATTRIBUTE,
   type MessageOids,
@@ -38,6 +39,10 @@ export interface SignMessageOptions {
   readonly isDetached?: boolean
   /** Whether the type and digest of the content and the time are signed, instead of the content itself. @default true */
   readonly hasAttributes?: boolean
+  /** Whether the message carries the signers' certificates. Without them, the verifier must have them. @default true */
+  readonly hasSignerCertificates?: boolean
+  /** The SM2 id of the signers, as bytes or as text in UTF-8. OpenSSL 3 verifies with `''`. @default '1234567812345678' */
+  readonly userId?: Uint8Array | string | undefined
   /** The time in the attributes, in milliseconds since 1970. By default, it is the present time. */
   readonly atMs?: number
   /** @default 'national' */
@@ -51,6 +56,8 @@ const OPTIONS = [
   'intermediates',
   'isDetached',
   'hasAttributes',
+  'hasSignerCertificates',
+  'userId',
   'atMs',
   'oids',
   'engines',
@@ -64,8 +71,8 @@ const attribute = (type: string, value: Uint8Array) => der.sequence(der.oid(type
 export function signMessage(content: Uint8Array, options: SignMessageOptions): Bytes {
   content = bytesArgument(content, 'content')
   assertKnownOptions(options, OPTIONS)
-  const { signers, intermediates = [], isDetached = false, hasAttributes = true } = options
-  const { oids = 'national', engines = portablePkcs7Engines } = options
+  const { signers, isDetached = false, hasAttributes = true } = options
+  const { userId, oids = 'national', engines = portablePkcs7Engines } = options
   assertChoice(isDetached, 'isDetached', [true, false])
   assertChoice(hasAttributes, 'hasAttributes', [true, false])
   const atMs = integerArgument(
@@ -106,20 +113,40 @@ export function signMessage(content: Uint8Array, options: SignMessageOptions): B
       // The attributes are signed as a SET, and stored under another tag.
       ...(attributes ? [attributes.with(0, contextTag(0))] : []),
       der.algorithm(oids === 'national' ? SM2_SIGNATURE : OID.sm2WithSm3),
-      der.octetString(signatureToDer(keys.token?.sign(signed) ?? engines.sm2.sign(signed, keys))),
+      der.octetString(signatureToDer(signatureOf(signed, keys, userId, engines))),
     ),
   )
-  const certificates = [
-    ...signers.map((one) => one.certificate),
-    ...certificatesArgument(intermediates, 'intermediates'),
-  ]
-  const distinct = new Map(certificates.map((one) => [toHex(one.der), one.der]))
   const body = der.sequence(
     der.integer(1),
     der.setOf(SM3_ALGORITHM),
     der.sequence(dataType, ...(isDetached ? [] : [der.explicit(0, der.octetString(content))])),
-    der.element(contextTag(0), ...[...distinct.values()].toSorted(compareBytes)),
+    writeCertificates(options),
     der.setOf(...signerInfos),
   )
   return writeContentInfo('signed', oids, body)
+}
+
+/** A message that carries no certificate has no such field. */
+function writeCertificates(options: SignMessageOptions): Uint8Array {
+  const { signers, intermediates = [], hasSignerCertificates = true } = options
+  assertChoice(hasSignerCertificates, 'hasSignerCertificates', [true, false])
+  const certificates = [
+    ...(hasSignerCertificates ? signers.map((one) => one.certificate) : []),
+    ...certificatesArgument(intermediates, 'intermediates'),
+  ]
+  if (certificates.length === 0) return EMPTY_BYTES
+  const distinct = new Map(certificates.map((one) => [toHex(one.der), one.der]))
+  return der.element(contextTag(0), ...[...distinct.values()].toSorted(compareBytes))
+}
+
+function signatureOf(
+  signed: Uint8Array,
+  keys: CertifiedKeys['keys'],
+  userId: SignMessageOptions['userId'],
+  { sm2, sm3 }: Pkcs7Engines,
+): Uint8Array {
+  if (userId === undefined) return keys.token?.sign(signed) ?? sm2.sign(signed, keys)
+  if (keys.token === undefined) return sm2.sign(signed, keys, { userId })
+  // `sign` of a token knows only the standard id.
+  return keys.token.signDigest(sm3(concatBytes(sm2Z(keys.publicKey, { userId }), signed)))
 }

@@ -7,7 +7,7 @@ import { type Certificate, parseCertificate } from '../certificate/certificate.t
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { contextTag, TAG } from '../der/tag.ts'
-import { isCryptoError } from '../errors.ts'
+import { CryptoError, isCryptoError } from '../errors.ts'
 import {
   ATTRIBUTE,
   readAlgorithm,
@@ -15,7 +15,7 @@ import {
   readDataType,
   SM2_SIGNATURE,
 } from './content-info.ts'
-import { readIdentifier } from './party.ts'
+import { type CertificateFinder, readIdentifier } from './party.ts'
 
 /** Libraries disagree about the identifiers of the same algorithms. */
 const DIGESTS = [OID.sm3, `${OID.sm3}.1`]
@@ -25,11 +25,12 @@ interface SignedAttributes {
   /** The bytes that the signature covers. */
   readonly signed: Uint8Array
   readonly digest: Uint8Array
+  readonly hasContentType: boolean
   readonly timeMs: number | undefined
 }
 
 export interface SignerInfo {
-  readonly isSigner: (certificate: Certificate) => boolean
+  readonly findSigner: CertificateFinder
   readonly attributes: SignedAttributes | undefined
   readonly signature: Uint8Array
 }
@@ -38,6 +39,8 @@ interface SignedData {
   /** `undefined` for a detached signature. */
   readonly content: Uint8Array | undefined
   readonly certificates: readonly Certificate[]
+  /** Why the first of the other carried certificates cannot be read. That matters only if a certificate is missing. */
+  readonly unreadable: CryptoError | undefined
   readonly signerInfos: readonly SignerInfo[]
 }
 
@@ -51,24 +54,37 @@ export function readSignedData(message: Uint8Array | string): SignedData {
   const content = wrapper?.octets()
   wrapper?.end()
   inner.end()
-  const certificates: Certificate[] = []
-  const carried = body.optional(0) ?? new DerReader(EMPTY_BYTES, 'list of certificates')
-  while (!carried.isAtEnd) {
-    const { tag, whole } = carried.element()
-    // Other tags mark attribute certificates, which have no key.
-    if (tag === TAG.sequence) certificates.push(parseCertificate(whole))
-  }
+  const carried = readCertificates(
+    body.optional(0) ?? new DerReader(EMPTY_BYTES, 'list of certificates'),
+  )
   // Revocation lists are not checked.
   body.optional(1)
   const signerInfos: SignerInfo[] = []
   for (const list = body.set(); !list.isAtEnd;) signerInfos.push(readSignerInfo(list.sequence()))
   body.end()
-  return { content, certificates, signerInfos }
+  return { content, ...carried, signerInfos }
+}
+
+function readCertificates(list: DerReader): Pick<SignedData, 'certificates' | 'unreadable'> {
+  const certificates: Certificate[] = []
+  let unreadable: CryptoError | undefined
+  while (!list.isAtEnd) {
+    const { tag, whole } = list.element()
+    // Other tags mark attribute certificates, which have no key.
+    if (tag !== TAG.sequence) continue
+    try {
+      certificates.push(parseCertificate(whole))
+    } catch (error) {
+      if (!(error instanceof CryptoError)) throw error
+      unreadable ??= error
+    }
+  }
+  return { certificates, unreadable }
 }
 
 function readSignerInfo(info: DerReader): SignerInfo {
   info.count()
-  const isSigner = readIdentifier(info)
+  const findSigner = readIdentifier(info)
   readAlgorithm(info, 'the digest algorithm', DIGESTS)
   const attributes =
     info.nextTag === contextTag(0)
@@ -79,7 +95,7 @@ function readSignerInfo(info: DerReader): SignerInfo {
   // Unsigned attributes prove nothing.
   info.optional(1)
   info.end()
-  return { isSigner, attributes, signature }
+  return { findSigner, attributes, signature }
 }
 
 function readAttributes(signed: Uint8Array): SignedAttributes {
@@ -100,10 +116,11 @@ function readAttributes(signed: Uint8Array): SignedAttributes {
     set?.end()
     return value
   }
-  only(ATTRIBUTE.contentType, readDataType)
+  const hasContentType = only(ATTRIBUTE.contentType, readDataType) !== undefined
   const digest = only(ATTRIBUTE.messageDigest, (value) => value.octets())
   return {
     signed,
+    hasContentType,
     digest: digest ?? file.fail('the digest of the content is missing'),
     timeMs: only(ATTRIBUTE.signingTime, (value) => value.time()),
   }

@@ -4,13 +4,15 @@
  */
 import { equalBytes, systemClock, toHex } from '@bcos-ts/common'
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
-import { assertKnownOptions } from '../arguments.ts'
+import { assertChoice, assertKnownOptions } from '../arguments.ts'
 import type { Bytes } from '../bytes.ts'
 import type { Certificate } from '../certificate/certificate.ts'
+import type { ExtendedKeyUsage } from '../certificate/extension.ts'
 import { nameText } from '../certificate/name.ts'
 import { type CertificateVerifier, ecVerifiers } from '../certificate/signer.ts'
 import { verifyChain } from '../certificate/verify-chain.ts'
-import { MessageSignatureError } from '../errors.ts'
+import { CertificateChainError, type CryptoError, MessageSignatureError } from '../errors.ts'
+import { SM2_USER_ID, verifySm2Digest } from '../sm2.ts'
 import { type Pkcs7Engines, portablePkcs7Engines } from './engines.ts'
 import { certificatesArgument, publicKeyFor } from './party.ts'
 import { areSignedAttributes, readSignedData, type SignerInfo } from './signed-data.ts'
@@ -27,6 +29,15 @@ export interface VerifyMessageOptions {
   readonly content?: Uint8Array
   /** When the certificates must be valid, in milliseconds since 1970. By default, it is the present time. */
   readonly atMs?: number
+  /** The SM2 id of the signers, as bytes or as text in UTF-8. OpenSSL 3 signs with `''`. @default '1234567812345678' */
+  readonly userId?: Uint8Array | string | undefined
+  /**
+   * What the signers' certificates must be for. A signer or authority with an extended key usage must permit one of
+   * these. Not checked when absent, so that the certificate of a TLS server can sign too.
+   */
+  readonly extendedKeyUsages?: readonly ExtendedKeyUsage[]
+  /** Whether signed attributes must name the type of the content (RFC 5652 §5.3). A signature may still have none. @default false */
+  readonly checksContentType?: boolean
   /** The algorithms with which authorities may sign certificates. @default ecVerifiers */
   readonly verifiers?: readonly CertificateVerifier[]
   /** Portable code by default. */
@@ -55,22 +66,26 @@ const OPTIONS = [
   'intermediates',
   'content',
   'atMs',
+  'userId',
+  'extendedKeyUsages',
+  'checksContentType',
   'verifiers',
   'engines',
 ]
 
 /**
- * Returns the content of a message in DER, BER, PEM or base64, if it has a signature, and each of its signatures is valid
- * and trusted. Throws `CRYPTO_MESSAGE_SIGNATURE`, `CRYPTO_CERTIFICATE_CHAIN`, `CRYPTO_INVALID_KEY`, `CRYPTO_INVALID_DER`,
- * `CRYPTO_INVALID_PEM` or `CRYPTO_UNSUPPORTED`.
+ * Returns the content of a message in DER, BER, PEM, base64 or hexadecimal digits, if it has a signature, and each of its
+ * signatures is valid and trusted. Throws `CRYPTO_MESSAGE_SIGNATURE`, `CRYPTO_CERTIFICATE_CHAIN`, `CRYPTO_INVALID_KEY`,
+ * `CRYPTO_INVALID_DER`, `CRYPTO_INVALID_PEM` or `CRYPTO_UNSUPPORTED`.
  */
 export function verifyMessage(
   message: Uint8Array | string,
   options: VerifyMessageOptions &
     ({ readonly trustedSigners: object } | { readonly trustedAuthorities: object }),
 ): VerifiedMessage {
-  const { pinned, authorities, atMs } = trustOf(options)
+  const { pinned, authorities, atMs, checksContentType } = trustOf(options)
   const { verifiers = ecVerifiers, engines = portablePkcs7Engines } = options
+  const { userId, extendedKeyUsages } = options
   const known = certificatesArgument(options.intermediates ?? [], 'intermediates')
   const data = readSignedData(message)
   const content = contentOf(data.content, options.content)
@@ -79,24 +94,42 @@ export function verifyMessage(
 
   function chainOf(certificate: Certificate): readonly Certificate[] {
     if (pinned.includes(certificate))
-      return verifyChain(certificate, { trust: [certificate], atMs })
+      return verifyChain(certificate, { trust: [certificate], atMs, extendedKeyUsages })
     if (authorities.length === 0) throw refusal(certificate, 'is not among trustedSigners')
-    return verifyChain(certificate, { trust: authorities, intermediates, atMs, verifiers })
+    try {
+      const trust = authorities
+      return verifyChain(certificate, { trust, intermediates, atMs, verifiers, extendedKeyUsages })
+    } catch (error) {
+      throw withUnreadable(error, certificate, data.unreadable)
+    }
   }
 
   let digest: Uint8Array | undefined
   const signers = new Map<string, VerifiedSigner>()
   const chains = new Map<Certificate, readonly Certificate[]>()
   for (const info of data.signerInfos) {
-    const certificate = candidates.find(info.isSigner)
-    if (certificate === undefined)
-      throw new MessageSignatureError("it lacks a signer's certificate: pass it in intermediates")
+    const certificate = info.findSigner(candidates)
+    if (certificate === undefined) throw missingSigner(data.unreadable)
     const chain = chains.get(certificate) ?? chainOf(certificate)
     chains.set(certificate, chain)
     const publicKey = publicKeyFor(certificate, 'signing')
     const signed = signedBytesOf(info, content, () => (digest ??= engines.sm3(content)))
-    if (signed === undefined || !engines.sm2.verify(info.signature, signed, publicKey))
-      throw refusal(certificate, 'has not signed this content')
+    if (signed === undefined) throw refusal(certificate, 'has not signed this content')
+    const { signature } = info
+    if (
+      !engines.sm2.verify(
+        signature,
+        signed,
+        publicKey,
+        userId === undefined ? undefined : { userId },
+      )
+    )
+      throw refusal(certificate, signatureProblem(signature, signed, publicKey, engines))
+    if (checksContentType && info.attributes?.hasContentType === false)
+      throw refusal(
+        certificate,
+        'has signed attributes without the content type, which checksContentType demands',
+      )
     signers.set(toHex(publicKey), { certificate, chain, claimedTimeMs: info.attributes?.timeMs })
   }
   const [first, ...others] = signers.values()
@@ -118,11 +151,52 @@ function trustOf(options: VerifyMessageOptions = {}) {
   // No certificate expires at NaN.
   if (!Number.isFinite(atMs))
     throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
-  return { pinned, authorities, atMs }
+  const { checksContentType = false } = options
+  assertChoice(checksContentType, 'checksContentType', [true, false])
+  return { pinned, authorities, atMs, checksContentType }
 }
 
 function refusal({ subject }: Certificate, problem: string): MessageSignatureError {
   return new MessageSignatureError(`"${nameText(subject)}" ${problem}`)
+}
+
+const noteOn = ({ message }: CryptoError): string =>
+  `the message carries a certificate that cannot be read (${message})`
+
+function missingSigner(unreadable: CryptoError | undefined): MessageSignatureError {
+  const reason = "it lacks a signer's certificate: pass it in intermediates"
+  return new MessageSignatureError(unreadable ? `${reason}; ${noteOn(unreadable)}` : reason)
+}
+
+/** An issuer can be missing because its certificate in the message cannot be read. */
+function withUnreadable(
+  error: unknown,
+  signer: Certificate,
+  unreadable: CryptoError | undefined,
+): unknown {
+  if (unreadable === undefined || !(error instanceof CertificateChainError)) return error
+  const { reason, subject } = error.details
+  if (reason !== 'unknown-issuer') return error
+  return new CertificateChainError(reason, subject, {
+    name: nameText(signer.subject),
+    advice: noteOn(unreadable),
+  })
+}
+
+/** Explains a refused signature. A message does not state its SM2 id, so only the usual ones can be recognised. */
+function signatureProblem(
+  signature: Uint8Array,
+  signed: Uint8Array,
+  publicKey: Uint8Array,
+  { sm2, sm3 }: Pkcs7Engines,
+): string {
+  if (sm2.verify(signature, signed, publicKey))
+    return `has signed with the standard SM2 id ${SM2_USER_ID}: leave out the option userId`
+  if (sm2.verify(signature, signed, publicKey, { userId: '' }))
+    return `has signed with the empty SM2 id, as OpenSSL 3 does by default: pass userId: '', or have it signed with -keyopt distid:${SM2_USER_ID}`
+  if (verifySm2Digest(signature, sm3(signed), publicKey))
+    return 'has signed a bare SM3 digest, without the SM2 id and key that GB/T 32918.2 puts before it; openssl cms does that with -noattr, so have it signed with attributes'
+  return 'has not signed this content, or has used another SM2 id: if you know of one, pass it as userId'
 }
 
 function contentOf(attached: Uint8Array | undefined, given: Uint8Array | undefined): Bytes {
