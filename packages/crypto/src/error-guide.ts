@@ -80,7 +80,7 @@ const GUIDE = {
   },
   CRYPTO_KEY_MODULE: {
     cause:
-      'The PKCS#11 module cannot be loaded, the npm package koffi is missing, or the module or its device failed or did not answer in time.',
+      'The PKCS#11 module cannot be loaded, the npm package koffi is missing, or the module or its device failed or did not answer in time. Or the signer that a program has given to `nodeKeysOf` has failed.',
     evidence: '`PKCS#11 module …` with the function and its return code; exit code 1.',
     remedy:
       'Check the path and run `npm install koffi`. `pkcs11-tool --module PATH --list-slots` of OpenSC shows whether the module works. After a removed or restarted device, open an account again; nodes and agents do that themselves.',

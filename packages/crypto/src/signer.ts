@@ -2,10 +2,10 @@
  * Signatures with keys outside of this process: in a hardware module or a key service.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, equalBytes } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bigIntToBytes, bytesToBigInt, equalBytes, isBcosError, messageOf } from '@bcos-ts/common'
+import { bytesArgument, catchRejection, isThenable } from '@bcos-ts/common/internal'
 import { signatureFromDer } from './der/signature.ts'
-import { ForeignSignatureError, InvalidKeyError } from './errors.ts'
+import { CryptoError, ForeignSignatureError, InvalidKeyError } from './errors.ts'
 import { copyOfKeys, digestArgument, publicKeyArgument } from './key-arguments.ts'
 import {
   ECDSA_SIGNATURE_BYTES,
@@ -77,9 +77,27 @@ export function nodeKeysOf(
   }
   const sign: CryptoSuite['sign'] = (digest, by) =>
     equalBytes(by.publicKey, publicKey)
-      ? signer.signNow(digestArgument(digest))
+      ? signNow(signer, digestArgument(digest))
       : suite.sign(digest, by)
   return { suite: { ...suite, sign }, keys }
+}
+
+/** Any failure becomes `CRYPTO_KEY_MODULE`, as that of a token does. A node then tries again for its next vote. */
+function signNow(signer: BlockingSigner, digest: Uint8Array): Uint8Array {
+  try {
+    const signature = signer.signNow(digest)
+    if (!isThenable(signature)) return signature
+    catchRejection(signature, () => {})
+    throw new TypeError('signNow must return the signature at once, and no promise')
+  } catch (cause) {
+    if (isBcosError(cause)) throw cause
+    const reason = messageOf(cause)
+    const details = { module: 'signer', reason }
+    throw new CryptoError('CRYPTO_KEY_MODULE', `the signer has failed: ${reason}`, {
+      details,
+      cause,
+    })
+  }
 }
 
 /**

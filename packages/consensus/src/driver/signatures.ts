@@ -2,8 +2,7 @@
  * Signs and verifies consensus messages at the boundary, so that the protocol only handles verified ones.
  * @module
  */
-import { BcosError, type Clock, fromHex, isBcosError, messageOf } from '@bcos-ts/common'
-import { catchRejection } from '@bcos-ts/common/internal'
+import { type Clock, fromHex } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
@@ -44,7 +43,7 @@ export class Signer {
   }
 
   sign(statement: Statement): SignedBody {
-    const { suite, clock, isVoteBound } = this.#init
+    const { suite, keys, clock, isVoteBound } = this.#init
     const { height, view, index, hash, bond } = statement
     const timestamp = boundTimestamp(clock.nowMs(), isVoteBound ? bond : undefined)
     const fields = encodeSignedFields({ height, view, index, timestamp })
@@ -54,23 +53,8 @@ export class Signer {
       index,
       timestamp,
       hash,
-      signature: statement.signature ?? this.#signDigest(fromHex(hash)),
-      signature2: this.#signDigest(suite.hash(fields)),
-    }
-  }
-
-  /** Throws `CRYPTO_KEY_MODULE` when the signer of a program fails, as a token does, so that the sealer tries again later. */
-  #signDigest(digest: Uint8Array): Uint8Array {
-    const { suite, keys } = this.#init
-    try {
-      const signature = suite.sign(digest, keys)
-      if (signature.length === suite.signatureBytes) return signature
-      catchRejection(signature, () => {})
-      throw new TypeError(`it must return ${suite.signatureBytes} bytes at once, and no promise`)
-    } catch (cause) {
-      if (isBcosError(cause)) throw cause
-      const message = `the signer has failed: ${messageOf(cause)}`
-      throw new BcosError('CRYPTO_KEY_MODULE', message, { details: {}, cause })
+      signature: statement.signature ?? suite.sign(fromHex(hash), keys),
+      signature2: suite.sign(suite.hash(fields), keys),
     }
   }
 }
