@@ -1,5 +1,5 @@
 /**
- * The rules of calls and transactions on accounts alone: without blocks, tables, native contracts and fees.
+ * The rules of calls and transactions on accounts alone: without blocks, tables, built-in native contracts and fees.
  * @module
  */
 import { DEFAULT_RULES, type LogEntry } from '@bcos-ts/protocol'
@@ -44,6 +44,8 @@ interface UndoableAccounts extends CompleteAccounts, Pick<EthereumAccountState, 
 interface StandaloneInit
   extends Pick<WorldComponents, 'suite' | 'rules' | 'vm' | 'ethereum'>, Pick<World, 'tracer'> {
   readonly accounts: UndoableAccounts
+  /** The native contracts of the program. @default none */
+  readonly native?: Pick<CompleteSession, 'isNative' | 'call'> | undefined
   readonly isFreeStorage?: boolean | undefined
   /** With a chain id, the rules of the extension `ethereum` apply. */
   readonly chainId: bigint | undefined
@@ -54,12 +56,13 @@ export function standaloneWorld(init: StandaloneInit): World {
   const { suite, rules = DEFAULT_RULES, accounts, vm, tracer, chainId } = init
   const rollback = (savepoint: number): void => accounts.rollback(savepoint)
   const savepoint = (): number => accounts.savepoint()
+  const native = { ...NO_NATIVE_CONTRACTS, ...init.native }
   const world: World = {
     suite,
     rules,
     tables: { ...completeTables({ ...NO_TABLES, savepoint, rollback, undo: rollback }) },
     accounts,
-    native: NO_NATIVE_CONTRACTS,
+    native,
     ethereum: completePrecompiled(init.ethereum),
     vm,
     header: { number: 0, timestamp: 0n, gasLimit: 0n },
@@ -70,9 +73,7 @@ export function standaloneWorld(init: StandaloneInit): World {
     charging: NO_CHARGING,
     tracer,
   }
-  return chainId === undefined
-    ? world
-    : withExtension(world, () => NO_NATIVE_CONTRACTS, { chainId })
+  return chainId === undefined ? world : withExtension(world, () => native, { chainId })
 }
 
 /** Executes a message with all its calls, but without the checks, base gas and refunds of a transaction. */

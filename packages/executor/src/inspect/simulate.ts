@@ -19,10 +19,9 @@ import { executeNext } from '../serial.ts'
 import { TOO_MUCH_WORK } from '../work-receipts.ts'
 import { WorkMeter } from '../work.ts'
 import { type CallTracer, errorOutput, type SeenHeader, type World } from '../world.ts'
+import { leastGasLimit } from './least-gas-limit.ts'
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
 
-/** A call with value passes on this much gas in addition. */
-const STIPEND = 2300n
 /** Each list changes the gas, and so may lead the code elsewhere. */
 const LIST_ROUNDS_MAX = 16
 /** An estimate does not know the settings of the sealers. */
@@ -74,22 +73,11 @@ export class Simulator {
     if (refusal !== undefined) {
       return { status: Status.permissionDenied, output: errorOutput(refusal, world), gas: 0n }
     }
-    let high = affordableGas(transaction, world)
+    const high = affordableGas(transaction, world)
     const result = this.#runAsProposed(high)
     if (result.status !== Status.none) return result
-    // Refunds of 2.x can make the gas used wrap around.
-    let low = result.gas > 0n && result.gas <= high ? result.gas - 1n : 0n
-    const narrow = (gas: bigint): void => {
-      if (gas <= low || gas >= high) return
-      if (this.#run({ gas }).status === Status.none) high = gas
-      else low = gas
-    }
-    // Most transactions need the gas that they use, or that and the part which a call keeps back.
-    narrow(low + 1n)
-    narrow(((low + STIPEND) * 64n) / 63n)
-    const isOpen = (): boolean => high - low > 1n
-    while (isOpen()) narrow(min((low + high) / 2n, 2n * low + 1n))
-    return { ...result, gas: high }
+    const isEnough = (gas: bigint): boolean => this.#run({ gas }).status === Status.none
+    return { ...result, gas: leastGasLimit(result.gas, high, isEnough) }
   }
 
   /** Empty without the extension, where every access has one price. */

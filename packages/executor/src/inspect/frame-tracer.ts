@@ -1,0 +1,133 @@
+/**
+ * Records the tree of a transaction's frames, for the traces of a node and of an EVM without one.
+ * @module
+ */
+import { EMPTY_BYTES } from '@bcos-ts/common'
+import { type Address, type LogEntry, TransactionStatus as Status } from '@bcos-ts/protocol'
+import type { VmMessage } from '@bcos-ts/protocol/ports'
+import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
+import type { CallTracer, FrameEnd, StopReason } from '../world.ts'
+import { TraceBudget } from './trace-text.ts'
+
+const DEPTH_MAX = 1024
+
+/** A call, a creation or a SELFDESTRUCT. */
+export interface TracedFrame {
+  readonly kind: VmMessage['kind'] | 'selfdestruct'
+  readonly from: Address
+  readonly input: Uint8Array
+  readonly value: bigint | undefined
+  readonly calls: TracedFrame[]
+  /** Also those that are reverted later. `position` is the number of calls before a log. */
+  readonly logs: (LogEntry & { readonly position: number })[]
+  /** The address of the code. A failed creation has none. */
+  to: Address | undefined
+  gas: bigint
+  gasUsed: bigint
+  /** That of a receipt. */
+  status: number
+  /** More exact than the status. */
+  stop?: StopReason | 'tooDeep'
+  output: Uint8Array
+}
+
+type Start = Pick<TracedFrame, 'kind' | 'from' | 'to' | 'input' | 'value'>
+
+interface FrameTracerOptions {
+  readonly onlyTopCall?: boolean | undefined
+  readonly withLog?: boolean | undefined
+}
+
+function frameOf(start: Start): TracedFrame {
+  return { ...start, calls: [], logs: [], gas: 0n, gasUsed: 0n, status: 0, output: EMPTY_BYTES }
+}
+
+/** Serves one transaction. Throws `EXECUTOR_TRACE_TOO_LARGE`. */
+export class FrameTracer implements CallTracer {
+  #root: TracedFrame | undefined
+  readonly #options: FrameTracerOptions
+  readonly #budget: TraceBudget
+  /** Frames that are left out have a place too. */
+  readonly #open: (TracedFrame | undefined)[] = []
+
+  constructor(options: FrameTracerOptions, budget: TraceBudget = new TraceBudget()) {
+    this.#options = options
+    this.#budget = budget
+  }
+
+  /** The frame that is running. */
+  get current(): TracedFrame | undefined {
+    return this.#open.at(-1)
+  }
+
+  /** The outermost frame, with the status and the gas of the whole transaction. */
+  tree(
+    { origin: from, to, data: input, value, gas }: ExecutableTransaction,
+    { status, output, gasUsed }: Pick<UnrootedReceipt, 'status' | 'output' | 'gasUsed'>,
+  ): TracedFrame {
+    const kind = to === undefined ? 'create' : 'call'
+    // A transaction that was refused has no frame.
+    const root = this.#root ?? { ...frameOf({ kind, from, to, input, value }), output }
+    return Object.assign(root, { status, gas, gasUsed })
+  }
+
+  enter({ kind, sender, recipient, codeAddress, data, value, gas }: VmMessage): void {
+    if (this.#options.onlyTopCall === true && this.#root !== undefined) {
+      this.#open.push(undefined)
+      return
+    }
+    this.#budget.spend(data.length)
+    const isBorrowed = kind === 'delegatecall' || kind === 'callcode'
+    const frame = frameOf({
+      kind,
+      from: isBorrowed ? recipient : sender,
+      to: isBorrowed ? codeAddress : recipient,
+      input: new Uint8Array(data),
+      value: kind === 'staticcall' ? undefined : value,
+    })
+    frame.gas = BigInt(gas)
+    this.current?.calls.push(frame)
+    this.#root ??= frame
+    this.#open.push(frame)
+  }
+
+  skipped(message: VmMessage): void {
+    // Its data was copied for little gas, also if it is left out.
+    if (this.#options.onlyTopCall === true) return this.#budget.spend(message.data.length)
+    this.enter(message)
+    if (message.depth > DEPTH_MAX) this.current!.stop = 'tooDeep'
+    this.exit({ status: Status.notEnoughCash, gasLeft: message.gas, output: EMPTY_BYTES })
+  }
+
+  stopped(reason: StopReason): void {
+    const frame = this.current
+    if (frame !== undefined) frame.stop = reason
+  }
+
+  exit({ status, gasLeft, output, createdAddress }: FrameEnd): void {
+    const frame = this.#open.pop()
+    if (frame === undefined) return
+    this.#budget.spend(output.length)
+    frame.status = status
+    frame.gasUsed = frame.gas - BigInt(gasLeft)
+    frame.output = new Uint8Array(output)
+    if (frame.kind.startsWith('create')) frame.to = status === 0 ? createdAddress : undefined
+  }
+
+  log({ address, topics, data }: LogEntry): void {
+    const frame = this.current
+    if (frame === undefined || this.#options.withLog !== true) return
+    this.#budget.add(data.length)
+    frame.logs.push({
+      address,
+      topics: topics.map((topic) => new Uint8Array(topic)),
+      data: new Uint8Array(data),
+      position: frame.calls.length,
+    })
+  }
+
+  destroy(from: Address, to: Address, value: bigint): void {
+    if (this.#options.onlyTopCall === true) return
+    this.current?.calls.push(frameOf({ kind: 'selfdestruct', from, to, input: EMPTY_BYTES, value }))
+  }
+}
