@@ -62,7 +62,7 @@ export async function callContract(user: NativeUser, call: ContractCall): Promis
     ['block number', receipt.blockNumber],
     ['gas used', receipt.gasUsed.toString()],
     ['Return values', decodedToJson(item.outputs ?? [], results)],
-    ['Event logs', eventsToJson(call.abi, receipt.logs, user.account.suite)],
+    ['Event logs', eventsToJson(call, receipt.logs, user.account.suite)],
   ])
 }
 

@@ -17,7 +17,7 @@ export interface DeployedContract {
   /** 0x hex. */
   readonly address: string
   readonly transactionHash: string
-  /** Addresses of the used libraries, by name. */
+  /** Addresses of the used libraries, by name. Libraries that share a name have their full names. */
   readonly libraries: ReadonlyMap<string, string>
 }
 
@@ -50,11 +50,25 @@ export async function deployContract(
   }
   const inputs = abi.find(({ type }) => type === 'constructor')?.inputs ?? []
   const values = parseAbiValues(`constructor of ${name}`, inputs, typed)
-  const libraries = new Map<string, string>()
-  const linked = await withLibraries(session, compiled, libraries, option)
+  const used: UsedLibraries = new Map()
+  const linked = await withLibraries(session, compiled, used, option)
   const data = concatBytes(linked, encodeAbi(inputs, values))
   const sent = await send(session, compiled, { data, option })
-  return { ...sent, libraries }
+  return { ...sent, libraries: byShortestName(used) }
+}
+
+/** By full name. */
+type UsedLibraries = Map<string, { readonly name: string; readonly address: string }>
+
+function byShortestName(used: UsedLibraries): ReadonlyMap<string, string> {
+  const isShared = (name: string) =>
+    [...used.values()].filter((one) => one.name === name).length > 1
+  return new Map(
+    Array.from(used, ([fullName, { name, address }]) => [
+      isShared(name) ? fullName : name,
+      address,
+    ]),
+  )
 }
 
 /** The libraries of a deployed contract for the result; empty when it has none. */
@@ -69,15 +83,15 @@ export function librariesField({
 async function withLibraries(
   session: Session,
   compiled: CompiledContract,
-  deployed: Map<string, string>,
+  deployed: UsedLibraries,
   option: PublishOption,
 ): Promise<Uint8Array> {
   const addresses: Uint8Array[] = []
-  for (const { library } of compiled.libraries ?? []) {
+  for (const { library, sourceName = '' } of compiled.libraries ?? []) {
     const code = await withLibraries(session, library, deployed, option)
     const address =
       (await knownLibrary(session, code)) ?? (await deployLibrary(session, library, code, option))
-    deployed.set(library.name, address)
+    deployed.set(`${sourceName}:${library.name}`, { name: library.name, address })
     addresses.push(fromHex(address))
   }
   return linkCode(compiled, addresses)

@@ -35,7 +35,10 @@ contract Shop {
   function find(uint256 index, bool) public view returns (uint64) { return items[index].price; }
   function flags(int8 a, bytes calldata b, bytes3 c, bool[] calldata d) external pure
     returns (int8, bytes memory, bytes3, bool[] memory) { return (a, b, c, d); }
-}`
+}
+
+contract Inner { event Moved(uint256 a, uint256 indexed b); event Done(uint256 n); constructor() public { emit Moved(1, 2); emit Done(3); } }
+contract Outer { event Moved(uint256 indexed a, uint256 b); event Done(uint256 n); function run() public { emit Moved(1, 2); new Inner(); } }`
 
 const MAKER = [
   { name: 'name', type: 'string' },
@@ -124,7 +127,7 @@ const SHOP_ABI = [
 
 const require = createRequire(import.meta.url)
 
-function compile(): { abi: readonly AbiItem[]; code: Uint8Array } {
+function compile(name = 'Shop'): { abi: readonly AbiItem[]; code: Uint8Array } {
   const solc = require.resolve('solc')
   const input = {
     language: 'Solidity',
@@ -135,7 +138,7 @@ function compile(): { abi: readonly AbiItem[]; code: Uint8Array } {
     },
   }
   const { contracts } = JSON.parse(runSolc(solc, input))
-  const { abi, evm } = contracts['shop.sol'].Shop
+  const { abi, evm } = contracts['shop.sol'][name]
   return { abi: parseAbi(JSON.stringify(abi)), code: fromHex(evm.bytecode.object) }
 }
 
@@ -157,6 +160,18 @@ async function shop() {
 }
 
 describe('a contract', () => {
+  it('names the emitter of an event of another contract, and swaps none of its values', async () => {
+    const { client } = await setup('websocket')
+    const { abi, code } = compile('Outer')
+    const outer = await Contract.deploy({ client, account, abi }, code, [])
+    const { events, receipt } = await outer.send('run')
+    const emitter = receipt.logs[1]!.address
+    const moved = { name: 'Moved', args: { a: 1n, b: 2n } }
+    expect(events).toEqual([moved, { name: 'Done', args: { n: 3n }, emitter }])
+    const inner = new Contract(emitter, { client, account, abi: compile('Inner').abi })
+    expect(inner.decodeEvents(receipt.logs.slice(1, 2))).toEqual([moved])
+  })
+
   it('takes and gives structs, lists and all else that its ABI has', async () => {
     const contract = await shop()
     expect(await contract.call('name')).toEqual(['Corner'])

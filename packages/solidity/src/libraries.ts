@@ -24,6 +24,7 @@ export function linkedLibraries(
   return Object.entries(evm.bytecode.linkReferences ?? {}).flatMap(([unit, libraries]) =>
     Object.entries(libraries).map(([name, places]) => ({
       library: toContract({ unit, name }),
+      sourceName: unit,
       positions: places.map(({ start }) => start),
     })),
   )

@@ -49,6 +49,23 @@ describe('the artifacts of a project', { tags: 'long' }, () => {
     expect((await import(join(folder, 'out/A.ts'))).A).toMatchObject(artifactOf('A'))
   })
 
+  it('keep the places of two libraries with one name', async () => {
+    const fee = 'library Fee { function rate() public pure returns (uint) { return 1; } }'
+    for (const name of ['old', 'new']) write(`node_modules/${name}/Fee.sol`, fee)
+    write(
+      'contracts/A.sol',
+      `import { Fee as Old } from "old/Fee.sol"; import { Fee as New } from "new/Fee.sol";
+       contract A { function f() public pure returns (uint) { return Old.rate() + New.rate(); } }`,
+    )
+    await compile(true)
+    const libraries = { 'old/Fee.sol:Fee': '12'.repeat(20), 'new/Fee.sol:Fee': '34'.repeat(20) }
+    const code = toHex(artifactCode(artifactOf('A'), { libraries }))
+    for (const address of Object.values(libraries)) expect(code).toContain(address)
+    expect(() => artifactCode(artifactOf('A'), { libraries: { Fee: '12'.repeat(20) } })).toThrow(
+      'Fee is ambiguous',
+    )
+  })
+
   it('have newer instructions only for groups with the extension ethereum', async () => {
     write('contracts/A.sol', 'contract A { function f() public { assembly { mcopy(0, 32, 32) } } }')
     await expect(compile()).rejects.toThrow('bcos-ts compile --ethereum')

@@ -122,15 +122,21 @@ async function compileFile(
 /** The places of libraries are not hexadecimal, so that no tool deploys the code without them. */
 function codeOf({ code, libraries = [] }: CompiledContract): ArtifactCode {
   let bytecode: string = to0x(code)
-  const links = libraries.map(({ library: { name }, positions }) => {
+  const linkReferences: Record<string, NonNullable<ArtifactCode['linkReferences']>[string]> = {}
+  for (const {
+    library: { name },
+    sourceName = name,
+    positions,
+  } of libraries) {
     for (const start of positions) {
       const [before, after] = [2 + 2 * start, 2 + 2 * (start + ADDRESS_BYTES)]
       const placeholder = `__${name}`.slice(0, 38).padEnd(2 * ADDRESS_BYTES, '_')
       bytecode = bytecode.slice(0, before) + placeholder + bytecode.slice(after)
     }
-    return [name, { [name]: positions.map((start) => ({ start, length: ADDRESS_BYTES })) }] as const
-  })
-  return { bytecode, linkReferences: Object.fromEntries(links) }
+    const places = positions.map((start) => ({ start, length: ADDRESS_BYTES }))
+    linkReferences[sourceName] = { ...linkReferences[sourceName], [name]: places }
+  }
+  return { bytecode, linkReferences }
 }
 
 async function sourceFiles(paths: readonly string[]): Promise<ReadonlySet<string>> {

@@ -49,7 +49,7 @@ async function decodeTransaction(
     [isDeployment ? 'deployed contract' : 'contract', address],
     ...asked,
     ['gas used', receipt.gasUsed.toString()],
-    ...(await outcomeFields(session, abi, receipt)),
+    ...(await outcomeFields(session, { abi, address }, receipt)),
   ])
 }
 
@@ -133,7 +133,7 @@ function beginsWith(input: Uint8Array, compiled: CompiledContract): boolean {
 
 async function outcomeFields(
   session: Session,
-  abi: readonly AbiItem[],
+  { abi, address }: { readonly abi: readonly AbiItem[]; readonly address: string },
   { status, statusMessage, output, logs }: TransactionReceipt,
 ): Promise<readonly Field[]> {
   const suite = await session.suite()
@@ -141,7 +141,7 @@ async function outcomeFields(
   if (status === 0) {
     return [
       ['transaction status', shown],
-      ['Event logs', eventsToJson(abi, logs, suite)],
+      ['Event logs', eventsToJson({ abi, address }, logs, suite)],
     ]
   }
   const error = decodeContractError([...abi, ...(await session.knownErrors())], output, suite)

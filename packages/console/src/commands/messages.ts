@@ -40,7 +40,7 @@ function eventOutput(abi: readonly AbiItem[], log: EventLog, { account }: Native
   return json({
     blockNumber: log.blockNumber,
     transactionHash: log.transactionHash,
-    ...eventsToJson(abi, [log], account.suite)[0],
+    ...eventsToJson({ abi, address: log.address }, [log], account.suite)[0],
   })
 }
 

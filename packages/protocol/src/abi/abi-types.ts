@@ -22,6 +22,18 @@ export type Abi = readonly AbiItem[]
 /** An ABI with errors. The ABI of a file may contain them even if its type does not. */
 export type AnyAbi = readonly (AbiItem | AbiErrorItem)[]
 
+/** The same ABI, in which a parameter without the member `name` has an empty name. The ABIs of viem have such parameters. */
+export type WithNames<TAbi> = { readonly [TIndex in keyof TAbi]: EntryWithNames<TAbi[TIndex]> }
+type EntryWithNames<TEntry> = {
+  readonly [TKey in keyof TEntry]: TKey extends 'inputs' | 'outputs' | 'components'
+    ? ParametersWithNames<TEntry[TKey]>
+    : TEntry[TKey]
+}
+type ParametersWithNames<TList> = {
+  readonly [TIndex in keyof TList]: EntryWithNames<TList[TIndex]> &
+    (TList[TIndex] extends { readonly name: string } ? unknown : { readonly name: '' })
+}
+
 /** The entries of an ABI other than errors. */
 export function itemsOf(abi: AnyAbi): readonly AbiItem[] {
   const [first]: readonly unknown[] = Array.isArray(abi) ? abi : ['']
@@ -154,7 +166,16 @@ export type EventArguments<TAbi extends AnyAbi, TName extends string> =
 
 type EventValues<T extends readonly AbiParameter[]> = {
   readonly [TParameter in T[number] as TParameter['name']]: ResultOf<TParameter>
-}
+} & UnnamedValues<T>
+
+/** A value without a name has its position. */
+type UnnamedValues<T extends readonly AbiParameter[]> = '' extends T[number]['name']
+  ? {
+      readonly [
+        TIndex in keyof T & `${number}` as T[TIndex] extends { readonly name: '' } ? TIndex : never
+      ]: T[TIndex] extends AbiParameter ? ResultOf<T[TIndex]> : never
+    }
+  : unknown
 
 /** A value for a parameter. A tuple is a list, or an object with the names of its components. */
 export type AbiArgument =

@@ -72,7 +72,7 @@ function ofItem(
     )
     const shown = named.map(([key, value], index) => {
       const text = textOf(inputs[index], value, abi, decoding)
-      return inputs[index]?.name === '' ? text : `${key}: ${text}`
+      return inputs[index]?.name ? `${key}: ${text}` : text
     })
     return { name, args: Object.fromEntries(named), text: `${name}(${shown.join(', ')})` }
   } catch (error) {

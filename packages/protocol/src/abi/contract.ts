@@ -54,16 +54,27 @@ export function decodeEvent(
   log: Pick<LogEntry, 'topics' | 'data'>,
   suite: CryptoSuite,
 ): DecodedEvent | undefined {
-  const [first] = log.topics
-  if (first === undefined) return undefined
-  const item = abi.find(
-    (one) =>
-      one.type === 'event' &&
-      one.anonymous !== true &&
-      equalBytes(suite.hash(utf8(signatureOf(one))), first),
-  )
+  const item = eventItemOf(abi, log, suite)
   return item && decodeEventAs(item, log)
 }
+
+/** The declaration of a log's event. ERC-20 and ERC-721 have events with one signature, so the number of topics chooses. */
+export function eventItemOf(
+  abi: readonly AbiItem[],
+  { topics }: Pick<LogEntry, 'topics'>,
+  suite: CryptoSuite,
+): AbiItem | undefined {
+  const [first] = topics
+  if (first === undefined) return undefined
+  const hasTopic = (one: AbiItem): boolean =>
+    one.type === 'event' &&
+    one.anonymous !== true &&
+    equalBytes(suite.hash(utf8(signatureOf(one))), first)
+  return abi.find((one) => topicsOf(one) === topics.length && hasTopic(one)) ?? abi.find(hasTopic)
+}
+
+const topicsOf = ({ inputs = [] }: AbiItem): number =>
+  inputs.reduce((count, { indexed }) => count + Number(indexed === true), 1)
 
 /** Reads a log as a known event. Throws {@link InvalidAbiError} for a log that does not fit. */
 export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'data'>): DecodedEvent {
@@ -77,8 +88,9 @@ export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'dat
   const values = inputs.map((input) => {
     const value = input.indexed === true ? decodeTopic(input, log.topics[topic++]) : plain[at++]
     if (value === undefined) throw new InvalidAbiError(input.type, 'the log has too few topics')
-    return { name: input.name, value }
+    return { name: input.name ?? '', value }
   })
+  if (topic < log.topics.length) throw new InvalidAbiError('event', 'the log has too many topics')
   return { name: item.name ?? '', values }
 }
 

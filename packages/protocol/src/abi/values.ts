@@ -14,7 +14,7 @@ export function encodeArguments(item: AbiItem, args: readonly AbiArgument[]): Ui
   } catch (error) {
     if (!isBcosError(error, 'PROTOCOL_INVALID_ABI')) throw error
     const wrong = inputs.findIndex((input, at) => !fits(input, args.slice(at, at + 1)))
-    const parameters = inputs.map((input) => `${input.type} ${input.name}`.trim()).join(', ')
+    const parameters = inputs.map((input) => `${input.type} ${input.name ?? ''}`.trim()).join(', ')
     const argument =
       args.length === inputs.length ? `, argument ${inputs[wrong]?.name || wrong + 1}` : ''
     error.message = `${name}(${parameters})${argument}: ${error.message}`

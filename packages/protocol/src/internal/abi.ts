@@ -16,8 +16,10 @@ export {
   type FunctionResult,
   type FunctionResults,
   itemsOf,
+  type WithNames,
 } from '../abi/abi-types.ts'
 export { type ContractError, decodeContractError } from '../abi/contract-error.ts'
-export { decodeEventAs } from '../abi/contract.ts'
+export { decodeEventAs, eventItemOf } from '../abi/contract.ts'
+export { fitsAnyContract, layoutOf } from '../abi/event-layout.ts'
 export { type ArtifactCode, codeTextOf, linkedCode, type LinkReferences } from '../abi/linking.ts'
 export { encodeArguments, nameStructs, toAbiValues, withNames } from '../abi/values.ts'

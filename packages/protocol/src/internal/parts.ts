@@ -51,6 +51,7 @@ export {
   type CompleteReports,
   completeReports,
 } from '../complete/storage-parts.ts'
+export type { StandaloneContract, StandaloneHost } from '../ports/standalone-contracts.ts'
 export { forwarding } from '../complete/with-defaults.ts'
 export { namesTransaction } from '../work-errors.ts'
 export { cppSealersOf, dropUnsent, isHeadInDoubt } from '../complete/cpp-sealers.ts'

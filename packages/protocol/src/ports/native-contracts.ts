@@ -20,6 +20,8 @@ export interface NativeContext {
   readonly hasEthereum?: boolean | undefined
   /** Reports that a function of a custom contract keeps state in a table that users can write. It changes no result. */
   readonly onSharedTable?: ((place: string, table: string) => void) | undefined
+  /** Reports the exception that has failed a call, of which a receipt has only a short text. It changes no result. */
+  readonly onFailure?: ((cause: unknown) => void) | undefined
 }
 
 /** What the executor hands to a native contract for one call. */

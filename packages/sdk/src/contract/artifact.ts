@@ -27,7 +27,7 @@ export interface Artifact<TAbi extends AnyAbi = Abi> extends ArtifactCode {
 export interface ArtifactCodeOptions {
   /** @default 'standard' */
   readonly suite?: SuiteName
-  /** Addresses of deployed libraries, by name. */
+  /** Addresses of deployed libraries, by full name such as `contracts/Fee.sol:Fee`, or by a name that only one of them has. */
   readonly libraries?: Readonly<Record<string, string>>
 }
 
@@ -80,11 +80,11 @@ export function artifactCode(
       'its code hashes with keccak256, and this chain with SM3; compile it with bcos-ts compile, without --ethereum',
     )
   }
-  return linkedCode(code, refuse, (name) => {
-    const address = Object.hasOwn(libraries, name) ? libraries[name] : undefined
-    if (address !== undefined) return addressOf(address).slice(2)
-    throw refuse(
+  return linkedCode(code, {
+    libraries,
+    toAddress: (given) => addressOf(given).slice(2),
+    refuse,
+    missing: (name) =>
       `it needs the address of the library ${name}; deploy that first, and link it with artifactCode`,
-    )
   })
 }

@@ -18,5 +18,7 @@ export interface CompiledContract {
 /** A required library, and the positions of its address in the code. */
 export interface LibraryLink {
   readonly library: CompiledContract
+  /** The file of the library. Two files may have libraries of one name. */
+  readonly sourceName?: string
   readonly positions: readonly number[]
 }

@@ -6,7 +6,6 @@ import {
   type AbiItem,
   type DecodedAbiValue,
   type DecodedEvent,
-  decodeEvent,
   decodeResult,
   selectorOf,
   signatureOf,
@@ -26,6 +25,9 @@ import {
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
+  decodeEventAs,
+  eventItemOf,
+  fitsAnyContract,
   itemsOf,
   nameStructs,
   withNames,
@@ -58,6 +60,8 @@ export interface ContractEvent<TAbi extends AnyAbi = Abi, TName extends string =
    * available, as `0x` text.
    */
   readonly args: EventArguments<TAbi, TName>
+  /** Only if another contract than this one has emitted the event: the address of that contract. */
+  readonly emitter?: string
 }
 
 /** An event with its position in the chain. */
@@ -82,7 +86,10 @@ export interface ContractResult<TAbi extends AnyAbi = Abi, TName extends string 
   readonly receipt: TransactionReceipt
   /** Return values of the function. */
   readonly values: FunctionResults<TAbi, TName>
-  /** Events of this ABI. */
+  /**
+   * Events of this ABI. Those of other contracts have `emitter`, and are left out if this ABI could swap their values. Decode
+   * them from `receipt.logs` with `decodeEvents` of their own contract.
+   */
   readonly events: readonly ContractEvent<TAbi, EventName<TAbi>>[]
 }
 
@@ -196,7 +203,9 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     return {
       receipt,
       values: resultsOf<FunctionResults<TAbi, TName>>(this.#results(item, receipt.output)),
-      events: this.decodeEvents(receipt.logs),
+      events: receipt.logs.flatMap(
+        (log) => this.#decode<EventName<TAbi>>(log, fitsAnyContract) ?? [],
+      ),
     }
   }
 
@@ -240,7 +249,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     return this.#withSuite((suite) => decodeContractError(this.#init.abi, output, suite))
   }
 
-  /** Decodes the events of the ABI in a list of logs. */
+  /** Decodes the events of the ABI in a list of logs. Those of other contracts have `emitter`, and are only right if they have this ABI too. */
   decodeEvents(logs: readonly ReceiptLog[]): ContractEvent<TAbi, EventName<TAbi>>[] {
     return logs.flatMap((log) => this.#decode<EventName<TAbi>>(log) ?? [])
   }
@@ -348,39 +357,35 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     return this.#suites.reduce<T | undefined>((found, suite) => found ?? decode(suite), undefined)
   }
 
-  #decode<TName extends string>(log: ReceiptLog): ContractEvent<TAbi, TName> | undefined {
-    const items = itemsOf(this.#init.abi)
-    const event = this.#withSuite((suite) => eventIfFitting(items, log, suite))
+  /** `accepts` chooses the declarations that may read the log of another contract. */
+  #decode<TName extends string>(
+    log: ReceiptLog,
+    accepts: (item: AbiItem) => boolean = () => true,
+  ): ContractEvent<TAbi, TName> | undefined {
+    const item = this.#withSuite((suite) => eventItemOf(itemsOf(this.#init.abi), log, suite))
+    // Programs in JavaScript may pass logs without an address.
+    const isOwn = bareHex(log.address ?? this.address) === this.address
+    const event = item && (isOwn || accepts(item)) ? eventIfFitting(item, log) : undefined
     if (event === undefined) return undefined
-    nameEventStructs(items, event)
     const args = Object.fromEntries(
       event.values.map(({ name, value }, index) => [name || String(index), value]),
     )
-    return eventOf<ContractEvent<TAbi, TName>>({ name: event.name, args })
+    const emitter = !isOwn && { emitter: log.address }
+    return eventOf<ContractEvent<TAbi, TName>>({ name: event.name, args, ...emitter })
   }
 }
 
 /** Any contract of a transaction can emit an event with a known topic and other data. */
-function eventIfFitting(...given: Parameters<typeof decodeEvent>): ReturnType<typeof decodeEvent> {
+function eventIfFitting(item: AbiItem, log: ReceiptLog): DecodedEvent | undefined {
   try {
-    return decodeEvent(...given)
+    const event = decodeEventAs(item, log)
+    item.inputs?.forEach((input, at) => nameStructs(input, event.values[at]?.value))
+    return event
   } catch (error) {
     if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
     throw error
   }
 }
-
-/** Among overloaded events, that with the same names of arguments is taken. */
-function nameEventStructs(items: readonly AbiItem[], { name, values }: DecodedEvent): void {
-  const item = items.find(
-    (one) => one.type === 'event' && one.name === name && namesOf(one.inputs) === namesOf(values),
-  )
-  for (const [index, input] of item?.inputs?.entries() ?? [])
-    nameStructs(input, values[index]?.value)
-}
-
-const namesOf = (list: readonly { readonly name: string }[] = []): string =>
-  list.map((one) => one.name).join()
 
 function deployableCode(artifact: Artifact<AnyAbi>, { name }: CryptoSuite): Uint8Array {
   const code = artifactCode(artifact, { suite: name })
