@@ -23,12 +23,15 @@ export class InvalidDeclarationError extends PrecompiledError<
   }
 }
 
-/** A call of `testContract` has failed. `details.reason` is the text that its receipt would have. */
+/** A call of `testContract` has failed. `details.reason` is the text that its receipt would have, and `cause` the exception of the contract. */
 export class CallRefusedError extends PrecompiledError<
   'PRECOMPILED_CALL_REFUSED',
   { readonly reason: string }
 > {
-  constructor(reason: string) {
-    super('PRECOMPILED_CALL_REFUSED', `the call was refused: ${reason}`, { details: { reason } })
+  constructor(reason: string, { text = reason, cause }: { text?: string; cause?: unknown } = {}) {
+    super('PRECOMPILED_CALL_REFUSED', `the call was refused: ${text}`, {
+      details: { reason },
+      cause,
+    })
   }
 }

@@ -66,6 +66,7 @@ export type {
 export type { NativeCrypto, VrfClaim } from './native-crypto.ts'
 export type { NativeHiddenTransfers } from './native-hidden-transfers.ts'
 export type { NativePrivacy } from './native-privacy.ts'
+export { forEvm } from './standalone/for-evm.ts'
 export {
   type CallOptions,
   type ContractTest,

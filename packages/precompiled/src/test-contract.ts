@@ -8,6 +8,7 @@ import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import { type Address, type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
 import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
+import { exceptionText } from './custom/mistake.ts'
 import { Codec } from './define/codec.ts'
 import type { DefinedContract } from './define/definition.ts'
 import { EventCodec } from './define/events.ts'
@@ -16,7 +17,7 @@ import type { InputsOf, LoggedEvent, NameIn, OutputOf } from './define/types.ts'
 import { CallRefusedError } from './errors.ts'
 import { nativeAddress } from './framework/address.ts'
 import { abiOf } from './framework/describe.ts'
-import { createNativeContracts } from './framework/native-contracts.ts'
+import { aloneInGroup } from './standalone/for-evm.ts'
 
 /** The parts of a chain that a test needs from other packages. */
 export interface ContractTestInit {
@@ -81,10 +82,9 @@ export function testContract<TSignature extends string, TEvent extends string>(
   contract: DefinedContract<TSignature, TEvent>,
   init: ContractTestInit,
 ): ContractTest<TSignature, TEvent> {
-  assertParts(contract, init)
+  const contracts = aloneInGroup(contract)
+  assertParts(init)
   const { suite } = init
-  const { extension: _, ...inEveryGroup } = contract
-  const contracts = createNativeContracts({ builtIn: [], extensions: [inEveryGroup] })
   const abi = abiOf(contract)
   const events = abi.filter(({ type }) => type === 'event').map((item) => new EventCodec(item))
   const storage = { select: () => [] }
@@ -106,12 +106,14 @@ export function testContract<TSignature extends string, TEvent extends string>(
     if (data === undefined)
       throw new InvalidArgumentError(`the arguments of ${name}`, `must fit ${inputs.text}`)
     const sender = addressOf(options.sender ?? DEFAULTS.sender, 'sender')
+    let cause: unknown
     const session = contracts.open({
       tables: inBlock(tables, Number(wholeNumber(options, 'blockNumber'))),
       suite,
       parentHash: ZERO_HASH,
       timestamp: wholeNumber(options, 'timestamp'),
       isFreeStorage: false,
+      onFailure: (error) => void (cause = error),
     })
     const logs: LogEntry[] = []
     const savepoint = tables.savepoint()
@@ -126,7 +128,7 @@ export function testContract<TSignature extends string, TEvent extends string>(
     })
     if (outcome.type === 'failed') tables.rollback(savepoint)
     tables.endTransaction()
-    if (outcome.type === 'failed') throw new CallRefusedError(textToUtf8(outcome.text))
+    if (outcome.type === 'failed') throw refusedError(textToUtf8(outcome.text), cause)
     const values = new Codec(item.outputs ?? []).decode(outcome.output)!
     const result = values.length > 1 ? values : values[0]
     return { result, events: logs.map(eventOf), gas: outcome.gas }
@@ -141,9 +143,13 @@ export function testContract<TSignature extends string, TEvent extends string>(
   return testWith({})
 }
 
-function assertParts(contract: DefinedContract, init: ContractTestInit): void {
-  if (!Array.isArray(contract?.signatures))
-    throw new InvalidArgumentError('contract', 'must be a result of defineContract')
+function refusedError(reason: string, cause: unknown): CallRefusedError {
+  const exception = exceptionText(cause)
+  const text = exception === undefined ? reason : `${reason}: ${exception}`
+  return new CallRefusedError(reason, { text, cause })
+}
+
+function assertParts(init: ContractTestInit): void {
   if (typeof init?.suite?.hash !== 'function' || typeof init.createBlockTables !== 'function') {
     throw new InvalidArgumentError(
       'the second argument',

@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module'
+import { inspect } from 'node:util'
 import { concatBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
@@ -355,6 +356,30 @@ it('tells the author of a test what is wrong with a call', () => {
   expect(() => test.with({ sender: 'alice' }).call('pair')).toThrow('sender must be an address')
   expect(() => test.with({ from: ALICE } as never)).toThrow('from is none of sender')
   expect(() => testContract(allTypes, undefined as never)).toThrow('{ suite, createBlockTables }')
+})
+
+it('shows the author of a test the exception of the contract, and keeps it out of the receipt', () => {
+  const thrown = [new Error('no tariff'), new TypeError('no tariff'), 'no tariff']
+  const functions = {
+    'ship(uint8 at)'(_: unknown, at: bigint): void {
+      // oxlint-disable-next-line typescript/only-throw-error -- a contract can throw any value
+      throw thrown[Number(at)]
+    },
+    'later()': (): void => void Promise.reject(thrown[0]),
+  }
+  const shop = defineContract({ name: 'Shop', address: 0x5100, functions })
+  const test = testContract(shop, { suite: standardSuite, createBlockTables })
+  for (const [at, cause] of thrown.entries()) {
+    const message = expect.stringContaining(`the contract threw ${String(cause)}`)
+    const details = { reason: expect.not.stringContaining('tariff') }
+    expect(() => test.call('ship', at)).toThrow(
+      expect.objectContaining({ message, cause, details }),
+    )
+  }
+  const showsIt = {
+    asymmetricMatch: (error: unknown) => inspect(error, { depth: 4 }).includes('no tariff'),
+  }
+  expect(() => test.call('later')).toThrow(expect.objectContaining({ cause: showsIt }))
 })
 
 /** The oldest compilers cannot index a text or a list in a file with structs. */

@@ -62,7 +62,7 @@ export function assertSynchronous(result: unknown): void {
   if (typeof Object(result).then !== 'function') return
   // A rejection without a handler would end the process.
   Promise.resolve(result).catch(() => {})
-  throw new Mistake('returned a promise, but must be synchronous')
+  throw new Mistake('returned a promise, but must be synchronous', { cause: result })
 }
 
 export function assertCode(code: unknown): void {

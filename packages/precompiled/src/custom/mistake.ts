@@ -15,12 +15,21 @@ const ERRORS_OF_THE_LANGUAGE = /^(?:Type|Range|Reference|Syntax|URI)Error$/
 /** What a call throws instead of the error of its contract. `place` names the contract and the function. */
 export function failureOf(error: unknown, place: string): unknown {
   if (error instanceof Refusal && typeof error.text === 'string') {
-    return new Refusal(readable(error.text), error.isOfStorage)
+    return withCause(new Refusal(readable(error.text), error.isOfStorage), error)
   }
   const mistake = describeMistake(error)
   return mistake === undefined
     ? error
-    : new Refusal(readable(`native contract ${place} ${mistake}`))
+    : withCause(new Refusal(readable(`native contract ${place} ${mistake}`)), error)
+}
+
+const withCause = (refusal: Refusal, cause: unknown): Refusal => Object.assign(refusal, { cause })
+
+/** What the author of a contract needs to know of its exception; `undefined` if the receipt says all. It is no part of the chain. */
+export function exceptionText(cause: unknown): string | undefined {
+  if (cause instanceof Refusal || Object(cause).name === 'Mistake') return undefined
+  const isPlainObject = Object(cause) === cause && !(cause instanceof Error)
+  return `the contract threw ${isPlainObject ? 'an object' : String(cause)}`
 }
 
 /** The messages of errors differ between releases of Node.js and of this program, so no receipt has one. */

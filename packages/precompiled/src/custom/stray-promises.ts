@@ -22,8 +22,9 @@ export function watchingPromises<T>(place: string, run: () => T): T {
   const stopWatching = hooks.onInit((promise) => void started.push(promise))
   try {
     const result = run()
-    if (started.some(isRejected))
-      throw new Mistake('failed in an async function, but must be synchronous')
+    const cause = started.find(isRejected)
+    if (cause !== undefined)
+      throw new Mistake('failed in an async function, but must be synchronous', { cause })
     return result
   } finally {
     stopWatching()

@@ -2,8 +2,9 @@
  * Describes a native contract for others: the ABI for clients, and Solidity interfaces for contracts that call it.
  * @module
  */
-import type { AbiItem, AbiParameter } from '@bcos-ts/protocol/abi'
+import { type AbiItem, type AbiParameter, signatureOf } from '@bcos-ts/protocol/abi'
 import type { FunctionTable, NativeContract, NativeFunction, NativeObject } from './declaration.ts'
+import { freeName, freeNames, isReserved } from './solidity-names.ts'
 import { Structs } from './structs.ts'
 
 type Described = FunctionTable<never>
@@ -51,7 +52,12 @@ export function solidityOf(...tables: readonly (NativeContract | NativeObject<ne
   const header = tables.some(needsSecondCoder)
     ? `${HEADER}\npragma experimental ABIEncoderV2;`
     : HEADER
-  return `${[header, ...tables.map(contractText)].join('\n\n')}\n`
+  const names = typeNamesOf(tables, '')
+  const texts = tables.map((table, at) => {
+    const members = membersOf(table, '0.4')
+    return [summaryOf(table), `contract ${names[at]} {`, ...members, '}'].join('\n')
+  })
+  return `${[header, ...texts].join('\n\n')}\n`
 }
 
 /** Before 0.8, compilers need a pragma for structs and for arrays of dynamic items. */
@@ -66,22 +72,52 @@ function summaryOf(table: NativeContract | NativeObject<never>): string {
   return `/// ${table.summary}${place}`
 }
 
-function contractText(table: NativeContract | NativeObject<never>): string {
-  const members = membersOf(table, 'public', ' {}')
-  return [summaryOf(table), `contract ${table.name} {`, ...members, '}'].join('\n')
+/** The names of the contracts of one file. A function cannot have the name of its contract. */
+function typeNamesOf(tables: readonly Described[], prefix: string): string[] {
+  const given = new Set<string>()
+  return tables.map(({ name, functions }) => {
+    const isTaken = (one: string) => given.has(one) || functions.some((own) => own.name === one)
+    const free = freeName(prefix + name, isTaken)
+    given.add(free)
+    return free
+  })
 }
 
-function membersOf(table: Described, visibility: string, body: string): string[] {
-  const structs = new Structs()
-  const events = (table.eventAbi ?? []).map(({ name, inputs = [] }) => {
-    const fields = inputs.map((one) =>
-      wordsOf(structs.typeOf(one), one.indexed === true ? 'indexed' : '', one.name),
+const namesIn = (parameters: readonly AbiParameter[] = []): string[] =>
+  parameters.flatMap(({ name, components }) => [name, ...namesIn(components)])
+
+function membersOf(table: Described, oldest: '0.4' | '0.8'): string[] {
+  const [visibility, body] = oldest === '0.4' ? ['public', ' {}'] : ['external', ';']
+  const items = [...callableOf(table).map(functionItem), ...(table.eventAbi ?? [])]
+  const structs = new Structs(
+    items.flatMap(({ name = '', inputs, outputs }) =>
+      [name].concat(namesIn(inputs), namesIn(outputs)),
+    ),
+  )
+  const events = (table.eventAbi ?? []).map((item) => {
+    const { name = '', inputs = [] } = item
+    if (isReserved('event', name, oldest)) return leftOut(item, RESERVED_NAME)
+    if (callableOf(table).some((one) => one.name === name))
+      return leftOut(item, 'a function has its name')
+    const names = freeNames(inputs.map((one) => one.name))
+    const fields = inputs.map((one, at) =>
+      wordsOf(structs.typeOf(one), one.indexed === true ? 'indexed' : '', names[at]!),
     )
     return `    event ${name}(${fields.join(', ')});`
   })
-  const functions = callableOf(table).map((one) => functionText(one, structs, visibility, body))
+  const functions = callableOf(table).map((one) =>
+    isReserved('function', one.name, oldest)
+      ? leftOut(functionItem(one), `${RESERVED_NAME}. Call it with abi.encodeWithSignature`)
+      : functionText(one, structs, visibility, body),
+  )
   return [...structs.declarations(), ...events, ...functions]
 }
+
+const RESERVED_NAME = 'Solidity reserves its name'
+
+/** The name of a function or event is part of its selector, so no other name can replace it. */
+const leftOut = (item: AbiItem, reason: string): string =>
+  `    // The ${item.type} ${signatureOf(item)} cannot be declared: ${reason}.`
 
 const INTERFACES_HEADER = `// SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.0;
@@ -91,11 +127,12 @@ pragma solidity ^0.8.0;
 
 /** A Solidity source file for compilers from 0.8 on, with one interface per type, such as `ITableFactory`. */
 export function interfacesOf(...tables: readonly (NativeContract | NativeObject<never>)[]): string {
-  const texts = tables.map((table) => {
+  const names = typeNamesOf(tables, 'I')
+  const texts = tables.map((table, at) => {
     const unparsed = table.eventAbi === undefined ? (table.events ?? []) : []
     const events = unparsed.map((event) => `    event ${event};`)
-    const members = membersOf(table, 'external', ';')
-    return [summaryOf(table), `interface I${table.name} {`, ...events, ...members, '}'].join('\n')
+    const members = membersOf(table, '0.8')
+    return [summaryOf(table), `interface ${names[at]} {`, ...events, ...members, '}'].join('\n')
   })
   return `${[INTERFACES_HEADER, ...texts].join('\n\n')}\n`
 }
@@ -107,17 +144,20 @@ function functionText(
   body: string,
 ): string {
   const { name, inputs = [], outputs = [] } = functionItem(one)
-  const textOf = (parameter: AbiParameter): string => parameterText(parameter, structs)
+  const all = [...inputs, ...outputs]
+  const names = freeNames(all.map((parameter) => parameter.name))
+  const textsOf = (list: readonly AbiParameter[], first: number): string =>
+    list.map((parameter, at) => parameterText(parameter, names[first + at]!, structs)).join(', ')
   const note = one.permission === undefined ? '' : `    // For: ${one.permission}.\n`
   const mutability = one.mutability === 'nonpayable' ? '' : ` ${one.mutability}`
-  const returns = outputs.length === 0 ? '' : ` returns (${outputs.map(textOf).join(', ')})`
-  const parameters = inputs.map(textOf).join(', ')
+  const returns = outputs.length === 0 ? '' : ` returns (${textsOf(outputs, inputs.length)})`
+  const parameters = textsOf(inputs, 0)
   return `${note}    function ${name}(${parameters}) ${visibility}${mutability}${returns}${body}`
 }
 
-function parameterText(parameter: AbiParameter, structs: Structs): string {
+function parameterText(parameter: AbiParameter, name: string, structs: Structs): string {
   const isInMemory = /^(?:string|bytes|tuple)$|\]$/.test(parameter.type)
-  return wordsOf(structs.typeOf(parameter), isInMemory ? 'memory' : '', parameter.name)
+  return wordsOf(structs.typeOf(parameter), isInMemory ? 'memory' : '', name)
 }
 
 const wordsOf = (...words: string[]): string => words.filter((word) => word !== '').join(' ')

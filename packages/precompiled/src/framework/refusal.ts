@@ -49,6 +49,11 @@ export function textOfFailure(error: unknown, rules: VersionRules): ByteText {
   return UNSPECIFIED_FAILURE
 }
 
+/** The exception of the contract itself, if a refusal stands for one. */
+export function causeOf(error: unknown): unknown {
+  return error instanceof Refusal && 'cause' in error ? causeOf(error.cause) : error
+}
+
 export function isFatal(error: unknown): boolean {
   if (error instanceof InvariantViolation) return true
   if (isBcosError(error)) return /^(?:STORAGE|PRECOMPILED)_/.test(error.code)

@@ -38,7 +38,7 @@ import { argumentBytes, type Dispatcher, SELECTOR_BYTES } from './dispatch.ts'
 import { encodeResult, encodeWord } from './encode-result.ts'
 import { FREE_STORAGE_PRICES, GasMeter, STANDARD_PRICES } from './gas-meter.ts'
 import { ObjectRegistry } from './object-registry.ts'
-import { textOfFailure } from './refusal.ts'
+import { causeOf, textOfFailure } from './refusal.ts'
 import type { ArgumentValue } from './signature.ts'
 
 export interface SessionInit {
@@ -118,7 +118,9 @@ export class Session implements NativeSession {
       const contract = this.objects.has(call.address) ? undefined : this.#contractAt(call.address)
       return contract === undefined ? this.#callObject(call) : this.#run(contract, undefined, call)
     } catch (error) {
-      return { type: 'failed', text: textOfFailure(error, this.#rules) }
+      const text = textOfFailure(error, this.#rules)
+      this.#context.onFailure?.(causeOf(error))
+      return { type: 'failed', text }
     }
   }
 

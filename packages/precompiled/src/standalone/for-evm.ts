@@ -1,0 +1,42 @@
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { ZERO_HASH } from '@bcos-ts/protocol'
+import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
+import type { NativeContracts } from '@bcos-ts/protocol/ports'
+import { exceptionText } from '../custom/mistake.ts'
+import type { DefinedContract } from '../define/definition.ts'
+import { nativeAddress } from '../framework/address.ts'
+import { abiOf } from '../framework/describe.ts'
+import { createNativeContracts } from '../framework/native-contracts.ts'
+import { slotTables } from './slot-tables.ts'
+
+/**
+ * Prepares a contract of `defineContract` for the option `contracts` of `createEvm` in `@bcos-ts/evm-adapter`. It runs
+ * there with the checks and the gas of a node. Each EVM has its own state.
+ */
+export function forEvm(contract: DefinedContract): StandaloneContract {
+  const contracts = aloneInGroup(contract)
+  const address = nativeAddress(contract.address)
+  return {
+    name: contract.name,
+    address,
+    abi: abiOf(contract),
+    open(host) {
+      const { suite, hasEthereum } = host
+      const onFailure = (cause: unknown): void => host.onFailure(cause, exceptionText(cause))
+      const tables = slotTables(address, host)
+      const context = { tables, suite, hasEthereum, onFailure, parentHash: ZERO_HASH }
+      return (call) =>
+        contracts
+          .open({ ...context, timestamp: host.block().timestamp, isFreeStorage: false })
+          .call(call)
+    },
+  }
+}
+
+/** The native contracts of a group that has only this one, and the extension that it needs. */
+export function aloneInGroup(contract: DefinedContract): NativeContracts {
+  if (!Array.isArray(contract?.signatures))
+    throw new InvalidArgumentError('contract', 'must be a result of defineContract')
+  const { extension: _, ...inEveryGroup } = contract
+  return createNativeContracts({ builtIn: [], extensions: [inEveryGroup] })
+}
