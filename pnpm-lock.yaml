@@ -1031,6 +1031,9 @@ importers:
         specifier: workspace:^
         version: link:../protocol
     devDependencies:
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud

@@ -15,7 +15,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],
-  ['createEvm', 'evm-adapter', 86],
+  ['createEvm', 'evm-adapter', 90],
 ]
 
 async function kilobytesOf(names: string, entry: string, platform: Platform): Promise<number> {

@@ -1,6 +1,13 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 
 const GUIDE = {
+  EVM_BUSY: {
+    cause:
+      'A contract of `defineContract`, or the option `state`, has used the EVM that was running it.',
+    evidence: 'A program that uses `createEvm`. The stack of the error shows the place.',
+    remedy:
+      'Keep the data of such a contract in its own state. Let a source of state read another EVM.',
+  },
   EVM_CALL_FAILED: {
     cause:
       'A function or constructor of a contract has failed: it reverted, ran out of gas, or was compiled for other rules.',
@@ -21,6 +28,18 @@ const GUIDE = {
     evidence: 'A program that uses `createEvm` or `runCode`. The call has changed nothing.',
     remedy:
       'Pass the option `curves`. In a bundle for Node.js that is `osakaCurves()` of `@bcos-ts/crypto/node`.',
+  },
+  EVM_STATE_NOT_FETCHED: {
+    cause:
+      'The option `state` of `createEvm` has answered with a promise, for which a synchronous call cannot wait.',
+    evidence: 'The message names the account or the slot. The call has changed nothing.',
+    remedy: 'Run the call as `await evm.fetching(() => …)`.',
+  },
+  EVM_STATE_SOURCE_FAILED: {
+    cause: 'A method of the option `state` has thrown, or its answer is no account or no word.',
+    evidence:
+      'The message names the account or the slot, and `cause` has the error. The call has changed nothing.',
+    remedy: 'Repair the source or its connection, and repeat the call. The EVM then asks again.',
   },
 }
 

@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common'
 import type { EvmErrorCode } from './error-guide.ts'
 import type { EvmFailure } from './standalone/calls.ts'
 
@@ -19,8 +19,9 @@ export class EvmCallFailedError extends EvmError<
   readonly result: EvmFailure
 
   constructor(subject: string, result: EvmFailure) {
-    const { status, reason } = result
-    super('EVM_CALL_FAILED', `${subject} failed: ${reason}`, { details: { status, reason } })
+    const { status, reason, cause } = result
+    const options = { details: { status, reason }, ...(cause !== undefined && { cause }) }
+    super('EVM_CALL_FAILED', `${subject} failed: ${reason}`, options)
     this.result = result
   }
 }
@@ -32,6 +33,45 @@ export class InvalidEvmStateError extends EvmError<
 > {
   constructor(reason: string) {
     super('EVM_INVALID_STATE', `the state cannot be loaded: ${reason}`, { details: { reason } })
+  }
+}
+
+/** The option `state` has answered with a promise outside of `evm.fetching`. */
+export class StateNotFetchedError extends EvmError<
+  'EVM_STATE_NOT_FETCHED',
+  { readonly subject: string }
+> {
+  constructor(subject: string) {
+    super(
+      'EVM_STATE_NOT_FETCHED',
+      `${subject} is still being fetched: run the call as await evm.fetching(() => …)`,
+      { details: { subject } },
+    )
+  }
+}
+
+/** The option `state` has thrown, or has given an invalid answer. */
+export class StateSourceError extends EvmError<
+  'EVM_STATE_SOURCE_FAILED',
+  { readonly subject: string }
+> {
+  constructor(subject: string, cause: unknown) {
+    super(
+      'EVM_STATE_SOURCE_FAILED',
+      `the option "state" has not supplied ${subject}: ${messageOf(cause)}`,
+      { details: { subject }, cause },
+    )
+  }
+}
+
+/** Code that runs within a call has used the EVM of that call. */
+export class EvmBusyError extends EvmError<'EVM_BUSY'> {
+  constructor() {
+    super(
+      'EVM_BUSY',
+      'the EVM is running a call: a native contract or a source of state cannot use it',
+      { details: {} },
+    )
   }
 }
 

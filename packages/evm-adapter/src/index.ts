@@ -23,6 +23,7 @@ export type {
   EvmResult,
   EvmStatus,
   EvmSuccess,
+  EvmTrace,
 } from './standalone/calls.ts'
 export type { EvmContract, SendResult } from './standalone/contract.ts'
 export {
@@ -32,3 +33,5 @@ export {
   type EvmOptions,
   type EvmSnapshot,
 } from './standalone/evm.ts'
+export { formatTrace } from './standalone/format-trace.ts'
+export type { SourceAccount, StateSource } from './standalone/state-source.ts'

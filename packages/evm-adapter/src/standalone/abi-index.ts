@@ -4,14 +4,23 @@
  */
 import { isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol'
-import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import {
+  type AbiItem,
+  type DecodedAbiValue,
+  decodeResult,
+  selectorOf,
+  signatureOf,
+} from '@bcos-ts/protocol/abi'
 import {
   type AbiErrorItem,
   type AnyAbi,
   type ContractError,
   decodeContractError,
   decodeEventAs,
+  itemsOf,
+  layoutOf,
   nameStructs,
+  withNames,
 } from '@bcos-ts/protocol/internal/abi'
 import type { EvmEvent, EvmLog } from './calls.ts'
 
@@ -21,33 +30,49 @@ export interface KnownFunction {
   readonly selector: Uint8Array
 }
 
+/** A log as one ABI declares it. */
+export interface EventReading {
+  readonly event: EvmEvent
+  readonly abi: AbiIndex
+  readonly item: AbiItem
+  readonly layout: string
+}
+
+/** Nothing, the only return value, or the list of them. Throws `PROTOCOL_INVALID_ABI`. */
+export function resultOf(item: AbiItem, output: Uint8Array): DecodedAbiValue | undefined {
+  const values = withNames(item.outputs ?? [], decodeResult(item, output))
+  return values.length > 1 ? values : values[0]
+}
+
 /** ERC-20 and ERC-721 have events with one signature, which differ in the number of topics. */
 const eventKey = (topic: Uint8Array, topics: number): string => `${topics} ${toHex(topic)}`
 
 export class AbiIndex {
+  readonly constructorItem: AbiItem
   readonly #suite: CryptoSuite
   /** By name and by signature. */
   readonly #functions = new Map<string, KnownFunction[]>()
-  readonly #events = new Map<string, AbiItem>()
+  readonly #bySelector = new Map<string, KnownFunction>()
+  readonly #events = new Map<string, Pick<EventReading, 'item' | 'layout'>>()
   readonly #errors = new Map<string, AbiErrorItem>()
 
   constructor(abi: AnyAbi, suite: CryptoSuite) {
     this.#suite = suite
+    this.constructorItem = itemsOf(abi).find(({ type }) => type === 'constructor') ?? {
+      type: 'constructor',
+    }
     for (const item of abi) {
       const signature = signatureOf({ ...item, type: 'function' })
       if (item.type === 'error') this.#errors.set(signature, item)
       else if (item.type === 'function') this.#addFunction(item, signature)
       else if (item.type === 'event' && item.anonymous !== true) {
         const indexed = item.inputs?.filter((input) => input.indexed === true) ?? []
-        this.#events.set(eventKey(suite.hash(utf8(signature)), 1 + indexed.length), item)
+        this.#events.set(eventKey(suite.hash(utf8(signature)), 1 + indexed.length), {
+          item,
+          layout: layoutOf(item),
+        })
       }
     }
-  }
-
-  /** Takes the events and errors of another ABI. */
-  learn(other: AbiIndex): void {
-    for (const [key, item] of other.#events) this.#events.set(key, item)
-    for (const [key, item] of other.#errors) this.#errors.set(key, item)
   }
 
   /** Among functions with one name, the number of arguments must be unique. Throws `PROTOCOL_INVALID_ABI`. */
@@ -64,36 +89,49 @@ export class AbiIndex {
     throw new InvalidAbiError('function', `${name} ${fault}: ${list}`)
   }
 
+  functionOf(selector: Uint8Array): KnownFunction | undefined {
+    return this.#bySelector.get(toHex(selector))
+  }
+
   hasEvent(name: string): boolean {
-    return [...this.#events.values()].some((item) => item.name === name)
+    return [...this.#events.values()].some(({ item }) => item.name === name)
   }
 
   /** Any contract can emit a known topic with other data. Such a log is no event. */
-  event(log: EvmLog): EvmEvent | undefined {
+  event(log: EvmLog): EventReading | undefined {
     const [topic] = log.topics
-    const item = topic && this.#events.get(eventKey(topic, log.topics.length))
-    if (item === undefined) return undefined
+    const declared = topic && this.#events.get(eventKey(topic, log.topics.length))
+    if (declared === undefined) return undefined
+    const { item, layout } = declared
     try {
       const { name, values } = decodeEventAs(item, log)
       item.inputs?.forEach((input, at) => nameStructs(input, values[at]?.value))
       const args = Object.fromEntries(values.map((one, at) => [one.name || at, one.value]))
-      return { address: log.address, name, args }
+      return { event: { address: log.address, name, args }, abi: this, item, layout }
     } catch (error) {
       if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
       throw error
     }
   }
 
-  /** The errors of `preferred` come first, because their parameters may have other names. */
-  error(output: Uint8Array, preferred: AbiIndex = this): ContractError | undefined {
-    const errors = new Set([...preferred.#errors.values(), ...this.#errors.values()])
-    return decodeContractError([...errors], output, this.#suite)
+  /** The first of these ABIs that declares the error gives the names of its parameters. */
+  static error(
+    output: Uint8Array,
+    abis: Iterable<AbiIndex>,
+    suite: CryptoSuite,
+  ): ContractError | undefined {
+    const errors = new Map<string, AbiErrorItem>()
+    for (const abi of abis)
+      for (const [signature, item] of abi.#errors)
+        if (!errors.has(signature)) errors.set(signature, item)
+    return decodeContractError([...errors.values()], output, suite)
   }
 
   #addFunction(item: AbiItem, signature: string): void {
     if (this.#functions.has(signature)) return
     const known = { item, signature, selector: selectorOf(signature, this.#suite) }
     const { name = '' } = item
+    this.#bySelector.set(toHex(known.selector), known)
     this.#functions.set(signature, [known])
     this.#functions.set(name, [...(this.#functions.get(name) ?? []), known])
   }

@@ -1,9 +1,10 @@
 /**
- * Finds out whether code has failed because it was written for other rules, and names the remedy.
+ * Watches the frames of a call: where a failure began, whose code has emitted a log, and whether code was written for other rules.
  * @module
  */
-import type { CallTracer } from '@bcos-ts/executor/internal'
-import type { Address } from '@bcos-ts/protocol'
+import { equalBytes } from '@bcos-ts/common'
+import type { CallTracer, FrameEnd, StopReason, World } from '@bcos-ts/executor/internal'
+import type { Address, LogEntry } from '@bcos-ts/protocol'
 import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
 import type { Hardfork } from './arguments.ts'
@@ -22,6 +23,19 @@ export function adviceOnCode(status: string, code: Uint8Array): string | undefin
     : `the code has the instruction ${name}, which the rules of 2.x lack. Use the hardfork "osaka", or compile with evmVersion "istanbul"`
 }
 
+/** The exception of a native contract, and what it tells beyond the output. */
+export interface Thrown {
+  readonly cause: unknown
+  readonly text: string | undefined
+}
+
+/** The frame that has first failed with an output. Its callers may have passed that output on. */
+interface Origin {
+  readonly address: Address
+  readonly output: Uint8Array
+  readonly thrown: Thrown | undefined
+}
+
 /** Watches the frames of one call after another. */
 export class FrameWatcher implements CallTracer {
   /** The first sign of wrong rules in any frame. */
@@ -30,16 +44,36 @@ export class FrameWatcher implements CallTracer {
   status: VmStatus | undefined
   /** If it is set, it gets the messages of all inner frames. */
   messages: VmMessage[] | undefined
+  /** The block of the call. */
+  header: World['header'] = { number: 0, timestamp: 0n, gasLimit: 0n }
+  /** For each log of a delegated call: the address of the code that has emitted it. */
+  lenders: Map<LogEntry, Address | undefined> | undefined
+  /** The statuses of the failed frames, in their order. */
+  failures = ''
+  /** Set by a native contract that fails, until its frame ends. */
+  thrownNow: Thrown | undefined
+  #origin: Origin | undefined
   readonly #hardfork: Hardfork
   readonly #codeAt: (address: Address) => Uint8Array
+  readonly #isNative: (address: Address) => boolean
   #open: VmMessage[] = []
 
-  constructor(hardfork: Hardfork, codeAt: (address: Address) => Uint8Array) {
+  constructor(
+    hardfork: Hardfork,
+    codeAt: (address: Address) => Uint8Array,
+    isNative: (address: Address) => boolean,
+  ) {
+    this.#isNative = isNative
     this.#hardfork = hardfork
     this.#codeAt = codeAt
   }
 
-  reset(): void {
+  reset(header: World['header']): void {
+    this.header = header
+    this.lenders = undefined
+    this.failures = ''
+    this.thrownNow = undefined
+    this.#origin = undefined
     this.advice = undefined
     this.status = undefined
     if (this.#open.length > 0) this.#open = []
@@ -52,7 +86,7 @@ export class FrameWatcher implements CallTracer {
     if (codeAddress.startsWith(LOW_ADDRESS)) this.advice ??= this.#adviceOnCallee(codeAddress)
   }
 
-  stopped(reason: VmStatus | 'invalidInput'): void {
+  stopped(reason: StopReason): void {
     const message = this.#open.at(-1)
     if (message === undefined || reason === 'invalidInput') return
     if (message.depth === 0) this.status = reason
@@ -62,17 +96,32 @@ export class FrameWatcher implements CallTracer {
     this.advice ??= adviceOnCode(reason, code)
   }
 
-  exit(): void {
-    this.#open.pop()
+  exit({ status, output }: FrameEnd): void {
+    const message = this.#open.pop()
+    if (status === 0 || message === undefined) return
+    this.failures += ` ${status}`
+    const thrown = this.thrownNow
+    this.thrownNow = undefined
+    if (thrown !== undefined || this.originOf(output) === undefined)
+      this.#origin = { address: message.codeAddress, output: new Uint8Array(output), thrown }
   }
 
-  log(): void {}
+  log(entry: LogEntry): void {
+    const lender = this.#open.at(-1)?.codeAddress
+    if (lender !== entry.address) (this.lenders ??= new Map()).set(entry, lender)
+  }
+
+  /** Where the latest failure began, if it has this output. */
+  originOf(output: Uint8Array): Origin | undefined {
+    const origin = this.#origin
+    return origin !== undefined && equalBytes(origin.output, output) ? origin : undefined
+  }
 
   #adviceOnCallee(address: Address): string | undefined {
-    if (this.#codeAt(address).length > 0) return undefined
+    if (this.#isNative(address) || this.#codeAt(address).length > 0) return undefined
     const shown = `0x${address.replace(/^0+/, '')}`
     if (NATIVE.test(address))
-      return `${shown} has no code. Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain`
+      return `${shown} has no code. Pass a contract of defineContract in the option "contracts". Native contracts of a BCOS chain, such as its tables, need @bcos-ts/dev-chain`
     return this.#hardfork === '2.x' && ONLY_IN_OSAKA.test(address)
       ? `the rules of 2.x lack the precompiled contract ${shown}. Use the hardfork "osaka"`
       : undefined

@@ -6,6 +6,7 @@ import {
   type ArtifactCode,
   codeTextOf,
   linkedCode,
+  type WithNames,
 } from '@bcos-ts/protocol/internal/abi'
 import { toAddress } from './arguments.ts'
 
@@ -13,7 +14,13 @@ import { toAddress } from './arguments.ts'
 export type GivenAbi = AnyAbi | readonly { readonly type: string }[]
 
 /** The type of a given ABI for calls. */
-export type AbiOf<TAbi extends GivenAbi> = TAbi extends AnyAbi ? TAbi : Abi
+export type AbiOf<TAbi extends GivenAbi> = TAbi extends AnyAbi
+  ? TAbi
+  : number extends TAbi['length']
+    ? Abi
+    : WithNames<TAbi> extends infer TNamed extends AnyAbi
+      ? TNamed
+      : Abi
 
 /** A compiled contract: one of the output of solc, or an artifact of Hardhat, Foundry or `bcos-ts compile`. */
 export type EvmArtifact<TAbi extends GivenAbi = Abi> = {
@@ -41,9 +48,12 @@ export function constructorCode(
   const chosen = suite === 'guomi' ? artifact.guomi : standard
   if (chosen === undefined)
     throw invalid('its code hashes with keccak256, and this EVM with SM3. Use bcos-ts compile')
-  const code = linkedCode(chosen, invalid, (name) => {
-    if (Object.hasOwn(libraries, name)) return toAddress(`libraries.${name}`, libraries[name])
-    throw invalid(`it needs the library ${name}. Deploy that, and pass its address in "libraries"`)
+  const code = linkedCode(chosen, {
+    libraries,
+    toAddress: (given, key) => toAddress(`libraries.${key}`, given),
+    refuse: invalid,
+    missing: (name) =>
+      `it needs the library ${name}. Deploy that, and pass its address in "libraries"`,
   })
   if (code.length === 0) throw invalid('it is an interface or an abstract contract')
   return code

@@ -14,13 +14,22 @@ export interface CallOptions {
   readonly value?: bigint | number | undefined
   /** The limit, with the base gas of a transaction. @default `gas` of the EVM */
   readonly gas?: bigint | number | undefined
-  /** `block.number`. @default 0 */
+  /** `block.number` in this call alone. @default that of `evm.setBlock`, or 0 */
   readonly blockNumber?: bigint | number | undefined
-  /** `block.timestamp`, exactly as contracts see it. @default 0 */
+  /** `block.timestamp` in this call alone, exactly as contracts see it. @default that of `evm.setBlock`, or 0 */
   readonly timestamp?: bigint | number | undefined
+  /** Whether the result has the tree of inner calls as `trace`. @default false */
+  readonly trace?: boolean | undefined
 }
 
-export const CALL_OPTIONS: readonly string[] = ['from', 'value', 'gas', 'blockNumber', 'timestamp']
+export const CALL_OPTIONS: readonly string[] = [
+  'from',
+  'value',
+  'gas',
+  'blockNumber',
+  'timestamp',
+  'trace',
+]
 
 /** A call with encoded data. */
 export interface EvmCall extends CallOptions {
@@ -50,6 +59,49 @@ export interface EvmEvent<TArguments = Readonly<Record<string, DecodedAbiValue>>
   readonly address: `0x${string}`
   readonly name: string
   readonly args: TArguments
+  /**
+   * Only if the emitting code has no known ABI, and those of other contracts leave a doubt: the log as each of them reads it.
+   * `args` then lacks the values that could be swapped. Pass the right ABI to `evm.at`.
+   */
+  readonly candidates?: readonly TArguments[]
+}
+
+/** A call or creation, with all that it has called. Decoded members are `undefined` if no known ABI fits. */
+export interface EvmTrace {
+  readonly kind:
+    | 'call'
+    | 'staticcall'
+    | 'delegatecall'
+    | 'callcode'
+    | 'create'
+    | 'create2'
+    | 'selfdestruct'
+  readonly from: `0x${string}`
+  /** The address of the code, or the beneficiary of a `selfdestruct`. A failed creation has none. */
+  readonly to: `0x${string}` | undefined
+  readonly contractName: string | undefined
+  /** Such as `transfer(address,uint256)`. */
+  readonly signature: string | undefined
+  /** By name. They have their positions if only the ABI of another contract declares the function. */
+  readonly args: Readonly<Record<string, DecodedAbiValue>> | undefined
+  /** The only return value, or the list of them. */
+  readonly result: DecodedAbiValue | undefined
+  readonly value: bigint
+  readonly gas: number
+  readonly gasUsed: number
+  readonly input: Uint8Array
+  readonly output: Uint8Array
+  readonly status: EvmStatus
+  /** These three are as in a failed call. */
+  readonly reason?: string
+  readonly error?: ContractError | undefined
+  readonly cause?: unknown
+  /** Also the logs that a failure has reverted. `position` is the number of `calls` before a log. */
+  readonly logs: readonly (EvmLog & {
+    readonly position: number
+    readonly event: EvmEvent | undefined
+  })[]
+  readonly calls: readonly EvmTrace[]
 }
 
 interface Ended {
@@ -58,6 +110,8 @@ interface Ended {
   /** As in a receipt: with the base gas, and after refunds. */
   readonly gasUsed: number
   readonly logs: readonly EvmLog[]
+  /** With the option `trace`. */
+  readonly trace?: EvmTrace
 }
 
 /** A call that has succeeded. */
@@ -66,6 +120,7 @@ export interface EvmSuccess extends Ended {
   readonly createdAddress?: `0x${string}`
   readonly reason?: undefined
   readonly error?: undefined
+  readonly cause?: undefined
 }
 
 /** A call that has failed. It has no logs, and has changed at most the nonce of its sender. */
@@ -76,6 +131,8 @@ export interface EvmFailure extends Ended {
   readonly reason: string
   /** `Error(string)`, `Panic(uint256)`, or a custom error of a known ABI. */
   readonly error: ContractError | undefined
+  /** The exception of a contract of `defineContract`, if the call has failed with it. */
+  readonly cause?: unknown
 }
 
 /** Tell them apart by `status`. */

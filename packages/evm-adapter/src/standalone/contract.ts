@@ -1,6 +1,6 @@
 import { concatBytes, isBcosError } from '@bcos-ts/common'
 import { type Address, InvalidAbiError } from '@bcos-ts/protocol'
-import { type AbiItem, decodeResult } from '@bcos-ts/protocol/abi'
+import { type AbiItem } from '@bcos-ts/protocol/abi'
 import {
   type Abi,
   type AbiArgument,
@@ -11,10 +11,9 @@ import {
   type FunctionArguments,
   type FunctionName,
   type FunctionResult,
-  withNames,
 } from '@bcos-ts/protocol/internal/abi'
 import { EvmCallFailedError } from '../errors.ts'
-import type { AbiIndex, KnownFunction } from './abi-index.ts'
+import { type AbiIndex, type KnownFunction, resultOf } from './abi-index.ts'
 import { assertNames, refuse } from './arguments.ts'
 import {
   CALL_OPTIONS,
@@ -23,13 +22,13 @@ import {
   type EvmLog,
   type EvmSuccess,
 } from './calls.ts'
-import type { Runner } from './runner.ts'
+import type { Request, Runner } from './runner.ts'
 
 /** What a function has returned and emitted. */
 export interface SendResult<TValue = unknown> extends EvmSuccess {
   /** Nothing, the only return value, or the list of them. */
   readonly result: TValue
-  /** The logs that fit an ABI which the EVM has seen, also those of other contracts. */
+  /** The logs that a known ABI declares, also those of other contracts. Each is read with the ABI of its emitter. */
   readonly events: readonly EvmEvent[]
 }
 
@@ -76,6 +75,16 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
     return this.#run(name, args, options, false).result
   }
 
+  /** The lowest `gas` with which `send` does the same as with all gas. Throws `EVM_CALL_FAILED`. */
+  estimateGas<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...rest: ArgumentsAnd<FunctionArguments<TAbi, TName>, CallOptions>
+  ): number
+  estimateGas(name: string, args: unknown = [], options: CallOptions = {}): number {
+    const known = this.#functionFor(name, args, options)
+    return this.#runner.estimateGas(known.signature, this.#requestOf(known, args, false), options)
+  }
+
   /** The `data` of a call, for `evm.send`. */
   encode<TName extends FunctionName<TAbi>>(
     name: TName,
@@ -93,32 +102,43 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
   events(name: string, result: { readonly logs: readonly EvmLog[] }): EvmEvent<unknown>[] {
     if (!this.#abi.hasEvent(name)) throw new InvalidAbiError('event', `the ABI has no ${name}`)
     if (!Array.isArray(result?.logs)) refuse('result', 'the result of a call', result)
-    return result.logs
-      .flatMap((log) => (log.address === this.address ? (this.#abi.event(log) ?? []) : []))
-      .filter((event) => event.name === name)
+    const own = result.logs.filter(
+      (log) => log.address === this.address && this.#abi.event(log) !== undefined,
+    )
+    return this.#runner.events(own, this.address, this.#abi).filter((event) => event.name === name)
   }
 
   #run(name: string, args: unknown, options: CallOptions, isKept: boolean) {
-    assertNames('the options of a call', options, CALL_OPTIONS)
-    const list = toList(args)
-    const known = this.#abi.functionNamed(name, list.length)
-    const { accounts, world } = this.#runner.parts
-    // Under the rules of Osaka a call to an empty address succeeds, and a function without results would seem to have run.
-    if (!accounts.hasCode(this.#to) && !world.ethereum.has(this.#to)) {
-      const reason = `${this.address} has no code; deploy the contract, or load a state that has it`
-      const ended = { error: undefined, output: new Uint8Array(), gasUsed: 0, logs: [] }
-      throw new EvmCallFailedError(known.signature, { status: 'noContract', reason, ...ended })
-    }
-    const request = { to: this.#to, data: dataOf(known, list), isKept, abi: this.#abi }
-    const success = this.#runner.run(request, options)
+    const known = this.#functionFor(name, args, options)
+    const success = this.#runner.run(this.#requestOf(known, args, isKept), options)
     if (success.status !== 'success') throw new EvmCallFailedError(known.signature, success)
     return { success, result: this.#resultOf(known.item, success.output) }
   }
 
+  #requestOf(known: KnownFunction, args: unknown, isKept: boolean): Request {
+    return { to: this.#to, data: dataOf(known, toList(args)), isKept, abi: this.#abi }
+  }
+
+  #functionFor(name: string, args: unknown, options: CallOptions): KnownFunction {
+    assertNames('the options of a call', options, CALL_OPTIONS)
+    const known = this.#abi.functionNamed(name, toList(args).length)
+    const { accounts, world } = this.#runner.parts
+    // Under the rules of Osaka a call to an empty address succeeds, and a function without results would seem to have run.
+    if (
+      !accounts.hasCode(this.#to) &&
+      !world.ethereum.has(this.#to) &&
+      !world.native.isNative(this.#to)
+    ) {
+      const reason = `${this.address} has no code; deploy the contract, or load a state that has it`
+      const ended = { error: undefined, output: new Uint8Array(), gasUsed: 0, logs: [] }
+      throw new EvmCallFailedError(known.signature, { status: 'noContract', reason, ...ended })
+    }
+    return known
+  }
+
   #resultOf(item: AbiItem, output: Uint8Array): unknown {
     try {
-      const values = withNames(item.outputs ?? [], decodeResult(item, output))
-      return values.length > 1 ? values : values[0]
+      return resultOf(item, output)
     } catch (error) {
       if (isBcosError(error, 'PROTOCOL_INVALID_ABI'))
         error.message = `${item.name} has run, but its result does not fit: ${error.message}; is the contract of this ABI at ${this.address}?`
@@ -127,13 +147,10 @@ export class EvmContract<const TAbi extends AnyAbi = Abi> {
   }
 
   #decoded<TValue>(success: EvmSuccess, result: TValue): SendResult<TValue> {
-    const { status, output, gasUsed, logs } = success
-    const events: EvmEvent[] = []
-    for (const log of logs) {
-      const event = this.#abi.event(log) ?? this.#runner.known.event(log)
-      if (event !== undefined) events.push(event)
-    }
-    return { status, result, events, gasUsed, output, logs }
+    const { status, output, gasUsed, logs, trace } = success
+    const events = this.#runner.events(logs, this.address, this.#abi)
+    const decoded = { status, result, events, gasUsed, output, logs }
+    return trace === undefined ? decoded : { ...decoded, trace }
   }
 }
 

@@ -2,16 +2,10 @@ import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import { parseAbi } from '@bcos-ts/protocol/abi'
-import {
-  type AnyAbi,
-  type ConstructorArguments,
-  encodeArguments,
-  itemsOf,
-} from '@bcos-ts/protocol/internal/abi'
+import { type ConstructorArguments, encodeArguments } from '@bcos-ts/protocol/internal/abi'
+import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import { EvmCallFailedError } from '../errors.ts'
 import type { OsakaCrypto } from '../ethereum-contract.ts'
-import { AbiIndex } from './abi-index.ts'
 import {
   assertNames,
   type Hardfork,
@@ -25,10 +19,19 @@ import { type AbiOf, constructorCode, type EvmArtifact, type GivenAbi } from './
 import { CALL_OPTIONS, type CallOptions, type EvmCall, type EvmResult } from './calls.ts'
 import { type ArgumentsAnd, EvmContract, toList } from './contract.ts'
 import { defaultSuite } from './cryptography.ts'
-import type { Accounts, MemoryAccounts } from './memory-accounts.ts'
+import { type Accounts, BALANCE_BITS, type MemoryAccounts, NONCE_BITS } from './memory-accounts.ts'
+import { assertContracts } from './native-contracts.ts'
 import { assembleParts, CHAIN_ID } from './parts.ts'
-import { DEFAULT_SENDER, GAS_BITS, Runner } from './runner.ts'
-import { decodeState, encodeState } from './saved-state.ts'
+import {
+  BLOCK_NUMBER_BITS,
+  DEFAULT_SENDER,
+  GAS_BITS,
+  type Request,
+  Runner,
+  TIMESTAMP_BITS,
+} from './runner.ts'
+import { type Block, decodeState, encodeState } from './saved-state.ts'
+import { FetchedState, isPromise, type StateSource } from './state-source.ts'
 
 /** The settings of an EVM. Replicas of one state need the same. */
 export interface EvmOptions {
@@ -42,12 +45,18 @@ export interface EvmOptions {
   readonly suite?: CryptoSuite | undefined
   /** The curves of the precompiled contracts for KZG, BLS12-381 and P-256. @default loaded by Node.js at their first use */
   readonly curves?: OsakaCrypto | undefined
+  /** Contracts in TypeScript, each as `forEvm(contract)` of `@bcos-ts/precompiled`. @default none */
+  readonly contracts?: readonly StandaloneContract[] | undefined
+  /** Supplies the accounts and slots that this EVM has not written. @default an empty state */
+  readonly state?: StateSource | undefined
 }
 
 /** The options of a call, and the addresses of the libraries that the code needs. */
 export interface DeployOptions extends CallOptions {
-  /** By name. */
+  /** By full name, such as `contracts/Fee.sol:Fee`, or by a name that only one library of the code has. */
   readonly libraries?: Readonly<Record<string, string>> | undefined
+  /** The name in traces and errors. @default `contractName` of the artifact */
+  readonly name?: string | undefined
 }
 
 /** A state to which `restore` returns. Its memory is freed when nothing refers to it. */
@@ -55,13 +64,11 @@ export interface EvmSnapshot {
   readonly [Symbol.toStringTag]: 'EvmSnapshot'
 }
 
-const EVM_OPTIONS = ['hardfork', 'gas', 'chainId', 'suite', 'curves']
-const DEPLOY_OPTIONS = [...CALL_OPTIONS, 'libraries']
+const EVM_OPTIONS = ['hardfork', 'gas', 'chainId', 'suite', 'curves', 'contracts', 'state']
+const DEPLOY_OPTIONS = [...CALL_OPTIONS, 'libraries', 'name']
 const CALL_FIELDS = ['to', 'data', ...CALL_OPTIONS]
-/** No sum of such balances overflows a word. */
-const BALANCE_BITS = 192
 
-/** Creates an EVM with an empty state in memory. Throws `PROTOCOL_INVALID_OPTION`. */
+/** Creates an EVM with its state in memory. Throws `PROTOCOL_INVALID_OPTION`. */
 export function createEvm(options: EvmOptions = {}): Evm {
   return new Evm(options)
 }
@@ -73,8 +80,9 @@ export class Evm {
   readonly hardfork: Hardfork
   readonly #suite: CryptoSuite
   readonly #runner: Runner
-  readonly #accounts: MemoryAccounts
-  readonly #snapshots = new WeakMap<EvmSnapshot, Accounts>()
+  readonly #contracts: readonly StandaloneContract[]
+  readonly #fetched: FetchedState | undefined
+  readonly #snapshots = new WeakMap<EvmSnapshot, { accounts: Accounts; block: Block }>()
 
   constructor(options: EvmOptions) {
     assertNames('the options of an EVM', options, EVM_OPTIONS)
@@ -83,19 +91,25 @@ export class Evm {
       gas = TX_GAS_LIMIT_DEFAULT,
       suite = defaultSuite(),
       curves,
+      contracts = [],
+      state,
     } = options
     this.hardfork = toHardfork(hardfork)
-    if (typeof suite?.hash !== 'function') refuse('suite', 'a suite of @bcos-ts/crypto', suite)
-    if (curves !== undefined && typeof curves?.verifyP256 !== 'function')
-      refuse('curves', 'the result of osakaCurves()', curves)
+    assertCryptography(suite, curves)
     if (hardfork === '2.x' && options.chainId !== undefined)
       refuse('chainId', 'none, because contracts of 2.x always see 0', options.chainId)
     const chainId = toUnsigned('chainId', options.chainId ?? CHAIN_ID, 256)
     const standard = suite.name === 'standard' ? suite : defaultSuite()
-    const parts = assembleParts({ hardfork, suite, standard, chainId, curves })
+    assertContracts(contracts)
+    const local = contracts.map(({ address }) => address)
+    const fetched = state === undefined ? undefined : new FetchedState(state, suite.hash, local)
+    const parts = assembleParts({ hardfork, suite, standard, chainId, curves, contracts, fetched })
     this.#suite = suite
-    this.#accounts = parts.accounts
+    this.#contracts = [...contracts]
+    this.#fetched = fetched
     this.#runner = new Runner(parts, hardfork, toUnsigned('gas', gas, GAS_BITS))
+    const { known } = this.#runner
+    for (const { address, abi, name } of contracts) known.bind(address, known.learn(abi), name)
   }
 
   /** Runs the constructor of a compiled contract. Throws `EVM_CALL_FAILED`. */
@@ -110,59 +124,131 @@ export class Evm {
   ): unknown {
     assertNames('the options of a deployment', options, DEPLOY_OPTIONS)
     const code = constructorCode(artifact, this.#suite.name, options.libraries ?? {})
-    const items = checkedAbi(artifact.abi)
-    const constructor = itemsOf(items).find(({ type }) => type === 'constructor')
-    const encoded = encodeArguments(constructor ?? { type: 'constructor' }, toList(args))
-    const abi = this.#learn(items)
-    const request = { to: undefined, data: concatBytes(code, encoded), isKept: true, abi }
-    const result = this.#runner.run(request, options)
+    const abi = this.#runner.known.learn(artifact.abi)
+    const data = concatBytes(code, encodeArguments(abi.constructorItem, toList(args)))
+    const contractName = toName(options.name) ?? artifact.contractName
+    const result = this.#runner.run(
+      { to: undefined, data, isKept: true, abi, contractName },
+      options,
+    )
     if (result.status !== 'success')
-      throw new EvmCallFailedError(
-        `the deployment of ${artifact.contractName ?? 'the contract'}`,
-        result,
-      )
+      throw new EvmCallFailedError(`the deployment of ${contractName ?? 'the contract'}`, result)
     return new EvmContract(toAddress('address', result.createdAddress), abi, this.#runner, result)
   }
 
-  /** The contract at an address, such as one that another has created, or one of a loaded state. */
-  at<const TAbi extends GivenAbi>(abi: TAbi, address: string): EvmContract<AbiOf<TAbi>> {
-    const index = this.#learn(checkedAbi(abi))
-    return new EvmContract(toAddress('address', address), index, this.#runner)
+  /** The contract at an address, such as one that another has created, or one of a loaded state. `name` appears in traces. */
+  at<const TAbi extends GivenAbi>(
+    abi: TAbi,
+    address: string,
+    name?: string,
+  ): EvmContract<AbiOf<TAbi>> {
+    const { known } = this.#runner
+    const index = known.learn(abi)
+    const to = toAddress('address', address)
+    known.bind(to, index, toName(name), this.#fetched === undefined)
+    return new EvmContract(to, index, this.#runner)
+  }
+
+  /** One of the option `contracts`, by the name in its definition. */
+  native(name: string): EvmContract {
+    const [found, other] = this.#contracts.filter((one) => one.name === name)
+    const names = this.#contracts.map((one) => one.name).join(', ') || 'none'
+    if (found === undefined || other !== undefined)
+      refuse(
+        'name',
+        `that of exactly one contract in the option "contracts", which has ${names}`,
+        name,
+      )
+    return new EvmContract(found.address, this.#runner.known.learn(found.abi), this.#runner)
   }
 
   /** Runs a call or creation with encoded data, and keeps its writes. A failure is a `status`. */
   send(call: EvmCall): EvmResult {
-    return this.#run(call, true)
+    return this.#runner.run(requestOf(call, true), call)
   }
 
   /** The same as {@link send}, but the state stays as it was. */
   simulate(call: EvmCall): EvmResult {
-    return this.#run(call, false)
+    return this.#runner.run(requestOf(call, false), call)
+  }
+
+  /** The lowest `gas` with which {@link send} does the same as with all gas. Throws `EVM_CALL_FAILED`. */
+  estimateGas(call: EvmCall): number {
+    return this.#runner.estimateGas('the call', requestOf(call, false), call)
+  }
+
+  /**
+   * Runs a synchronous function that uses this EVM, for a `state` that answers with promises. Whenever an answer is missing, it
+   * reverts what the function has changed in the EVM, waits, and runs the function again. Throws `EVM_STATE_SOURCE_FAILED`.
+   */
+  async fetching<T>(run: () => T): Promise<T> {
+    const expected = 'a function without await, such as () => token.read("totalSupply")'
+    if (typeof run !== 'function') refuse('run', expected, run)
+    const fetched: Pick<FetchedState, 'pending'> = this.#fetched ?? { pending: undefined }
+    const takePending = (): Promise<void> | undefined => {
+      const { pending } = fetched
+      fetched.pending = undefined
+      return pending
+    }
+    for (;;) {
+      const before = this.snapshot()
+      void takePending()
+      const outcome = attempt(run)
+      // The function may have caught the error of a missing answer.
+      const pending = takePending()
+      const isAsync = 'result' in outcome && isPromise(outcome.result)
+      if (pending !== undefined || isAsync) this.restore(before)
+      if (isAsync) {
+        Promise.resolve(outcome.result).catch(() => {})
+        refuse('run', expected, outcome.result)
+      }
+      if (pending !== undefined) await pending
+      else if ('result' in outcome) return outcome.result
+      else throw outcome.error
+    }
+  }
+
+  /** The block that a call sees unless it names another. */
+  get block(): { readonly blockNumber: bigint; readonly timestamp: bigint } {
+    return { ...this.#runner.block }
+  }
+
+  /** Sets the number or the time for all later calls. Snapshots and saved states include them. */
+  setBlock(block: Pick<CallOptions, 'blockNumber' | 'timestamp'>): void {
+    assertNames('a block', block, ['blockNumber', 'timestamp'])
+    const { blockNumber = this.block.blockNumber, timestamp = this.block.timestamp } = block
+    this.#runner.block = {
+      blockNumber: toUnsigned('blockNumber', blockNumber, BLOCK_NUMBER_BITS),
+      timestamp: toUnsigned('timestamp', timestamp, TIMESTAMP_BITS),
+    }
   }
 
   /** Remembers the state. It copies the list of accounts now, and the slots of a contract at its next write. */
   snapshot(): EvmSnapshot {
     const snapshot: EvmSnapshot = { [Symbol.toStringTag]: 'EvmSnapshot' }
-    this.#snapshots.set(snapshot, this.#accounts.snapshot())
+    this.#snapshots.set(snapshot, { accounts: this.#accounts.snapshot(), block: this.block })
     return snapshot
   }
 
   /** Returns to a snapshot of this EVM. All snapshots stay valid. */
   restore(snapshot: EvmSnapshot): void {
     const expected = 'a result of snapshot() of this EVM. For bytes, use load()'
-    const accounts = this.#snapshots.get(snapshot) ?? refuse('snapshot', expected, snapshot)
+    const { accounts, block } =
+      this.#snapshots.get(snapshot) ?? refuse('snapshot', expected, snapshot)
     this.#accounts.restore(accounts)
+    this.#runner.block = block
   }
 
   /** The whole state as bytes. Equal states give equal bytes, whatever led to them. */
   save(): Uint8Array<ArrayBuffer> {
-    return encodeState(this.#accounts.all, this.#rules)
+    return encodeState(this.#accounts.all, this.#rules, this.block)
   }
 
   /** Replaces the whole state with one that {@link save} has written. Throws `EVM_INVALID_STATE`, and then changes nothing. */
   load(bytes: Uint8Array): void {
-    const accounts = decodeState(bytesArgument(bytes, 'bytes'), this.#rules, this.#suite.hash)
-    this.#accounts.restore(accounts)
+    const saved = decodeState(bytesArgument(bytes, 'bytes'), this.#rules, this.#suite.hash)
+    this.#accounts.restore(saved.accounts)
+    this.#runner.block = saved.block ?? this.block
   }
 
   getBalance(address: string): bigint {
@@ -179,6 +265,13 @@ export class Evm {
   /** Under the rules of Osaka it counts the calls of a sender, also failed ones. Under those of 2.x it counts creations. */
   getNonce(address: string): bigint {
     return this.#accounts.nonce(toAddress('address', address))
+  }
+
+  /** The nonce is less than 2^64. The address of the next contract that the account creates follows from it. */
+  setNonce(address: string, nonce: bigint | number): void {
+    const count = toUnsigned('nonce', nonce, NONCE_BITS)
+    this.#accounts.setNonce(toAddress('address', address), count)
+    this.#accounts.commit()
   }
 
   getCode(address: string): Uint8Array {
@@ -201,27 +294,42 @@ export class Evm {
     this.#accounts.commit()
   }
 
+  get #accounts(): MemoryAccounts {
+    this.#runner.assertIdle()
+    return this.#runner.parts.accounts
+  }
+
+  /** The name of the rules in saved bytes. */
   get #rules(): string {
+    if (this.#fetched !== undefined) {
+      const expected =
+        'none for save and load, because the EVM holds only a part of that state. Use snapshot and restore'
+      refuse('state', expected, 'a source')
+    }
     return `${this.hardfork} ${this.#suite.name}`
-  }
-
-  #run(call: EvmCall, isKept: boolean): EvmResult {
-    assertNames('a call', call, CALL_FIELDS)
-    // A receiver that is `undefined` by mistake must not run the data as a constructor.
-    const to = 'to' in call ? toAddress('to', call.to) : undefined
-    return this.#runner.run({ to, data: toBytes('data', call.data ?? EMPTY_BYTES), isKept }, call)
-  }
-
-  #learn(abi: AnyAbi): AbiIndex {
-    const index = new AbiIndex(abi, this.#suite)
-    this.#runner.known.learn(index)
-    return index
   }
 }
 
-/** Returns a copy, so that later changes of the ABI have no effect. */
-function checkedAbi(abi: GivenAbi): AnyAbi {
-  if (!Array.isArray(abi) || typeof abi[0] === 'string')
-    refuse('abi', 'a list of objects, such as "abi" of an artifact', abi)
-  return parseAbi(JSON.stringify(abi))
+function assertCryptography(suite: CryptoSuite, curves: OsakaCrypto | undefined): void {
+  if (typeof suite?.hash !== 'function') refuse('suite', 'a suite of @bcos-ts/crypto', suite)
+  if (curves !== undefined && typeof curves?.verifyP256 !== 'function')
+    refuse('curves', 'the result of osakaCurves()', curves)
+}
+
+function requestOf(call: EvmCall, isKept: boolean): Request {
+  assertNames('a call', call, CALL_FIELDS)
+  // A receiver that is `undefined` by mistake must not run the data as a constructor.
+  const to = 'to' in call ? toAddress('to', call.to) : undefined
+  return { to, data: toBytes('data', call.data ?? EMPTY_BYTES), isKept }
+}
+
+const toName = (name: string | undefined): string | undefined =>
+  name === undefined || typeof name === 'string' ? name : refuse('name', 'a text', name)
+
+function attempt<T>(run: () => T): { readonly result: T } | { readonly error: unknown } {
+  try {
+    return { result: run() }
+  } catch (error) {
+    return { error }
+  }
 }

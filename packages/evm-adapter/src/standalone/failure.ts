@@ -1,8 +1,7 @@
 import { to0x } from '@bcos-ts/common'
-import { VM_STATUS } from '@bcos-ts/executor/internal'
+import { type StopReason, VM_STATUS } from '@bcos-ts/executor/internal'
 import { TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { ContractError } from '@bcos-ts/protocol/internal/abi'
-import type { FrameWatcher } from './advice.ts'
 import type { EvmFailure } from './calls.ts'
 
 type FailureStatus = EvmFailure['status']
@@ -34,9 +33,15 @@ const OF_RECEIPT: Readonly<Record<number, FailureStatus>> = {
 }
 
 /** The word for the status of a receipt. The end of the code tells more, unless the executor has overruled it. */
-export function statusOf(receiptStatus: number, { status }: FrameWatcher): FailureStatus {
-  const hasFailed = status !== undefined && status !== 'success' && status !== 'permissionDenied'
-  if (hasFailed && VM_STATUS[status] === receiptStatus) return status
+export function statusOf(
+  receiptStatus: number,
+  stop: StopReason | undefined,
+  isNativeFailure: boolean,
+): FailureStatus {
+  if (isNativeFailure) return 'revert'
+  if (stop === 'invalidInput') return stop
+  const hasFailed = stop !== undefined && stop !== 'success' && stop !== 'permissionDenied'
+  if (hasFailed && VM_STATUS[stop] === receiptStatus) return stop
   return OF_RECEIPT[receiptStatus] ?? 'invalidInput'
 }
 

@@ -1,5 +1,6 @@
 /**
  * Accounts in memory. Equal states have equal contents: a slot with 0 and an empty account are not kept.
+ * Over a base they are kept, because they hide the values of that base.
  * @module
  */
 import { bytesToText, EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
@@ -18,6 +19,18 @@ export interface Account {
 
 export type Accounts = ReadonlyMap<Address, Account>
 
+/** The state beneath the accounts in memory. Its accounts have no slots, and are never changed. */
+interface BaseState {
+  account(address: Address): Readonly<Account> | undefined
+  accountAtHand(address: Address): Readonly<Account> | undefined
+  storage(address: Address, slot: bigint): bigint
+}
+
+/** No sum of such balances overflows a word. */
+export const BALANCE_BITS = 192
+/** EIP-2681. */
+export const NONCE_BITS = 64
+
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
 const NO_ACCOUNT: Readonly<Account> = { nonce: 0n, balance: 0n, code: NO_CODE, slots: new Map() }
 
@@ -34,13 +47,15 @@ export const isBlank = ({ nonce, balance, code, slots }: Account): boolean =>
 /** The accounts for both sets of rules. Nobody has managers, permissions or account gas. */
 export class MemoryAccounts implements EthereumAccountState {
   readonly #hash: (message: Uint8Array) => Uint8Array
+  readonly #base: BaseState | undefined
   #accounts = new Map<Address, Account>()
   #owner = {}
   /** Each function reverts one change since the last `commit`. */
   #journal: (() => void)[] = []
   #touched: Address[] = []
 
-  constructor(hash: (message: Uint8Array) => Uint8Array) {
+  constructor(hash: (message: Uint8Array) => Uint8Array, base?: BaseState) {
+    this.#base = base
     this.#hash = hash
   }
 
@@ -70,7 +85,7 @@ export class MemoryAccounts implements EthereumAccountState {
   /** Makes the writes final. */
   commit(): void {
     for (const address of this.#touched)
-      if (isBlank(this.#read(address))) this.#accounts.delete(address)
+      if (this.#base === undefined && isBlank(this.#read(address))) this.#accounts.delete(address)
     this.#touched = []
     this.#journal = []
   }
@@ -125,6 +140,11 @@ export class MemoryAccounts implements EthereumAccountState {
     return this.#read(address).code
   }
 
+  /** The code, without a question to the source of the base. Code that has run is always at hand. */
+  codeAtHand(address: Address): VmCode {
+    return (this.#accounts.get(address) ?? this.#base?.accountAtHand(address) ?? NO_ACCOUNT).code
+  }
+
   codeHash(address: Address): Uint8Array {
     const { hash } = this.code(address)
     return hash === undefined ? this.#hash(EMPTY_BYTES) : textToBytes(hash)
@@ -135,14 +155,16 @@ export class MemoryAccounts implements EthereumAccountState {
   }
 
   storage(address: Address, slot: bigint): bigint {
-    return this.#read(address).slots.get(slot.toString(16)) ?? 0n
+    return (
+      this.#read(address).slots.get(slot.toString(16)) ?? this.#base?.storage(address, slot) ?? 0n
+    )
   }
 
   setStorage(address: Address, slot: bigint, value: bigint): void {
     const { slots } = this.#edit(address)
     const key = slot.toString(16)
-    const old = slots.get(key) ?? 0n
-    putSlot(slots, key, value)
+    const old = slots.get(key)
+    putSlot(slots, key, value === 0n && this.#base === undefined ? undefined : value)
     this.#journal.push(() => putSlot(slots, key, old))
   }
 
@@ -175,7 +197,7 @@ export class MemoryAccounts implements EthereumAccountState {
   setRemainGas(): void {}
 
   #read(address: Address): Readonly<Account> {
-    return this.#accounts.get(address) ?? NO_ACCOUNT
+    return this.#accounts.get(address) ?? this.#base?.account(address) ?? NO_ACCOUNT
   }
 
   #edit(address: Address): Account {
@@ -200,7 +222,7 @@ export class MemoryAccounts implements EthereumAccountState {
   }
 }
 
-function putSlot(slots: Map<string, bigint>, key: string, value: bigint): void {
-  if (value === 0n) slots.delete(key)
+function putSlot(slots: Map<string, bigint>, key: string, value: bigint | undefined): void {
+  if (value === undefined) slots.delete(key)
   else slots.set(key, value)
 }

@@ -1,12 +1,15 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { standaloneWorld, type World } from '@bcos-ts/executor/internal'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import type { OsakaCrypto } from '../ethereum-contract.ts'
 import { createInterpreter, type InterpreterInit } from '../interpreter/interpreter.ts'
 import { FrameWatcher } from './advice.ts'
 import type { Hardfork } from './arguments.ts'
 import { precompiledContracts } from './cryptography.ts'
 import { MemoryAccounts } from './memory-accounts.ts'
+import { openContracts } from './native-contracts.ts'
+import type { FetchedState } from './state-source.ts'
 
 /** Ethereum's tools use this id for local chains. */
 export const CHAIN_ID = 1337n
@@ -18,6 +21,8 @@ interface PartsInit extends Omit<InterpreterInit, 'hash'> {
   readonly standard: CryptoSuite
   readonly chainId: bigint
   readonly curves: OsakaCrypto | undefined
+  readonly contracts?: readonly StandaloneContract[]
+  readonly fetched?: FetchedState | undefined
 }
 
 export interface Parts {
@@ -29,13 +34,25 @@ export interface Parts {
 /** Connects the interpreter, accounts in memory and the precompiled contracts to the rules of the executor. */
 export function assembleParts(init: PartsInit): Parts {
   const { hardfork, suite, rules = DEFAULT_RULES } = init
-  const accounts = new MemoryAccounts(suite.hash)
-  const watcher = new FrameWatcher(hardfork, (address) => accounts.code(address).bytes)
+  const accounts = new MemoryAccounts(suite.hash, init.fetched)
+  const watcher: FrameWatcher = new FrameWatcher(
+    hardfork,
+    (address) => accounts.code(address).bytes,
+    (address) => world.native.isNative(address),
+  )
+  const native = openContracts(init.contracts ?? [], {
+    suite,
+    hasEthereum: hardfork === 'osaka',
+    slots: accounts,
+    block: () => watcher.header,
+    onFailure: (cause, text) => void (watcher.thrownNow = { cause, text }),
+  })
   const contracts = precompiledContracts(init.standard, init.curves)
   const world = standaloneWorld({
     suite,
     rules,
     accounts,
+    native,
     vm: createInterpreter({ ...init, hash: suite.hash }),
     ethereum: contracts.ofChain?.(suite, rules) ?? contracts,
     tracer: watcher,

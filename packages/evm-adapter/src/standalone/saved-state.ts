@@ -1,7 +1,7 @@
 /**
  * The state as bytes. Each state has exactly one encoding.
  *
- * A line of text names the format and the rules. The accounts follow in the order of their addresses: address (20 bytes),
+ * A line of text names the format, the rules, and the block if one is set. The accounts follow in the order of their addresses: address (20 bytes),
  * nonce (32), balance (32), length of the code (4), number of slots (4), code, and the slots in ascending order, each with
  * key (32) and value (32). Numbers are big-endian. The SHA-256 of all this ends the bytes.
  * @module
@@ -20,8 +20,15 @@ import type { Address } from '@bcos-ts/protocol'
 import { InvalidEvmStateError } from '../errors.ts'
 import { type Account, type Accounts, codeOf, isBlank } from './memory-accounts.ts'
 
+/** The number and the time that a call sees by default. */
+export interface Block {
+  readonly blockNumber: bigint
+  readonly timestamp: bigint
+}
+
 const FORMAT = 'bcos-evm-state/1 '
-const HEADING_BYTES_MAX = 64
+const HEADING_BYTES_MAX = 96
+const HEADING = /^(.*?)(?: block (0|[1-9]\d{0,15}) time (0|[1-9]\d{0,18}))?$/s
 const ADDRESS = 20
 const WORD = 32
 const COUNT = 4
@@ -32,8 +39,13 @@ const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown])
   a.length - b.length || (a < b ? -1 : 1)
 
 /** `rules` names the hardfork and the suite. */
-export function encodeState(accounts: Accounts, rules: string): Uint8Array<ArrayBuffer> {
-  const heading = utf8(`${FORMAT}${rules}\n`)
+export function encodeState(
+  accounts: Accounts,
+  rules: string,
+  { blockNumber, timestamp }: Block,
+): Uint8Array<ArrayBuffer> {
+  const block = blockNumber + timestamp === 0n ? '' : ` block ${blockNumber} time ${timestamp}`
+  const heading = utf8(`${FORMAT}${rules}${block}\n`)
   let length = heading.length + WORD
   for (const { code, slots } of accounts.values())
     length += ACCOUNT_HEAD + code.bytes.length + 2 * WORD * slots.size
@@ -65,12 +77,14 @@ export function decodeState(
   bytes: Uint8Array,
   rules: string,
   hash: (message: Uint8Array) => Uint8Array,
-): Accounts {
+): { readonly accounts: Accounts; readonly block: Block | undefined } {
   const [heading = ''] = bytesToText(bytes.subarray(0, HEADING_BYTES_MAX)).split('\n')
   check(heading.startsWith(FORMAT), 'the bytes are no result of evm.save() of this release')
   const body = bytes.subarray(0, -WORD)
   check(equalBytes(sha256(body), bytes.subarray(-WORD)), 'it is damaged or cut off')
-  const saved = heading.slice(FORMAT.length)
+  const [, saved, number, time = 0] = HEADING.exec(heading.slice(FORMAT.length))!
+  const block =
+    number === undefined ? undefined : { blockNumber: BigInt(number), timestamp: BigInt(time) }
   check(saved === rules, `it was saved with the hardfork and suite "${saved}", not "${rules}"`)
   let at = heading.length + 1
   const take = (length: number): Uint8Array => {
@@ -89,7 +103,7 @@ export function decodeState(
     check(address > previous && !isBlank(account), 'an account is empty or out of order')
     accounts.set((previous = address), account)
   }
-  return accounts
+  return { accounts, block }
 }
 
 function decodeSlots(bytes: Uint8Array): Map<string, bigint> {
