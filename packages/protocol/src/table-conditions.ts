@@ -1,8 +1,9 @@
 /**
  * How tables read a condition (protocol/tables §5), and when that differs from what the condition says. Contracts get
- * the first. Programs and the console get a refusal for each difference.
+ * the first. Programs and the console get a refusal for each difference, or a warning where a read meets a stored value.
  * @module
  */
+import { isBcosError, messageOf } from '@bcos-ts/common'
 import { InvalidConditionError } from './errors.ts'
 import type { VersionRules } from './version.ts'
 
@@ -177,6 +178,32 @@ function assertRange(field: string, own: readonly Comparison[]): void {
     field,
     'has parts that cannot be kept together; use one eq (=), or one ne (!=), or a lower bound and a higher upper bound, and filter the rows for the rest',
   )
+}
+
+/** Throws `PROTOCOL_INVALID_CONDITION` for a field whose later comparison may be meant to add to an earlier one. */
+export function refuseReplacement(field: string): never {
+  refuse(
+    field,
+    'has parts that cannot be kept together, so the later one replaces the earlier; use a new condition, and filter the rows for the rest',
+  )
+}
+
+/** Reports what a read cannot decide. A read must not fail for that, because any writer of a table could then stop it. */
+export class Doubts {
+  readonly #reported = new Set<unknown>()
+
+  /** Warns once for each field: through `process.emitWarning`, or on the console of a browser. */
+  warn(error: unknown): void {
+    const code = 'PROTOCOL_INVALID_CONDITION'
+    const part: unknown = isBcosError(error, code) ? Object(error.details).part : undefined
+    if (this.#reported.has(part)) return
+    this.#reported.add(part)
+    const cause = part === undefined ? 'the stored values could not be checked: ' : ''
+    const message = `A selection may be inexact: ${cause}${messageOf(error)}`
+    const { process, console } = Object(globalThis)
+    if (process?.emitWarning === undefined) console.warn(message)
+    else process.emitWarning(message, { code })
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
 // @module-tag system
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { generateAccount, NativeAddress, type TableCondition, Tables } from '../src/index.ts'
 import { NativeContract } from '../src/services/native-contract.ts'
 import { setup } from './support.ts'
@@ -29,7 +29,6 @@ it('sends no condition that the contract would drop or compare wrongly', async (
     [{ prize: { ne: '3' } }, 'names no field'],
     [{ name: { ne: 'k' } }, 'for the key'],
     [{ price: { ge: '2026-02-01' } }, 'whole numbers'],
-    [{ price: { gt: '4' } }, 'stored value "9.50"'],
     [{ price: { gt: '4', ne: '5' } }, 'cannot be kept together'],
     [{ price: { ne: 0.1 } }, 'must be text'],
     [{ price: { eq: ['3'] } }, 'must be text'],
@@ -55,6 +54,20 @@ it('sends no condition that the contract would drop or compare wrongly', async (
   await expect(tables.remove('t', 'k', {}, misspelt)).rejects.toThrow('neither offset nor count')
   expect(await prices({}, { count: Number.MAX_SAFE_INTEGER })).toHaveLength(3)
   expect(await prices(open)).toEqual(['5', '9.50'])
+  expect(await prices()).toEqual(['3', '5', '9.50'])
+})
+
+it('warns a read of a doubtful stored value once, and refuses a write', async () => {
+  const { tables, prices } = await shop()
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  const [where, words] = [{ price: { gt: '4' } }, 'stored value "9.50"']
+  expect([await prices(where), await prices(where)]).toEqual([['5'], ['5']])
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining(words), { code: 'PROTOCOL_INVALID_CONDITION' }],
+  ])
+  await expect(tables.update('t', 'k', { price: '0' }, where)).rejects.toThrow(words)
+  await expect(tables.remove('t', 'k', where)).rejects.toThrow(words)
   expect(await prices()).toEqual(['3', '5', '9.50'])
 })
 

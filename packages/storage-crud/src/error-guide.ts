@@ -129,10 +129,10 @@ const GUIDE = {
   },
   STORAGE_BLOCK_GAP: {
     cause:
-      'A program tried to write a block that is not the next one, for example because another commit came first. Nothing was written.',
+      'A program tried to write a block that is not the next one, for example because another commit came first. Or it kept reading through tables whose rows a later commit has changed. Nothing was written.',
     evidence: 'Only programs that use a storage directly see this error.',
     remedy:
-      'Write blocks in order, starting after `committedBlock()`. If another commit came first, make the changes again on new tables.',
+      'Write blocks in order, starting after `committedBlock()`. If another commit came first, repeat the reads and changes in a new block.',
   },
   STORAGE_NOT_OPEN: {
     cause: 'A program used a storage before `start()` or after `stop()`.',
@@ -145,13 +145,20 @@ const GUIDE = {
     evidence:
       'Thrown to a program that uses the tables or a storage itself. Nothing is written. In a custom native contract, the call fails with status 21.',
     remedy:
-      'Store a number as `String(number)`. Store other text as `bytesToText(utf8(text))`, and read with `fromUtf8(textToBytes(value))`. These functions are in `@bcos-ts/common`.',
+      'Store a number as `String(number)`. The tables of `beginBlock` take any Unicode text. Elsewhere, store it as `bytesToText(utf8(text))`, and read with `fromUtf8(textToBytes(value))`. These functions are in `@bcos-ts/common`.',
   },
   STATE_FINISHED: {
     cause:
       'A program wrote to the tables of a block, rolled them back or finished them after their `finish`. No batch would contain that change.',
     evidence: 'Only programs that use the tables directly see this error.',
     remedy: 'Commit the batch, and call `createBlockTables` for the next block.',
+  },
+  STATE_REVERTED_TABLE: {
+    cause:
+      'A program wrote to a table whose creation a rollback has undone. No later block would find these rows.',
+    evidence: 'Only programs that use the tables directly see this error. Nothing was written.',
+    remedy:
+      'Create tables before the first step that can fail, or create and open the table again.',
   },
   STATE_STALE_SAVEPOINT: {
     cause:

@@ -28,10 +28,26 @@ export class BlockGapError extends StorageError<
   'STORAGE_BLOCK_GAP',
   { readonly expected: number; readonly actual: number }
 > {
-  constructor(expected: number, actual: number) {
-    super('STORAGE_BLOCK_GAP', `expected block ${expected}, got ${actual}; nothing was written`, {
-      details: { expected, actual },
-    })
+  constructor(
+    expected: number,
+    actual: number,
+    message = `expected block ${expected}, got ${actual}; nothing was written`,
+  ) {
+    super('STORAGE_BLOCK_GAP', message, { details: { expected, actual } })
+  }
+}
+
+/** A program writes to a table whose creation it has rolled back. */
+export class RevertedTableError extends StorageError<
+  'STATE_REVERTED_TABLE',
+  { readonly table: string }
+> {
+  constructor(table: string) {
+    super(
+      'STATE_REVERTED_TABLE',
+      `the creation of the table ${table} was rolled back; create and open it again`,
+      { details: { table } },
+    )
   }
 }
 

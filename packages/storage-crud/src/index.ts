@@ -3,6 +3,8 @@
  * `@bcos-ts/storage-crud/level` and `@bcos-ts/storage-sql`.
  * @module
  */
+export { beginBlock, type PlainBlock, type PlainBlockInit } from './tables/plain-block.ts'
+export type { PlainRow, PlainTable, PlainTableDefinition, RowFilter } from './tables/plain-table.ts'
 export { type BlockTablesInit, createBlockTables } from './tables/block-tables.ts'
 export {
   type CacheCounts,

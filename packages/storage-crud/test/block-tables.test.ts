@@ -191,8 +191,9 @@ describe('rollback', () => {
     expect(toHex(tables.stateRoot())).toBe(toHex(hash(hash(new Uint8Array(0)))))
   })
 
-  it('keeps a table that a failed transaction created open for the rest of the block', async () => {
+  it('keeps a table that a failed transaction created open for contracts', async () => {
     const tables = nextBlock()
+    tables.skipConditionChecks?.()
     const savepoint = tables.savepoint()
     createFruits(tables)
     tables.rollback(savepoint)
@@ -201,16 +202,20 @@ describe('rollback', () => {
     expect(tables.hashedTables().map(({ table }) => table)).toEqual(['_sys_tables_'])
   })
 
-  it('turns a field that was absent into an empty one', async () => {
+  it.each([
+    ['a contract', ''],
+    ['a program', undefined],
+  ])('gives %s the value %j for a field that was absent', async (who, value) => {
     await block(createFruits)
     await block((tables) => void insert(tables, 'apple', { item: 'a' }))
     const tables = nextBlock()
+    if (who === 'a contract') tables.skipConditionChecks?.()
     const savepoint = tables.savepoint()
     const priced = tables.newEntry()
     priced.set('price', '3')
     fruits(tables).update('apple', priced, { writer: undefined })
     tables.rollback(savepoint)
-    expect(fruits(tables).select('apple')[0]?.get('price')).toBe('')
+    expect(fruits(tables).select('apple')[0]?.get('price')).toBe(value)
   })
 
   type Step =
@@ -261,7 +266,7 @@ describe('rollback', () => {
     return new Map(model).set(one.key, next)
   }
 
-  it('reads like a plain map, however calls nest and fail, before and after the commit', async () => {
+  it('reads like a plain map for contracts too, however calls nest and fail, before and after the commit', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.array(step, { maxLength: 8 }), { maxLength: 4 }),
@@ -281,6 +286,7 @@ describe('rollback', () => {
           }
           for (const steps of blocks) {
             await block((tables) => {
+              tables.skipConditionChecks?.()
               for (const one of steps) model = run(tables, one, model)
             })
             expect(seen()).toEqual(sorted())

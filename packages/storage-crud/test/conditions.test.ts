@@ -4,7 +4,7 @@ import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { Condition } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 
 const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le'] as const
 type Part = readonly [operation: (typeof OPERATIONS)[number], field: string, value: string]
@@ -14,6 +14,12 @@ const refusal = (words: string) =>
     code: 'PROTOCOL_INVALID_CONDITION',
     message: expect.stringContaining(words),
   })
+
+function warnings(): () => string[] {
+  const spy = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => spy.mockRestore())
+  return () => spy.mock.calls.map(([message]) => String(message))
+}
 
 /** The key `a` has one row for each price. */
 function shop(prices: readonly string[], version = '2.9.0') {
@@ -55,11 +61,7 @@ it.each([
   ['lt price ', 'whole numbers'],
   ['lt price 9223372036854775808', 'whole numbers'],
   ['lt price _VALUE_UNLIMITED_', 'whole numbers'],
-  ['ne price 3, ne price 5', 'cannot be kept together'],
-  ['eq price 3, eq price 5', 'cannot be kept together'],
   ['eq price 5, gt price 1', 'cannot be kept together'],
-  ['gt price 4, ne price 7', 'cannot be kept together'],
-  ['gt price 5, gt price 1', 'cannot be kept together'],
   ['gt price 5, lt price 5', 'cannot be kept together'],
 ])('refuses "%s", and changes nothing', (text, words) => {
   const { tables, table, where, found } = shop(['3', '5', '7'])
@@ -79,16 +81,30 @@ it.each([
   ['05', 'ge price 5, le price 5'],
   ['05', 'eq price 5, gt price 4'],
 ])(
-  'refuses the stored value "%s" under "%s", unless another field excludes its row',
+  'warns a read of the stored value "%s" under "%s" once, and refuses a write that does not exclude its row',
   (stored, text) => {
-    const { where, found } = shop([stored, '5'])
-    expect(() => found(where(...partsOf(text)))).toThrow(refusal(`stored value "${stored}"`))
-    expect(found(where(...partsOf(`${text}, ne item 0`)))).not.toContain(stored)
+    const [{ tables, table, where, found }, warned] = [shop([stored, '5']), warnings()]
+    const condition = where(...partsOf(text))
+    const contract = shop([stored, '5'])
+    contract.tables.skipConditionChecks?.()
+    const of2x = contract.found(contract.where(...partsOf(text)))
+    expect([found(condition), found(condition)]).toEqual([of2x, of2x])
+    expect(warned()).toEqual([expect.stringContaining(`stored value "${stored}"`)])
+    const refused = refusal(`stored value "${stored}"`)
+    expect(() => table.remove('a', { condition })).toThrow(refused)
+    expect(() => table.update('a', tables.newEntry(), { condition })).toThrow(refused)
+    table.remove('a', { condition: where(...partsOf(`${text}, ne item 0`)) })
+    expect(found()).toContain(stored)
   },
 )
 
 it.each([
   ['eq name a, ne name b', ['3', '05', '7', '']],
+  ['eq price 3, eq price 7', ['7']],
+  ['eq price 3, ne price 7', ['3', '05', '']],
+  ['gt price 5, gt price 1', ['3', '05', '7']],
+  ['gt price 5, eq price 3', ['3']],
+  ['eq price 3, ge price 4, le price 9', ['05', '7']],
   ['gt price 1, gt price 3', ['05', '7']],
   ['gt price 1, eq price 7', ['7']],
   ['ge price 7, le price 7', ['7']],
@@ -98,33 +114,52 @@ it.each([
   ['eq price ', ['']],
   ['ne price 3, ne price 3', ['05', '7', '']],
 ])('accepts "%s"', (text, prices) => {
-  const { where, found } = shop(['3', '05', '7', ''])
+  const { table, where, found } = shop(['3', '05', '7', ''])
   expect(found(where(...partsOf(text)))).toEqual(prices)
+  expect(table.remove('a', { condition: where(...partsOf(text)) })).toBe(prices.length)
 })
 
-it('finds what any comparisons say, or refuses them', () => {
+it.each([
+  ['ne price 3, ne price 5', ['3', '7']],
+  ['gt price 4, ne price 7', ['3', '5']],
+  ['ne price 5, ge price 4, le price 9', ['5', '7']],
+])('reads "%s" as a replacement with a warning, and refuses to write', (text, prices) => {
+  const [{ table, where, found }, warned] = [shop(['3', '5', '7']), warnings()]
+  const condition = where(...partsOf(text))
+  expect(found(condition)).toEqual(prices)
+  expect(warned()).toEqual([expect.stringContaining('replaces the earlier')])
+  expect(() => table.remove('a', { condition })).toThrow(refusal('cannot be kept together'))
+})
+
+it('finds what the comparisons say that no later one has replaced, or refuses them', () => {
+  warnings()
   const prices = ['-1', '0', '1', '2', '3', '4', '5']
   const { where, found } = shop(prices)
   const holds = (a: number, [operation, , value]: Part, b = Number(value)): boolean =>
     ({ eq: a === b, ne: a !== b, gt: a > b, ge: a >= b, lt: a < b, le: a <= b })[operation]
   const part = fc.tuple(fc.constantFrom(...OPERATIONS), fc.constant('price'), fc.nat(4).map(String))
   const property = fc.property(fc.array(part, { maxLength: 4 }), (parts) => {
-    const wanted = prices.filter((price) => parts.every((one) => holds(Number(price), one)))
+    const meaningOf = (some: readonly Part[]): string =>
+      prices.filter((price) => some.every((one) => holds(Number(price), one))).join()
+    // A comparison counts if it has set the last lower or the last upper bound.
+    const lastBut = (side: string) => parts.filter(([name]) => !name.startsWith(side)).slice(-1)
+    const isRight = (rows: readonly unknown[]): boolean =>
+      rows.join() === meaningOf([...lastBut('g'), ...lastBut('l')])
     const contract = shop(prices)
     contract.tables.skipConditionChecks?.()
-    const isRight = contract.found(contract.where(...parts)).join() === wanted.join()
+    const of2x = contract.found(contract.where(...parts))
     let result: unknown
     try {
       result = found(where(...parts))
     } catch (error) {
       result = error
     }
-    expect(result).toEqual(isRight ? wanted : refusal('cannot be kept together'))
+    expect(result).toEqual(isRight(of2x) ? of2x : refusal('cannot be kept together'))
   })
   fc.assert(property, { numRuns: 2000 })
 })
 
-it('takes a used condition with another key, value or window, but not with a second ne', () => {
+it('takes a used condition with another key, value or window, but writes with no second ne', () => {
   const { table, where, found } = shop(['3', '5', '7'])
   const [equal, window, unequal] = ['eq price 3', 'ge price 6, lt price 9', 'ne price 3'].map(
     (text) => where(...partsOf(text)),
@@ -136,7 +171,9 @@ it('takes a used condition with another key, value or window, but not with a sec
   window!.lt('price', '4')
   unequal!.ne('price', '5')
   expect([equal, window].map(found)).toEqual([['5'], ['3']])
-  expect(() => found(unequal)).toThrow(refusal('cannot be kept together'))
+  expect(() => table.remove('a', { condition: unequal! })).toThrow(
+    refusal('cannot be kept together'),
+  )
 })
 
 it.each([

@@ -25,6 +25,7 @@ import { createRocksByteStore } from '../src/bytes/rocks-store.ts'
 import { copyDatabase } from '../src/maintenance.ts'
 import { hasRocksDb, rocksDbNote } from './rocks-library.ts'
 import { canMount, empty, fill, mount, mountNote, unmount } from './small-disk.ts'
+import { expectRowsOfPlainMap, INTERFACES } from './table-model.ts'
 
 let folder = ''
 let path = ''
@@ -96,6 +97,10 @@ describe.runIf(hasRocksDb)(`RocksDB${rocksDbNote}`, () => {
   describeStorageEngine(rocksEngine)
   const open = async () => createRocksByteStore({ path })
   describeByteStore('RocksDB', { create: open, reopen: open })
+
+  it.each(INTERFACES)('answers like a plain map, with %s', async (kind) =>
+    expectRowsOfPlainMap(await start(), kind),
+  )
 
   it('opens a database of format 5', async () => {
     cpSync(new URL('vectors/rocksdb-5', import.meta.url), path, { recursive: true })

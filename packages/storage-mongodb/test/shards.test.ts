@@ -5,6 +5,7 @@ import { PROPOSED_BYTES_MAX } from '@bcos-ts/protocol'
 import { mongoReports } from '@bcos-ts/storage-mongodb'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'
 import { layCable } from './cable.ts'
 import { Cluster, hasMongo, MONGO_NOTE } from './cluster.ts'
 import { addressAt, openStorage, startStorage, startView } from './databases.ts'
@@ -28,6 +29,11 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
     create: async () => openStorage(addressAt(cluster.routers, next())),
     reopen: async () => openStorage(addressAt(cluster.routers, `test${database}`)),
     isRemote: true,
+  })
+
+  it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
+    const storage = await startStorage(addressAt(cluster.routers, next()))
+    await expectRowsOfPlainMap(storage, kind).finally(() => storage.stop())
   })
 
   it.each([2, 3, 4])('have the rows of random blocks (seed %i)', async (seed) => {

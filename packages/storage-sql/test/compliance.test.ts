@@ -1,5 +1,7 @@
 // @module-tag system
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
+import { it } from 'vitest'
+import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'
 import { withEachDatabase } from './databases.ts'
 
 withEachDatabase(
@@ -10,6 +12,12 @@ withEachDatabase(
       create: async () => databases().open((database += 1)),
       reopen: async () => databases().open(database),
       isRemote: true,
+    })
+
+    it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
+      const storage = databases().open((database += 1))
+      await storage.start()
+      await expectRowsOfPlainMap(storage, kind).finally(() => storage.stop())
     })
   },
   { long: 'postgres' },

@@ -26,7 +26,7 @@ export interface Entry {
 }
 
 /**
- * Conditions per field. For contracts, later calls replace earlier ones (protocol/tables §5). Other programs get a refusal
+ * Conditions per field. Later calls replace earlier ones (protocol/tables §5). Programs other than contracts get a refusal
  * from the tables of `createBlockTables` when a condition would not do what it says.
  */
 export interface Condition {
@@ -116,7 +116,7 @@ export interface StateTables {
   reportTo?(meter: TableMeter): void
   /** Accepts conditions and options of writes in any form. Only for a committed block that was executed without these checks. */
   skipArgumentChecks?(): void
-  /** From now on, conditions follow protocol/tables §5 without a refusal, as contracts need. Optional. */
+  /** From now on, conditions, entries and rollbacks have all oddities of 2.x (protocol/tables §5), as contracts need. Optional. */
   skipConditionChecks?(): void
 
   /** The result is valid until the end of the transaction, or until a rollback to an earlier savepoint. */

@@ -1,6 +1,12 @@
 import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { assertCondition, isOrder, rowCheck } from '@bcos-ts/protocol/internal/conditions'
+import {
+  assertCondition,
+  type Comparison,
+  Doubts,
+  isOrder,
+  rowCheck,
+} from '@bcos-ts/protocol/internal/conditions'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { codeOf } from '../client/failure.ts'
@@ -41,12 +47,14 @@ const PAGE = 2000
 
 /**
  * CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). A condition that the contract
- * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent.
+ * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent. Where a stored value is the
+ * cause, `select` only warns.
  */
 export class Tables {
   readonly #factory: NativeContract
   readonly #crud: NativeContract
   readonly #checksRows: boolean
+  readonly #doubts = new Doubts()
   #version: string | undefined
 
   /** Before a range, the rows of the key are read, to find values that are no whole numbers. `checksRows: false` saves that. */
@@ -114,12 +122,17 @@ export class Tables {
     return this.#select(
       name,
       key,
-      await this.#checked(name, key, readCondition(where, range, false)),
+      await this.#checked(name, key, readCondition(where, range, false), this.#doubts),
     )
   }
 
-  /** The text to send. The contract itself reports an unknown table. */
-  async #checked(name: string, key: string, condition: ReadCondition): Promise<string> {
+  /** The text to send. The contract itself reports an unknown table. With `doubts`, no stored value makes it throw. */
+  async #checked(
+    name: string,
+    key: string,
+    condition: ReadCondition,
+    doubts?: Doubts,
+  ): Promise<string> {
     const { json, comparisons, end } = condition
     const table = comparisons.length === 0 ? undefined : await this.desc(name)
     if (table === undefined) return json
@@ -127,6 +140,22 @@ export class Tables {
     assertCondition(comparisons, { ...table, key }, hasNe ? await this.#rules() : undefined)
     const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
     if (!this.#checksRows || !ofValues.some(isOrder)) return json
+    try {
+      await this.#checkRows(name, key, ofValues, end)
+    } catch (error) {
+      if (doubts === undefined) throw error
+      doubts.warn(error)
+    }
+    return json
+  }
+
+  /** Throws `PROTOCOL_INVALID_CONDITION` if a range would misread a row before `end` rows have matched. */
+  async #checkRows(
+    name: string,
+    key: string,
+    ofValues: readonly Comparison[],
+    end: number,
+  ): Promise<void> {
     const matches = rowCheck(ofValues)
     const equal = ofValues.filter(({ field }) =>
       ofValues.every((one) => one.field !== field || one.operation === 'eq'),
@@ -143,7 +172,6 @@ export class Tables {
           found++
       if (rows.length < PAGE) break
     }
-    return json
   }
 
   /** `undefined` for a version that this release does not know. */

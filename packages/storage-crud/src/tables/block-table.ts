@@ -42,6 +42,8 @@ export class BlockTable implements EditableTable {
   readonly accessList: readonly Address[]
   /** Whether a write had permission, even one that matched nothing or was reverted. */
   isFlagged = false
+  /** Its creation is undone. Objects of native contracts may still refer to it, and cannot write. */
+  isClosed = false
   /** Number of writes of rows, including those applied from lanes. */
   writes = 0
   /** Changes of plain cells are only here, and in no row. */
@@ -61,7 +63,6 @@ export class BlockTable implements EditableTable {
   readonly #cache: CellSource | undefined
   /** Committed rows that this block has inserted under another key. */
   #moved: Set<Row> | undefined
-  #isClosed = false
   /** It ends when a committed row is inserted again, because that row shares its id with a cell. */
   #hasPlainCells: boolean
 
@@ -83,18 +84,13 @@ export class BlockTable implements EditableTable {
     this.#declared = new Set([init.keyField, ...init.valueFields, ...IMPLICIT_FIELDS])
   }
 
-  /** Its creation is undone. Objects of native contracts may still refer to it, and cannot write. */
-  close(): void {
-    this.#isClosed = true
-  }
-
   isAuthorized(writer: Writer): boolean {
-    if (this.#isClosed) return false
+    if (this.isClosed) return false
     return writer === undefined || this.accessList.length === 0 || this.accessList.includes(writer)
   }
 
   select(key: ByteText, given?: Condition): readonly Entry[] {
-    const condition = this.#condition(key, given, false)
+    const condition = asCondition(given)
     const cell = this.#selectPlain(key, condition)
     if (cell === undefined) return this.#select(key, condition)
     return [cell.isChanged ? new CellEntry(this.cells, cell) : new CommittedEntry(cell)]
@@ -143,7 +139,8 @@ export class BlockTable implements EditableTable {
 
   #loadPlain(cell: Cell): void {
     if (cell.committed !== undefined || this.newRows.has(cell.key)) return
-    if (this.#cache?.load(cell) !== true) cell.load(this.#read(cell.key))
+    // The reads of a program bypass the cache of cells, so that `BlockReads` sees each of them.
+    if (this.#log.servesProgram || this.#cache?.load(cell) !== true) cell.load(this.#read(cell.key))
   }
 
   insert(key: ByteText, entry: Entry, writer?: Writer): number {
@@ -169,14 +166,14 @@ export class BlockTable implements EditableTable {
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
-    const condition = this.#condition(key, write.condition, true)
+    const condition = asCondition(write.condition)
     const value = this.cells.onlyValueIn(source)
     const cell = value === undefined ? undefined : this.#selectPlain(key, condition)
     if (cell !== undefined) return this.#updatePlain(cell, value!, source.capacity())
-    return this.#updateRows(key, this.#select(key, condition), source)
+    return this.updateRows(key, this.#select(key, condition), source)
   }
 
-  #updateRows(key: ByteText, rows: readonly Row[], source: Row): number {
+  updateRows(key: ByteText, rows: readonly Row[], source: Row): number {
     if (this.#isOfUsers) this.#log.meter?.write(rows.length * source.capacity())
     let isLater = false
     for (const selected of rows) {
@@ -197,10 +194,14 @@ export class BlockTable implements EditableTable {
     this.#log.assertUnfinished()
     if (this.#log.checksArguments) assertWriteOptions(write, surplus)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
-    const rows = this.#select(key, this.#condition(key, write.condition, true))
+    return this.removeRows(key, this.#select(key, asCondition(write.condition)))
+  }
+
+  removeRows(key: ByteText, rows: readonly Row[]): number {
     for (const row of rows) {
       row.isRemoved = true
-      this.#makeDirty(key, row)
+      // After a rollback of the removal, 2.x no longer finds the row by values that it gets later.
+      if (this.#makeDirty(key, row) && this.#log.servesProgram) this.#markUpdated(key, row.id)
       this.#log.removed(this.#changed(row))
     }
     this.#noteWrite(key, rows.length)
@@ -352,13 +353,9 @@ export class BlockTable implements EditableTable {
     return (cell.committed ??= this.#read(cell.key))
   }
 
-  #condition(key: ByteText, given: Condition | undefined, isWrite: boolean) {
-    if (given === undefined) return undefined
-    const condition = asCondition(given)
-    if (!this.#log.checksConditions) return condition
-    assertPlace(this.name, key)
-    const { keyField, valueFields } = this
-    return condition.checked({ keyField, valueFields, key }, isWrite, () => this.select(key))
+  /** All rows of a key, in the form that {@link updateRows} and {@link removeRows} take until the next write. */
+  selectRows(key: ByteText): readonly Row[] {
+    return this.#select(key, undefined)
   }
 
   /** Order: committed rows by id, rows that match only since their update, new rows (protocol/tables §6). */
@@ -424,9 +421,8 @@ export class BlockTable implements EditableTable {
     const matcher = condition ?? new KeyMatcher(this.keyField, key)
     const seen = new Set<number>()
     const found = this.#matching(committed, matcher, seen)
-    if (updated !== undefined && this.#findsChangedRows) {
+    if (updated !== undefined && this.#seesChanges())
       this.#addUpdated(found, matcher, { updated, seen })
-    }
     if (added !== undefined) for (const row of added) if (matcher.matches(row)) found.push(row)
     return condition === undefined ? found : condition.cut(found)
   }
@@ -442,9 +438,13 @@ export class BlockTable implements EditableTable {
         continue
       }
       seen.add(stored.id)
-      if (!this.#findsChangedRows || matcher.matches(changed)) found.push(changed)
+      if (!this.#seesChanges() || matcher.matches(changed)) found.push(changed)
     }
     return found
+  }
+
+  #seesChanges(): boolean {
+    return this.#findsChangedRows || this.#log.servesProgram
   }
 
   #addUpdated(

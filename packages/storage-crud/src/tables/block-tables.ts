@@ -28,12 +28,16 @@ import {
 } from '@bcos-ts/protocol/ports'
 import { withLentCells } from '../cache/cell-cache.ts'
 import { BlockGapError, StorageReadError } from '../errors.ts'
+import { BlockReads } from './block-reads.ts'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
 import { type PutRows, type ReservedIds, batchOf } from './block-writes.ts'
 import { assertPlace } from './byte-text.ts'
+import { encodeChanges } from './change-hash.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
 import type { EditableTable, EditableTables, NewTable } from './editable-tables.ts'
+import { ProgramEntry } from './program-entry.ts'
+import { ProgramTable } from './program-table.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { assertNoWriterIn } from './table-arguments.ts'
@@ -61,6 +65,11 @@ interface NextBlockInit extends Omit<BlockTablesInit, 'parentNumber'> {
 
 /** The tables of one block. Without `parentNumber`, it follows the last block of the storage. */
 export function createBlockTables(init: BlockTablesInit | NextBlockInit): EditableTables {
+  return openBlockTables(init)
+}
+
+/** The same, with the members that only this package uses. */
+export function openBlockTables(init: BlockTablesInit | NextBlockInit): BlockTables {
   const parentNumber =
     init.parentNumber === undefined ? (init.storage.committedBlock() ?? -1) : init.parentNumber
   if (!Number.isSafeInteger(parentNumber)) {
@@ -72,7 +81,7 @@ export function createBlockTables(init: BlockTablesInit | NextBlockInit): Editab
   return new BlockTables({ ...init, parentNumber, storage: withLentCells(view, cells) })
 }
 
-class BlockTables implements EditableTables {
+export class BlockTables implements EditableTables {
   readonly parentNumber: number
   readonly accountGas: Map<Address, bigint> = new Map()
   readonly #storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'takesChanges'> &
@@ -84,7 +93,7 @@ class BlockTables implements EditableTables {
   readonly #rules: VersionRules
   readonly #log = new ChangeLog()
   readonly #tables = new Map<string, BlockTable>()
-  readonly copies = new TableCopies(this, this.#tables, this.#log)
+  readonly copies: TableCopies = new TableCopies(this, this.#tables, this.#log)
   readonly #put: (PutRows | ReservedIds)[] = []
   /** Tables of the current transaction. */
   readonly #created: { readonly name: string; readonly savepoint: number }[] = []
@@ -96,6 +105,10 @@ class BlockTables implements EditableTables {
    * transaction looks for that of its sender.
    */
   readonly #absent = new Map<string, number>()
+
+  /** The next two exist only for programs. */
+  #reads: BlockReads | undefined
+  #ofProgram: Map<BlockTable, ProgramTable> | undefined
 
   constructor(init: BlockTablesInit) {
     this.parentNumber = init.parentNumber
@@ -110,7 +123,15 @@ class BlockTables implements EditableTables {
     // Callers keep the tables of accounts, so the number of their openings depends on the lanes.
     if (table === undefined || isUserTable(name))
       this.#log.meter?.read(SystemTableName.tables, name)
-    return table
+    return table !== undefined && this.#log.servesProgram ? this.#forProgram(table) : table
+  }
+
+  #forProgram(table: BlockTable): ProgramTable | undefined {
+    if (table.isClosed) return undefined
+    let known = (this.#ofProgram ??= new Map()).get(table)
+    if (known === undefined)
+      this.#ofProgram.set(table, (known = new ProgramTable(table, this.#log)))
+    return known
   }
 
   create(definition: NewTable, writer?: Writer): number {
@@ -119,22 +140,33 @@ class BlockTables implements EditableTables {
     if (this.#log.checksArguments) assertNoWriterIn(definition)
     const catalogue = this.#system(SystemTableName.tables)
     if (catalogue.select(definition.name).length > 0) return TABLE_EXISTS
-    const row = this.newEntry()
+    const row = new Row({ id: 0 })
     row.set('table_name', definition.name)
     row.set('key_field', definition.keyField)
     const { valueFields } = definition
     row.set('value_field', fieldsAsText(valueFields))
     const savepoint = this.savepoint()
     if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
-    // Opened immediately: it stays open for the rest of the block even when its creation is reverted.
-    this.#open(definition.name, writer !== undefined)
+    // Opened immediately: for contracts it stays open for the rest of the block even when its creation is reverted.
+    const table = this.#open(definition.name, writer !== undefined)
+    if (table?.isClosed === true) this.#reopen(table)
     this.#log.meter?.create()
     this.#created.push({ name: definition.name, savepoint })
     return 0
   }
 
+  /** A program creates a table again after a rollback. With the same fields, its object of that table works again. */
+  #reopen(table: BlockTable): void {
+    const definition = this.#lookUp(table.name)!
+    const { keyField, valueFields, accessList, isFlagged } = table
+    if (keyField === definition.keyField && valueFields.join() === definition.valueFields.join())
+      table.isClosed = false
+    else this.#add({ ...definition, accessList }).isFlagged = isFlagged
+  }
+
   newEntry(options?: { readonly replacesKey?: boolean }): Entry {
-    return new Row({ id: 0, replacesKey: options?.replacesKey ?? false })
+    const row = new Row({ id: 0, replacesKey: options?.replacesKey ?? false })
+    return this.#log.servesProgram ? new ProgramEntry(row, this.#log) : row
   }
 
   newCondition(): Condition {
@@ -145,7 +177,9 @@ class BlockTables implements EditableTables {
     assertPlace(table, key)
     try {
       if (this.#storage.committedBlock) this.#readAt ??= this.#storage.committedBlock() ?? -1
-      return this.#storage.select(table, key)
+      if (!this.#log.servesProgram) return this.#storage.select(table, key)
+      this.#reads ??= new BlockReads(this.#storage, this.#readAt ?? this.parentNumber)
+      return this.#reads.select(table, key)
     } catch (error) {
       // Native contracts turn unknown errors into receipts, which no other node would have.
       const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')
@@ -160,7 +194,7 @@ class BlockTables implements EditableTables {
   }
 
   skipConditionChecks(): void {
-    this.#log.checksConditions = false
+    this.#log.servesProgram = false
   }
 
   reportTo(meter: TableMeter): void {
@@ -173,13 +207,27 @@ class BlockTables implements EditableTables {
 
   rollback(savepoint: number): void {
     this.#log.rollback(savepoint)
+    if (!this.#log.servesProgram) return
+    // A closed table stays among the tables, because its reverted writes are part of the state root.
+    for (let at = this.#created.length - 1; at >= 0; at--) {
+      const created = this.#created[at]!
+      if (created.savepoint < savepoint) break
+      this.#close(created.name)
+    }
+  }
+
+  #close(name: string): void {
+    const table = this.#tables.get(name)
+    // A system table exists without a row in the catalogue.
+    if (table !== undefined && !SYSTEM_TABLES.has(name)) table.isClosed = true
   }
 
   undo(savepoint: number): void {
     this.#log.rollback(savepoint)
     for (let last; (last = this.#created.at(-1)) && last.savepoint >= savepoint;) {
       this.#created.pop()
-      this.#tables.get(last.name)?.close()
+      const table = this.#tables.get(last.name)
+      if (table !== undefined) table.isClosed = true
       this.#tables.delete(last.name)
       this.#log.touches?.opened.delete(last.name)
       this.#log.touches?.flagged.delete(last.name)
@@ -241,6 +289,10 @@ class BlockTables implements EditableTables {
     return rootOf(this.hashedTables(), this.#hash)
   }
 
+  changeHash(): Uint8Array {
+    return this.#hash(encodeChanges(this.#tables.values()))
+  }
+
   hashedTables(): readonly HashedTable[] {
     return hashTables(this.#tables.values(), this.#hash, this.#rules)
   }
@@ -277,6 +329,7 @@ class BlockTables implements EditableTables {
     const isAmendment = blockNumber === this.parentNumber && blockNumber >= 0 && blockNumber < next
     if (blockNumber !== next && !isAmendment) throw new BlockGapError(next, blockNumber)
     this.#log.isFinished = true
+    this.#reads?.include(blockNumber)
     const tables = [...this.#tables.values(), ...this.#put.splice(0)]
     return batchOf(tables, { storage: this.#storage, rules: this.#rules, blockNumber })
   }

@@ -2,7 +2,7 @@ import type { ByteText } from '@bcos-ts/common'
 import { type CompleteMeter } from '@bcos-ts/protocol/internal/parts'
 import { FinishedTablesError, StaleSavepointError } from '../errors.ts'
 import { type Cell, Use } from './cell.ts'
-import type { Row } from './row.ts'
+import { Row } from './row.ts'
 import type { Touches } from './touches.ts'
 
 /** The old value of one field before an update. */
@@ -46,8 +46,8 @@ export class ChangeLog {
   isFinished = false
   /** See `StateTables.skipArgumentChecks`. */
   checksArguments = true
-  /** See `StateTables.skipConditionChecks`. */
-  checksConditions = true
+  /** Whether the tables are exact. Contracts get the oddities of 2.x instead: see `StateTables.skipConditionChecks`. */
+  servesProgram = true
 
   assertUnfinished(): void {
     if (this.isFinished) throw new FinishedTablesError()
@@ -86,7 +86,7 @@ export class ChangeLog {
 
   /**
    * Reverts a transaction. As in C++ nodes, some effects remain (protocol/state §2): the flag of the table, and a changed
-   * committed row among the changed ones with its old values. A previously missing field becomes empty text.
+   * committed row among the changed ones with its old values. For contracts, a previously missing field becomes empty text.
    */
   rollback(savepoint: number): void {
     this.assertUnfinished()
@@ -94,7 +94,7 @@ export class ChangeLog {
     this.rollbacks += 1
     while (this.#count > count) {
       const start = this.#startOfLastCall()
-      for (let at = start; at < this.#count; at++) undo(this.#changes[at]!)
+      for (let at = start; at < this.#count; at++) undo(this.#changes[at]!, this.servesProgram)
       this.#count = start
     }
   }
@@ -127,13 +127,14 @@ export class ChangeLog {
   }
 }
 
-function undo(change: Change): void {
+function undo(change: Change, isExact: boolean): void {
   switch (change.type) {
     case 'insert':
       change.row.isDiscarded = true
       break
     case 'update':
-      change.row.write(change.field, change.old ?? '')
+      if (isExact && change.row instanceof Row) change.row.revert(change.field, change.old)
+      else change.row.write(change.field, change.old ?? '')
       break
     case 'remove':
       change.row.isRemoved = false

@@ -6,11 +6,13 @@ import {
   assertLimit,
   type Comparison,
   type ConditionTarget,
+  type Doubts,
   type FieldRange,
   isOrder,
   isOrdinaryField,
   isWithin,
   type Operation,
+  refuseReplacement,
   rowCheck,
   withComparison,
 } from '@bcos-ts/protocol/internal/conditions'
@@ -21,10 +23,10 @@ import type { Row } from './row.ts'
 
 interface Checks {
   readonly checksArguments: boolean
-  checksConditions: boolean
+  servesProgram: boolean
 }
 
-const UNCHECKED: Checks = { checksArguments: false, checksConditions: false }
+const UNCHECKED: Checks = { checksArguments: false, servesProgram: false }
 
 /** Selects the rows of an operation. */
 export interface Matcher {
@@ -64,10 +66,8 @@ export class TableCondition implements Condition, Matcher {
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
   readonly #checks: Checks
-  /** Every comparison that a program has given. Contracts have no list. */
-  #given: Comparison[] | undefined
-  /** So many of them, from the start, have been used with a table. */
-  #used = 0
+  /** The comparisons of a program, without those that it has replaced. Contracts have no list. */
+  #given: readonly Given[] | undefined
   #offset = -1
   #count = -1
   #hasLimit = false
@@ -76,12 +76,12 @@ export class TableCondition implements Condition, Matcher {
     this.#checksArguments = checks.checksArguments
     this.#checks = checks
     this.#rules = rules
-    this.#given = checks.checksConditions ? [] : undefined
+    this.#given = checks.servesProgram ? [] : undefined
   }
 
   /** The same as `skipConditionChecks` of its tables, for `completeTables`. */
   skipChecksOfTables(): void {
-    this.#checks.checksConditions = false
+    this.#checks.servesProgram = false
   }
 
   /** Returns the condition, because JavaScript would pass `undefined` for `newCondition().eq(…)`, which means all rows. */
@@ -94,9 +94,7 @@ export class TableCondition implements Condition, Matcher {
     const ranges = this.#asMap()
     ranges.set(field, withComparison(ranges.get(field), comparison))
     if (this.#given === undefined) return this
-    const kept = this.#given.filter((old, at) => at >= this.#used || !renews(comparison, old))
-    this.#used -= this.#given.length - kept.length
-    this.#given = [...kept, comparison]
+    this.#given = withReplacement(this.#given, comparison)
     return this
   }
 
@@ -146,17 +144,22 @@ export class TableCondition implements Condition, Matcher {
     return this
   }
 
-  /** A copy for one operation. Throws `PROTOCOL_INVALID_CONDITION` if it would not find what the program has asked for. */
-  checked(target: ConditionTarget, isWrite: boolean, rows: () => readonly Entry[]): TableCondition {
+  /**
+   * A copy for one operation. Throws `PROTOCOL_INVALID_CONDITION` if it would not find what the program has asked for.
+   * A selection passes `doubts`, and only warns where the result depends on a stored value or on an unclear replacement.
+   */
+  checked(target: ConditionTarget, rows: () => readonly Entry[], doubts?: Doubts): TableCondition {
     if (this.#given === undefined)
       throw new InvalidArgumentError('a condition', 'must come from newCondition of these tables')
     assertCondition(this.#given, target, this.#rules)
-    if (this.#hasLimit) assertLimit(this.#offset, this.#count, isWrite)
+    if (this.#hasLimit) assertLimit(this.#offset, this.#count, doubts === undefined)
     const ofValues = this.#given.filter(({ field }) => field !== target.keyField)
-    this.#used = this.#given.length
-    if (ofValues.some(isOrder)) {
-      const check = rowCheck(ofValues)
-      for (const row of rows()) check((field) => row.get(field))
+    const candidates = ofValues.some(isOrder) ? rows() : []
+    try {
+      assertClear(ofValues, candidates)
+    } catch (error) {
+      if (doubts === undefined) throw error
+      doubts.warn(error)
     }
     // A selection writes its key into the condition.
     const copy = new TableCondition({ ...this.#rules, capsLimits: true }, UNCHECKED)
@@ -213,9 +216,33 @@ export class TableCondition implements Condition, Matcher {
   }
 }
 
-/** A program that uses a condition again may give it the next value, or the next bound. A second `ne` could mean either. */
-function renews(next: Comparison, old: Comparison): boolean {
-  return (
-    next.field === old.field && next.operation !== 'ne' && next.operation[0] === old.operation[0]
+interface Given extends Comparison {
+  /** It has replaced a comparison that the program may have meant to keep, such as the first of two `ne`. */
+  readonly isUnclear: boolean
+}
+
+/** As in 2.x, `eq` and `ne` replace all of their field, a bound replaces that of its side, and two bounds replace all. */
+function withReplacement(given: readonly Given[], next: Comparison): readonly Given[] {
+  const own = given.filter(({ field }) => field === next.field)
+  const isOfSide = ({ operation }: Comparison) => operation[0] === next.operation[0]
+  const hasOtherBound = own.some((old) => isOrder(old) && !isOfSide(old))
+  const replaced = own.filter(
+    (old) => !isOrder(next) || (isOrder(old) ? isOfSide(old) : hasOtherBound),
   )
+  const couldStay = (old: Given): boolean =>
+    old.isUnclear ||
+    (next.operation === 'ne'
+      ? isOrder(old) || (old.operation === 'ne' && old.value !== next.value)
+      : old.operation === 'ne')
+  const isUnclear = next.operation !== 'eq' && replaced.some(couldStay)
+  return [...given.filter((old) => !replaced.includes(old)), { ...next, isUnclear }]
+}
+
+/** Throws `PROTOCOL_INVALID_CONDITION` if the comparisons have two meanings, or would misread one of the rows. */
+function assertClear(given: readonly Given[], rows: readonly Entry[]): void {
+  const unclear = given.find(({ isUnclear }) => isUnclear)
+  if (unclear !== undefined) refuseReplacement(unclear.field)
+  if (rows.length === 0) return
+  const check = rowCheck(given)
+  for (const row of rows) check((field) => row.get(field))
 }

@@ -35,4 +35,9 @@ export interface NewTable extends Omit<TableDefinition, 'valueFields'> {
 export interface EditableTables extends TrackedTables {
   open(name: string): EditableTable | undefined
   create(definition: NewTable, writer?: Writer): number
+  /**
+   * The hash of what the block changes, for comparing replicas. Unlike `stateRoot`, it covers the names of tables, the
+   * places of rows and all lengths, and a rollback leaves no trace in it. The tables of `createBlockTables` have it.
+   */
+  changeHash?(): Uint8Array
 }

@@ -46,6 +46,11 @@ export class Row implements Entry {
     return row
   }
 
+  /** New rows are sorted by this number first, for the state root and for their ids. */
+  get rank(): number {
+    return this.id
+  }
+
   get(field: string): ByteText | undefined {
     if (this.#fields !== undefined) return this.#fields.get(field)
     return this.#onlyName !== undefined && field === this.#onlyName ? this.#onlyValue : undefined
@@ -68,6 +73,14 @@ export class Row implements Entry {
     this.#fields = this.#own ??= copyOf(fields)
     this.#own.set(field, value)
     this.#capacity = undefined
+  }
+
+  /** Gives a field an earlier value, or removes it if the row lacked it. */
+  revert(field: string, old: ByteText | undefined): void {
+    if (old !== undefined) return this.write(field, old)
+    const fields = copyOf(this.#asMap())
+    fields.delete(field)
+    this.restore(fields)
   }
 
   /** A copy of all fields. */
@@ -114,6 +127,20 @@ export class Row implements Entry {
     this.#own = new Map()
     if (this.#onlyName !== undefined) this.#own.set(this.#onlyName, this.#onlyValue)
     return (this.#fields = this.#own)
+  }
+}
+
+/** A new row that a program inserts. It has a rank without sharing an id with a committed row. */
+export class RankedRow extends Row {
+  readonly #rank: number
+
+  constructor(rank: number, fields: ReadonlyMap<string, ByteText>, replacesKey = false) {
+    super({ id: 0, fields, replacesKey })
+    this.#rank = rank
+  }
+
+  override get rank(): number {
+    return this.#rank
   }
 }
 

@@ -41,7 +41,7 @@ export function survivingNewRows(table: BlockTable): Row[] {
     for (const row of newRows.get(key) ?? []) {
       if (row.isDiscarded) continue
       ofKey += 1
-      isByKey &&= ofKey < 2 && row.id === 0 && row.get(keyField) === key
+      isByKey &&= ofKey < 2 && row.rank === 0 && row.get(keyField) === key
       rows.push(row)
     }
   }
@@ -50,7 +50,7 @@ export function survivingNewRows(table: BlockTable): Row[] {
 
 function inRowOrder(rows: readonly Row[], keyField: string): Row[] {
   return inOrder(rows, (row) => ({
-    id: row.id,
+    id: row.rank,
     key: row.get(keyField) ?? '',
     fields: row.fields(),
   }))

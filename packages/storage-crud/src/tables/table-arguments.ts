@@ -7,16 +7,18 @@ import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import { CellEntry, CommittedEntry } from './cell-entry.ts'
 import { TableCondition } from './condition.ts'
 import type { NewTable, WriteOptions } from './editable-tables.ts'
+import { ProgramEntry } from './program-entry.ts'
 import { Row } from './row.ts'
 
 export function asRow(entry: Entry): Row {
   if (entry instanceof Row) return entry
   if (entry instanceof CellEntry || entry instanceof CommittedEntry) return entry.asRow()
+  if (entry instanceof ProgramEntry) return entry.asRow()
   throw new InvalidArgumentError('an entry', 'must come from newEntry or select')
 }
 
-export function asCondition(condition: Condition): TableCondition {
-  if (condition instanceof TableCondition) return condition
+export function asCondition(condition: Condition | undefined): TableCondition | undefined {
+  if (condition === undefined || condition instanceof TableCondition) return condition
   throw new InvalidArgumentError('a condition', 'must come from newCondition')
 }
 
@@ -31,7 +33,8 @@ export function assertWriteOptions(write: WriteOptions, surplus: unknown): void 
 
 function isWriteOptions(write: unknown): boolean {
   if (typeof write !== 'object' || write === null) return false
-  if (write instanceof TableCondition || Symbol.iterator in write || 'then' in write) return false
+  if (write instanceof TableCondition || write instanceof ProgramEntry) return false
+  if (Symbol.iterator in write || 'then' in write) return false
   for (const name in write) if (name !== 'condition' && name !== 'writer') return false
   return true
 }

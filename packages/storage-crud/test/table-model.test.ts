@@ -1,0 +1,31 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { TableStorage } from '@bcos-ts/protocol/ports'
+import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
+import { checkedStore, createByteTables, createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
+import { withHistory } from '@bcos-ts/storage-crud/history'
+import { createLevelStorage } from '@bcos-ts/storage-crud/level'
+import { describe, it, onTestFinished } from 'vitest'
+import { expectRowsOfPlainMap, INTERFACES } from './table-model.ts'
+
+const level = (path: string) => createLevelStorage({ path: join(path, 'rows') })
+
+describe.each<[string, number, (path: string) => TableStorage]>([
+  ['memory', 200, createMemoryStorage],
+  ['a store of bytes', 20, () => createByteTables(checkedStore(createMemoryByteStore()))],
+  ['LevelDB', 20, level],
+  ['a cache', 20, (path) => cachedStorage(level(path), { keepsWrites: true })],
+  ['a history', 20, (path) => withHistory(level(path), { path: join(path, 'history') })],
+])('tables in %s', (_, blocks, create) => {
+  it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
+    const path = mkdtempSync(join(tmpdir(), 'bcos-ts-model-'))
+    const storage = create(path)
+    onTestFinished(async () => {
+      await storage.stop()
+      rmSync(path, { recursive: true })
+    })
+    await storage.start()
+    await expectRowsOfPlainMap(storage, kind, blocks)
+  })
+})
