@@ -1,8 +1,12 @@
 // Gives packages the form in which users get them: as archives, for a folder or for a registry, or as an installed command.
+import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { MANUAL, writeLinks } from './archive-links.mjs'
+import { licencesIn } from './build/notices.mjs'
 import { isCompiler, lockedPackages } from './locked-packages.mjs'
+import { isPlaceholder, repositoryAddress, sharedFields } from './manifests.mjs'
 import { copyPackage, manifestOf, neighboursOf, PACKAGES, ROOT, run, SCOPE } from './workspace.mjs'
 
 const workspace = readFileSync(join(ROOT, 'pnpm-workspace.yaml'), 'utf8')
@@ -16,6 +20,9 @@ const catalog = new Map(
 
 /** Optional peers whose version matters, because an internal file of them is imported. */
 const KEPT_PEERS = new Set(['mongodb'])
+
+/** The licence of the Solidity compilers. */
+const COMPILERS = 'GPL-3.0-or-later'
 
 /** The file of a package with this manifest, named as npm names it. */
 export const archiveOf = ({ name, version }) =>
@@ -44,26 +51,43 @@ function pinDependencies(manifest) {
 
 /** The programs of the compilers, without their command lines and all that those need. */
 function copyCompilers(folder) {
-  for (const name of Object.keys(manifestOf('solidity').dependencies).filter(isCompiler))
-    for (const file of ['soljson.js', 'LICENSE'])
-      cpSync(join(PACKAGES, 'solidity', 'node_modules', name, file), join(folder, name, file))
+  for (const name of Object.keys(manifestOf('solidity').dependencies).filter(isCompiler)) {
+    const program = join(PACKAGES, 'solidity', 'node_modules', name, 'soljson.js')
+    cpSync(program, join(folder, name, 'soljson.js'))
+    // A loaded compiler keeps its memory, and takes over the uncaught errors of its process.
+    const args = ['--no-warnings', join(import.meta.dirname, 'compiler-licence.mjs'), program]
+    writeFileSync(join(folder, name, 'LICENSE'), execFileSync(process.execPath, args))
+  }
   // The programs are no ES modules.
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
 }
 
+/** The SPDX expression for all that the archive of a package contains. */
+function licenceOf(name, own) {
+  const included = [
+    ...licencesIn(join(PACKAGES, name)),
+    ...(name === 'solidity' ? [COMPILERS] : []),
+  ]
+  return [...new Set([own, ...included.toSorted()])]
+    .map((one) => (/^[^(].* OR /.test(one) ? `(${one})` : one))
+    .join(' AND ')
+}
+
 /**
  * A package by the name of its folder. `link` returns the specifier for the manifest of a sibling. By default it is the exact
- * version, because siblings use each other's internal entries.
+ * version, because siblings use each other's internal entries. `repository` is the address for the manifest and the links.
  * Optional peers are left out, because pnpm would copy a package for each set of peers. Node.js finds them when the project
  * or another package has installed them. Those of `KEPT_PEERS` stay.
  */
-export function packageToPack(name, link = ({ version }) => version) {
+export function packageToPack(name, options = {}) {
+  const { link = ({ version }) => version, repository = repositoryAddress() } = options
   const {
     devDependencies: _,
     scripts: __,
     peerDependenciesMeta = {},
     ...manifest
-  } = manifestOf(name)
+  } = { ...manifestOf(name), ...sharedFields(name, repository) }
+  manifest.license = licenceOf(name, manifest.license)
   const { peerDependencies: peers } = manifest
   for (const [peer, { optional }] of Object.entries(peerDependenciesMeta))
     if (KEPT_PEERS.has(peer)) (manifest.peerDependenciesMeta ??= {})[peer] = { optional }
@@ -75,18 +99,20 @@ export function packageToPack(name, link = ({ version }) => version) {
   }
   if (name === 'cli') pinDependencies(manifest)
   if (name === 'solidity') manifest.files.unshift('compilers')
+  if (isPlaceholder(repository)) manifest.files.unshift(MANUAL)
   return {
     manifest,
     copy(folder) {
       copyPackage(name, folder)
+      writeLinks(folder, `packages/${name}`, repository)
       if (name === 'solidity') copyCompilers(join(folder, 'compilers'))
     },
   }
 }
 
 /** The package `bcos-ts`, which `npx bcos-ts` fetches. It only starts `@bcos-ts/cli`. */
-export function aliasToPack() {
-  const cli = manifestOf('cli')
+export function aliasToPack(repository) {
+  const cli = { ...manifestOf('cli'), ...sharedFields('cli', repository) }
   const { version, description, keywords, homepage, bugs, license, engines, publishConfig } = cli
   const shared = { version, description, keywords, homepage, bugs, license, engines, publishConfig }
   return {

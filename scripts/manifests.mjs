@@ -6,9 +6,22 @@ import { ROOT, SCOPE } from './workspace.mjs'
 export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'))
 export const writeJson = (path, value) => writeFileSync(path, `${JSON.stringify(value, null, 2)}\n`)
 
+/** The address of the repository. */
+export const repositoryAddress = () => readJson(join(ROOT, 'package.json')).homepage
+
+/** An address from a command line in the form that manifests use, or `undefined` if it is no HTTPS address. */
+export const parseAddress = (text) =>
+  text.startsWith('https://') && URL.canParse(text) ? text.replace(/(?:\.git)?\/?$/, '') : undefined
+
+/** Whether the host of an address is reserved for examples and tests (RFC 2606). */
+export const isPlaceholder = (address) =>
+  /(?:^|\.)(?:example\.(?:com|net|org)|example|invalid|localhost|test)\.?$/.test(
+    new URL(address).hostname,
+  )
+
 /** For the package in a folder of `packages`. */
-export function sharedFields(name) {
-  const { homepage, license, engines } = readJson(join(ROOT, 'package.json'))
+export function sharedFields(name, homepage = repositoryAddress()) {
+  const { license, engines } = readJson(join(ROOT, 'package.json'))
   const directory = `packages/${name}`
   return {
     homepage: `${homepage}/tree/main/${directory}#readme`,

@@ -22,7 +22,7 @@ const names = new Set(chosen.length === 0 ? publicPackages() : chosen)
 for (const name of chosen) neighboursOf(name, names)
 const link = (manifest) => `../${basename(output)}/${archiveOf(manifest)}`
 writeArchives(
-  [...names].map((name) => packageToPack(name, link)),
+  [...names].map((name) => packageToPack(name, { link })),
   output,
 )
 copyFileSync(join(import.meta.dirname, RESOLUTIONS), join(output, RESOLUTIONS))

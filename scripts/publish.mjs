@@ -1,15 +1,17 @@
-// `node scripts/publish.mjs --registry URL [--tag TAG] [--no-build]`: publishes each package whose version the registry lacks.
+// `node scripts/publish.mjs --registry URL [--repository URL] [--tag TAG] [--no-build]`: publishes each package whose version the registry lacks.
 // So a run that broke off can be repeated. Credentials and provenance come from the settings of npm.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { aliasToPack, archiveOf, packageToPack, writeArchives } from './archives.mjs'
+import { isPlaceholder, parseAddress, repositoryAddress } from './manifests.mjs'
 import { ensureBuilt, neighboursOf, publicPackages, run, SCOPE } from './workspace.mjs'
 
 const { values } = parseArgs({
   options: {
     registry: { type: 'string', default: '' },
+    repository: { type: 'string', default: repositoryAddress() },
     tag: { type: 'string', default: 'latest' },
     'no-build': { type: 'boolean' },
   },
@@ -17,6 +19,14 @@ const { values } = parseArgs({
 const { registry, tag } = values
 if (!/^https?:\/\/./.test(registry) || !URL.canParse(registry)) {
   console.error('Nothing was published. Name the registry: --registry URL. There is no default.')
+  process.exit(2)
+}
+
+const repository = parseAddress(values.repository)
+if (repository === undefined || isPlaceholder(repository)) {
+  console.error(
+    `Nothing was published. The address of the repository, ${values.repository}, is a placeholder or no HTTPS address, and a published version cannot be changed. Run "node scripts/set-repository.mjs URL", or pass --repository URL.`,
+  )
   process.exit(2)
 }
 
@@ -47,7 +57,7 @@ function publish(manifest, folder) {
 if (values['no-build'] !== true) ensureBuilt()
 // A package has more neighbours than each of its dependencies, so it is published after them.
 const names = publicPackages().toSorted((a, b) => neighboursOf(a).size - neighboursOf(b).size)
-const all = [...names.map((name) => packageToPack(name)), aliasToPack()]
+const all = [...names.map((name) => packageToPack(name, { repository })), aliasToPack(repository)]
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-publish-'))
 try {
   const published = await Promise.all(all.map(({ manifest }) => isPublished(manifest)))

@@ -1,14 +1,14 @@
 // `node scripts/set-repository.mjs URL`: writes the address of the repository into all published manifests.
 import { join } from 'node:path'
-import { readJson, sharedFields, writeJson } from './manifests.mjs'
+import { parseAddress, readJson, sharedFields, writeJson } from './manifests.mjs'
 import { manifestOf, PACKAGES, publicPackages, ROOT } from './workspace.mjs'
 
-const [address = ''] = process.argv.slice(2)
-if (!address.startsWith('https://') || !URL.canParse(address)) {
+const homepage = parseAddress(process.argv[2] ?? '')
+if (homepage === undefined) {
   console.error('usage: node scripts/set-repository.mjs https://HOST/OWNER/NAME')
   process.exit(2)
 }
 const root = join(ROOT, 'package.json')
-writeJson(root, { ...readJson(root), homepage: address.replace(/(?:\.git)?\/?$/, '') })
+writeJson(root, { ...readJson(root), homepage })
 for (const name of publicPackages())
   writeJson(join(PACKAGES, name, 'package.json'), { ...manifestOf(name), ...sharedFields(name) })

@@ -1,14 +1,13 @@
 // Copies built packages into CommonJS, for loaders that cannot require an ES module, such as that of Jest. An entry
 // asks for that with the condition `require`. Node.js and bundlers take `module-sync` and `module` there, so that they
 // load each package once, however it is imported.
-import { readFileSync } from 'node:fs'
-import { basename, isAbsolute, join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import { manifestOf, PACKAGES, rolldown, ROOT } from '../workspace.mjs'
+import { NOTICES, noticesOf } from './notices.mjs'
 import { pathBetween } from './outputs.mjs'
 
 /** The packages of noble exist only as ES modules, so the copy contains what it uses of them. */
 const INCLUDED = /^(?:[.#]|@noble\/)/
-const FOREIGN_PACKAGE = /^.*[/\\]node_modules[/\\]@noble[/\\][^/\\]+/
 
 /** Each module keeps the address of its original, beside which it finds addons and the programs of threads. */
 const keepAddresses = (folder) => ({
@@ -23,15 +22,6 @@ const keepAddresses = (folder) => ({
       ),
   },
 })
-
-function licencesOf(chunks) {
-  const modules = chunks.flatMap(({ moduleIds }) => moduleIds)
-  const packages = new Set(modules.flatMap((file) => FOREIGN_PACKAGE.exec(file) ?? []))
-  return Array.from(packages, (one) => [
-    `LICENSE-noble-${basename(one)}`,
-    readFileSync(join(one, 'LICENSE'), 'utf8'),
-  ])
-}
 
 /** All copies of a package lie in one folder, so a manifest that names another place would name no file. */
 function stemOf(path) {
@@ -64,12 +54,13 @@ export async function commonJsOf(name, folder) {
       chunkFileNames: 'shared-[name].cjs',
     },
   })
+  const notices = noticesOf(output.flatMap(({ moduleIds }) => moduleIds))
   return [
     ...output.map(({ fileName, code }) => [fileName, code]),
     ...entries.map(([stem, file]) => [
       `${stem}.d.cts`,
       `export * from '${pathBetween(folder, file)}'\n`,
     ]),
-    ...licencesOf(output),
+    ...(notices === '' ? [] : [[NOTICES, notices]]),
   ]
 }

@@ -27,8 +27,9 @@ it('the first page loads little, and no editor', () => {
 })
 
 it('all built pages are small, and take nothing from other servers', () => {
+  // No page loads the text file with the licences.
   const files = readdirSync(APP, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    /\.\w+$/.test(name),
+    /\.(?!txt)\w+$/.test(name),
   )
   expect(bytesOf(files)).toBeLessThan(BYTES_MAX)
   const addresses = files.flatMap(

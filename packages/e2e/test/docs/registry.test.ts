@@ -16,6 +16,8 @@ import { Shell } from './shell.ts'
 
 const TIMEOUT_MS = 15 * 60_000
 const PUBLISH = 'npm run release:publish -- --registry "$REGISTRY"'
+/** Publishing refuses the placeholder of the manifests. Nothing connects to this address. */
+const REPOSITORY = 'https://git.internal/bcos-ts'
 const EXAMPLES = ['01-hash-and-sign', '02-tables', '11-replicated-log']
 
 const read = (...path: string[]): string => readFileSync(join(ROOT, ...path), 'utf8')
@@ -37,7 +39,7 @@ describe('a registry', { timeout: TIMEOUT_MS }, () => {
   const publish = (): Promise<string> =>
     run(
       '.',
-      `cd '${ROOT}' && export REGISTRY=${registry.url} npm_config_userconfig='${registry.npmrc}' && ${PUBLISH} --no-build`,
+      `cd '${ROOT}' && export REGISTRY=${registry.url} npm_config_userconfig='${registry.npmrc}' && ${PUBLISH} --no-build --repository ${REPOSITORY}`,
     )
 
   beforeAll(async () => {

@@ -111,12 +111,6 @@ describe('installed from the archives', { tags: 'platform' }, () => {
     expect(await node(folder, outfile)).toBe(RESULT)
   })
 
-  it('has the licences of the code that the copy in CommonJS includes', () => {
-    expect(readdirSync(join(project, 'node_modules/@bcos-ts/crypto/dist/cjs'))).toEqual(
-      expect.arrayContaining(['ciphers', 'curves', 'hashes'].map((one) => `LICENSE-noble-${one}`)),
-    )
-  })
-
   it('works in Jest without configuration', async () => {
     const test = `test('main', async () => expect(await main('${chain.url}')).toBe('${RESULT}'), 300000)`
     writeFileSync(join(project, 'package.json'), '{}')
