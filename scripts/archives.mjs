@@ -62,13 +62,19 @@ function copyCompilers(folder) {
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
 }
 
+/** The folders of an archive that the package does not have in the repository. */
+const addedFolders = (name, repository) => [
+  ...(name === 'solidity' ? ['compilers'] : []),
+  ...(isPlaceholder(repository) ? [MANUAL] : []),
+]
+
 /** The SPDX expression for all that the archive of a package contains. */
 function licenceOf(name, own) {
   const included = [
     ...licencesIn(join(PACKAGES, name)),
     ...(name === 'solidity' ? [COMPILERS] : []),
   ]
-  return [...new Set([own, ...included.toSorted()])]
+  return [...new Set([own, ...included])]
     .map((one) => (/^[^(].* OR /.test(one) ? `(${one})` : one))
     .join(' AND ')
 }
@@ -98,8 +104,7 @@ export function packageToPack(name, options = {}) {
       else list[one] = specifierOf(one, specifier, link)
   }
   if (name === 'cli') pinDependencies(manifest)
-  if (name === 'solidity') manifest.files.unshift('compilers')
-  if (isPlaceholder(repository)) manifest.files.unshift(MANUAL)
+  manifest.files.unshift(...addedFolders(name, repository))
   return {
     manifest,
     copy(folder) {

@@ -1,9 +1,9 @@
 /** Runs seeded steps with savepoints on a storage, and compares every answer with a plain map. Each engine calls it. */
+import { deepStrictEqual, ok } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import { isBcosError, textToUtf8, toHex, utf8ToText } from '@bcos-ts/common'
 import type { Entry, TableStorage } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
-import { expect } from 'vitest'
 import { beginBlock, createBlockTables, createMemoryStorage, type PlainRow } from '../src/index.ts'
 
 const hash = (bytes: Uint8Array): Uint8Array => bytes
@@ -89,19 +89,21 @@ function withEntries(storage: TableStorage): Driver {
 }
 
 const text = fc.constantFrom('1', '2', '', 'é元😀')
-const writes = fc.constantFrom('u_one', 'u_two', 'u_two', 'u_late').chain((table) => {
-  const fields = Object.fromEntries(FIELDS[table]!.map((name) => [name, text]))
-  const some = fc.record(fields, { requiredKeys: [], noNullPrototype: true })
-  return fc.constantFrom('insert', 'insert', 'update', 'update', 'remove').chain((type) =>
-    fc.record({
-      type: fc.constant(type),
-      table: fc.constant(table),
-      key: fc.constantFrom(...KEYS),
-      values: type === 'insert' ? fc.record(fields) : some,
-      filter: some,
-    }),
-  )
-}) as fc.Arbitrary<Write>
+const writes: fc.Arbitrary<Write> = fc
+  .constantFrom('u_one', 'u_two', 'u_two', 'u_late')
+  .chain((table) => {
+    const fields = Object.fromEntries(FIELDS[table]!.map((name) => [name, text]))
+    const some = fc.dictionary(fc.constantFrom(...FIELDS[table]!), text, { maxKeys: 2 })
+    return fc.constantFrom('insert', 'insert', 'update', 'update', 'remove').chain((type) =>
+      fc.record({
+        type: fc.constant(type),
+        table: fc.constant(table),
+        key: fc.constantFrom(...KEYS),
+        values: type === 'insert' ? fc.record(fields) : some,
+        filter: some,
+      }),
+    )
+  })
 const marks = fc.record({ type: fc.constantFrom('savepoint', 'rollback'), depth: fc.nat(3) })
 const steps = fc.array(fc.oneof(writes, writes, marks), { minLength: 30, maxLength: 30 })
 
@@ -142,8 +144,8 @@ class Comparison {
       const [reader, early] = [this.#begin(this.#storage), PLACES[index % PLACES.length]!]
       reader.select(...early)
       await this.#runBlock(ofBlock)
-      expect(this.#showsOneOf(this.#begin(this.#storage), this.#states.slice(-1))).toBe(true)
-      expect(this.#showsOneOf(reader, this.#states.slice(-2), true)).toBe(true)
+      ok(this.#showsOneOf(this.#begin(this.#storage), this.#states.slice(-1)))
+      ok(this.#showsOneOf(reader, this.#states.slice(-2), true))
     }
   }
 
@@ -154,23 +156,23 @@ class Comparison {
     for (const step of ofBlock) {
       if ('table' in step) {
         const [next, count] = apply(state, step)
-        expect(block.write(step)).toBe(count)
+        deepStrictEqual(block.write(step), count)
         ;[state, kept] = [next, [...kept, step]]
         const wanted = state.get(`${step.table} ${step.key}`)!.filter(matches(step.values))
         const found = block.select(step.table, step.key, step.values)
-        expect(this.#comparable(found)).toEqual(this.#comparable(wanted))
+        deepStrictEqual(this.#comparable(found), this.#comparable(wanted))
       } else if (step.type === 'savepoint') {
         points.push({ savepoint: block.savepoint(), state, kept })
       } else {
         points.length = Math.max(1, points.length - step.depth)
         block.rollback(points.at(-1)!.savepoint)
         ;({ state, kept } = points.at(-1)!)
-        expect(this.#showsOneOf(block, [state])).toBe(true)
+        ok(this.#showsOneOf(block, [state]))
       }
     }
     const twin = this.#begin(this.#replica)
     for (const write of kept) twin.write(write)
-    expect(block.hash()).toBe(twin.hash())
+    deepStrictEqual(block.hash(), twin.hash())
     await Promise.all([block.commit(), twin.commit()])
     this.#states.push(state)
   }

@@ -33,7 +33,8 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
 
   it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
     const storage = await startStorage(addressAt(cluster.routers, next()))
-    await expectRowsOfPlainMap(storage, kind).finally(() => storage.stop())
+    await expectRowsOfPlainMap(storage, kind)
+    await storage.stop()
   })
 
   it.each([2, 3, 4])('have the rows of random blocks (seed %i)', async (seed) => {

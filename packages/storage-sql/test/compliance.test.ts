@@ -17,7 +17,8 @@ withEachDatabase(
     it.each(INTERFACES)('answer like a plain map, with %s', async (kind) => {
       const storage = databases().open((database += 1))
       await storage.start()
-      await expectRowsOfPlainMap(storage, kind).finally(() => storage.stop())
+      await expectRowsOfPlainMap(storage, kind)
+      await storage.stop()
     })
   },
   { long: 'postgres' },
