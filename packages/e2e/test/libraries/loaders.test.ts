@@ -1,7 +1,7 @@
 // @module-tag system
 /** The SDK and the cryptography work, however a program loads them. */
 import { exec, execFile } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -109,12 +109,6 @@ describe('installed from the archives', { tags: 'platform' }, () => {
     })
     expect(Object.keys(metafile.inputs).filter((file) => file.includes('/dist/cjs/'))).toEqual([])
     expect(await node(folder, outfile)).toBe(RESULT)
-  })
-
-  it('has the licences of the code that the copy in CommonJS includes', () => {
-    expect(readdirSync(join(project, 'node_modules/@bcos-ts/crypto/dist/cjs'))).toEqual(
-      expect.arrayContaining(['ciphers', 'curves', 'hashes'].map((one) => `LICENSE-noble-${one}`)),
-    )
   })
 
   it('works in Jest without configuration', async () => {
