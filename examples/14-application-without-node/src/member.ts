@@ -26,10 +26,7 @@ await orderer.start()
 const requests = {
   order: (call: Uint8Array) => orderer.order(call),
   addMember: (key: Uint8Array) => orderer.addMember(key),
-  async balanceOf(address: string) {
-    await orderer.order(new Uint8Array()) // now this member has every call that was confirmed before
-    return ledger.points.read('balanceOf', [address])
-  },
+  balanceOf: (address: string) => orderer.read(() => ledger.points.read('balanceOf', [address])),
 }
 export type Requests = typeof requests
 

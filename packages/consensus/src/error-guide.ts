@@ -18,7 +18,7 @@ const GUIDE = {
   },
   CONSENSUS_VALUE_REFUSED: {
     cause:
-      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum.',
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum, the member is a learner, it keeps too many idempotency keys, or another member runs an earlier release.',
     evidence: '`order` rejects at once. No member will deliver the value.',
     remedy:
       'Correct the value, start the members, or wait for earlier values. Then order it again.',
@@ -29,7 +29,26 @@ const GUIDE = {
     evidence:
       '`order` rejects, and `details.reason` is `timeout`, `abort`, `stop` or `removal`. The group may still deliver the value.',
     remedy:
-      'Order the value again only if that does no harm, or give it an id and let `deliver` skip an id that it has seen.',
+      'Repeat a `call` with the same `key` and value: it takes effect once. Without a key, order the value again only if that does no harm.',
+  },
+  CONSENSUS_KEY_REUSED: {
+    cause: 'Two calls of an orderer have the same idempotency key and different values.',
+    evidence: '`call` rejects. The first value has taken effect, and this one has not.',
+    remedy:
+      'Repeat a call with the same bytes, without a new time or random number in them. Give each new call a new key.',
+  },
+  CONSENSUS_RESULT_LOST: {
+    cause:
+      'A member got its own call without a key within a snapshot, or a call was repeated whose result is longer than 64 KiB or is no plain data.',
+    evidence: '`call` rejects, although its value has taken effect.',
+    remedy:
+      'Do not repeat the call, and read the state instead. Give calls a key, and let `deliver` return short, plain data.',
+  },
+  CONSENSUS_READ_FAILED: {
+    cause:
+      'No quorum has answered a `read` in time, its signal was aborted, or the member does not run or was removed.',
+    evidence: '`read` or `backup` rejects. Nothing has changed.',
+    remedy: 'Repeat it, also at another member. `status()` shows who is connected.',
   },
   CONSENSUS_STATE_DIFFERS: {
     cause:
@@ -37,7 +56,7 @@ const GUIDE = {
     evidence:
       'The member stops, and `onFailure` gets this error. `details.position` is the number of values in the snapshot. The log since the last signed snapshot is kept.',
     remedy:
-      'Repair the program, then create a new orderer with the same store: it loads the last signed snapshot and delivers the log after it again.',
+      'Repair the program, then create a new orderer with the same store: it loads the last signed snapshot and delivers the log after it again. To change what `save` returns, name both forms in `snapshots.formats`.',
   },
   CONSENSUS_STORE_DAMAGED: {
     cause:

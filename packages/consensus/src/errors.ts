@@ -83,6 +83,45 @@ export class OutcomeUnknownError extends ConsensusError<
   }
 }
 
+/** An earlier call has used this idempotency key for another value. The new value is not delivered. */
+export class KeyReusedError extends ConsensusError<'CONSENSUS_KEY_REUSED'> {
+  constructor() {
+    super(
+      'CONSENSUS_KEY_REUSED',
+      'an earlier call has used this key for another value, so this value is not delivered; repeat a call with the same bytes, and give a new call a new key',
+      { details: {} },
+    )
+  }
+}
+
+/** A call has taken effect, but this member does not have its result. */
+export class ResultLostError extends ConsensusError<
+  'CONSENSUS_RESULT_LOST',
+  { readonly reason: string }
+> {
+  constructor(reason: string) {
+    super(
+      'CONSENSUS_RESULT_LOST',
+      `the call has taken effect, but this member lacks its result, because ${reason}; do not repeat it, and read the state instead`,
+      { details: { reason } },
+    )
+  }
+}
+
+/** `read` or `backup` has no result. It has changed nothing. */
+export class ReadFailedError extends ConsensusError<
+  'CONSENSUS_READ_FAILED',
+  { readonly reason: string }
+> {
+  constructor(reason: string, cause?: unknown, hint?: string) {
+    super(
+      'CONSENSUS_READ_FAILED',
+      `the read has ended without a result (${reason}); repeat it, also at another member${hint === undefined ? '' : `. ${hint}`}`,
+      { details: { reason }, cause },
+    )
+  }
+}
+
 /** So many members have signed other snapshots that no quorum can agree with this one. */
 export class StateDiffersError extends ConsensusError<
   'CONSENSUS_STATE_DIFFERS',
@@ -92,7 +131,7 @@ export class StateDiffersError extends ConsensusError<
     super(
       'CONSENSUS_STATE_DIFFERS',
       `after ${position} values, the snapshot of this member differs from that of ${members} others; make deliver and save ` +
-        'depend on the values alone, and start it again',
+        'depend on the values alone, and start it again. To change what save returns, use snapshots.formats',
       { details: { position, members } },
     )
   }

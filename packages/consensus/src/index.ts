@@ -21,18 +21,21 @@ export {
 } from './errors.ts'
 export type {
   AwaitableOrderer,
+  CallOptions,
   MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   Orderer,
   OrdererInit,
+  OrdererMember,
   OrdererSnapshots,
   OrdererStore,
+  OrdererTimeouts,
   OrderOptions,
   Replica,
-  ReplicaStatus,
 } from './ordering/init.ts'
 export { createOrderer } from './ordering/orderer.ts'
+export type { ListedMember, MemberStatus, OpenVote, ReplicaStatus } from './ordering/status.ts'
 export * from './pbft/index.ts'
 export { maxFaulty, quorumOf } from '@bcos-ts/protocol/internal/quorum'
 export * from './raft/index.ts'

@@ -7,14 +7,13 @@ import {
   dropsForWork,
 } from '@bcos-ts/protocol/internal/parts'
 import type {
-  ConsensusEngine,
   ConsensusProgress,
   ConsensusStatus,
   SyncedBlockEvidence,
   SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
-import { isSealer } from '../committee.ts'
+import { isSealer, leaderOf } from '../committee.ts'
 import { refusesViewChange } from '../pbft/checks.ts'
 import { decodeBody, decodeTransactionsRequest, encodeTransactionsAnswer } from '../pbft/codec.ts'
 import { assertStep } from '../pbft/invariants.ts'
@@ -40,6 +39,7 @@ import { progressOf } from './progress.ts'
 import { reportAccepted, reportCommit, reportDropped } from './report.ts'
 import { assembleParts, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
+import type { BuiltInEngine, Standing } from './standing.ts'
 import { noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
@@ -63,7 +63,7 @@ export interface PbftDriverInit {
  * Passes events to {@link pbftStep} and executes the effects that it returns, one event at a time. Waits for a commit
  * before it processes anything of the next height.
  */
-export class PbftDriver implements ConsensusEngine {
+export class PbftDriver implements BuiltInEngine {
   readonly type: 'pbft' | 'rpbft'
   readonly #host: CompleteHost
   readonly #options: PbftOptions
@@ -192,6 +192,15 @@ export class PbftDriver implements ConsensusEngine {
   status(): ConsensusStatus {
     const state = this.#running?.state ?? stateAtRest(this.#host)
     return statusOf(state, this.#host.self, this.#attendance)
+  }
+
+  standing(): Standing | undefined {
+    if (this.#running === undefined) return undefined
+    const { committee, view, head, lock } = this.#running.state
+    const leader = isSealer(committee)
+      ? committee.sealers[leaderOf(committee, view, head.number)]
+      : undefined
+    return { leader, view, promised: head.number + (lock === undefined ? 0 : 1) }
   }
 
   progress(): ConsensusProgress {

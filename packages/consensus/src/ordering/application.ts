@@ -1,9 +1,18 @@
+import { concatBytes } from '@bcos-ts/common'
 import { copyOfArgument, isThenable } from '@bcos-ts/common/internal'
 import { HostFailedError, InvalidOrdererError } from '../errors.ts'
 import type { MemberName, OrdererInit, OrdererSnapshots } from './init.ts'
+import type { KeptCalls } from './kept-calls.ts'
+
+/** What `save` has returned, followed by the kept calls. */
+export interface SavedState {
+  readonly data: Uint8Array
+  readonly callsSize: number
+}
 
 export interface ApplicationInit {
-  readonly init: OrdererInit<MemberName>
+  readonly kept: KeptCalls
+  readonly init: OrdererInit<MemberName, unknown>
   /** The number of the last batch. */
   readonly head: () => number
   /** A promise of `deliver` was rejected. */
@@ -21,30 +30,56 @@ export class Application {
     this.#init = init
   }
 
-  /**
-   * Returns the promise of an async `deliver`, for which the next value must wait. Without snapshots nothing waits for
-   * it, because such a program may await `order` there.
-   */
-  deliver(value: Uint8Array, position: number): Promise<unknown> | undefined {
+  /** The formats of snapshots that the program can write and read. */
+  get formats(): readonly number[] {
+    return this.#init.init.snapshots?.formats ?? [1]
+  }
+
+  /** Whether the next value waits for an async `deliver`. Without snapshots, such a program may await `order` there. */
+  get isAwaited(): boolean {
+    return this.#init.init.snapshots !== undefined
+  }
+
+  /** Returns the result of `deliver`, as a real promise if that is async. */
+  deliver(value: Uint8Array, position: number, author: MemberName | undefined): unknown {
     if (this.#failure !== undefined) throw this.#failure
     this.isStarted = true
     try {
-      const result: unknown = this.#init.init.deliver(new Uint8Array(value), position)
-      return isThenable(result) ? this.#watch(Promise.resolve(result), position) : undefined
+      const result = this.#init.init.deliver(new Uint8Array(value), position, author)
+      return isThenable(result) ? this.#watch(Promise.resolve(result), position) : result
     } catch (error) {
       throw this.#fail(`delivering the value at position ${position}`, error)
     }
   }
 
-  save(): Promise<Uint8Array> {
-    return this.#call('saving a snapshot', async (snapshots) =>
-      copyOfArgument(await snapshots.save(), 'the result of save'),
-    )
+  async save(format: number): Promise<SavedState> {
+    this.#requireFormat(format)
+    const own = await this.#call('saving a snapshot', async (snapshots) => {
+      // A function of a program without formats may have an optional parameter with another meaning.
+      const saved = snapshots.formats === undefined ? snapshots.save() : snapshots.save(format)
+      return copyOfArgument(await saved, 'the result of save')
+    })
+    const calls = this.#init.kept.encode()
+    return { data: calls.length === 0 ? own : concatBytes(own, calls), callsSize: calls.length }
   }
 
   /** The application may keep and change `data`. */
-  load(data: Uint8Array): Promise<void> {
-    return this.#call('loading a snapshot', async (snapshots) => snapshots.load(data))
+  async load(
+    { data, callsSize }: SavedState,
+    about: { position: number; format: number },
+  ): Promise<void> {
+    this.#requireFormat(about.format)
+    const end = data.length - callsSize
+    this.#init.kept.load(data.subarray(end))
+    const own = callsSize === 0 ? data : data.slice(0, end)
+    await this.#call('loading a snapshot', async (snapshots) => snapshots.load(own, about))
+  }
+
+  #requireFormat(format: number): void {
+    if (this.formats.includes(format)) return
+    throw new InvalidOrdererError(
+      `it needs snapshots of format ${format}, and its program has only ${this.formats.join(' and ')}; start a program that names ${format} in snapshots.formats`,
+    )
   }
 
   /** Throws unless the application can load a snapshot. */
@@ -67,13 +102,12 @@ export class Application {
     }
   }
 
-  #watch(result: Promise<unknown>, position: number): Promise<unknown> | undefined {
+  #watch(result: Promise<unknown>, position: number): Promise<unknown> {
     const checked = result.catch((error: unknown) => {
       throw this.#fail(`delivering the value at position ${position}`, error)
     })
-    if (this.#init.init.snapshots !== undefined) return checked
-    checked.catch(this.#init.onFailure)
-    return undefined
+    if (!this.isAwaited) checked.catch(this.#init.onFailure)
+    return checked
   }
 
   #fail(action: string, error: unknown): Error {

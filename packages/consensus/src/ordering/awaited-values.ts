@@ -1,30 +1,47 @@
-import type { Timers } from '@bcos-ts/common'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
-import { OutcomeUnknownError, ValueRefusedError } from '../errors.ts'
+import { asError, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { OutcomeUnknownError, ReadFailedError, ValueRefusedError } from '../errors.ts'
 import type { OrderOptions } from './init.ts'
+import type { Timeouts } from './timeouts.ts'
 
-const TIMEOUT_MS = 30_000
 /** The timers of the platform run a longer delay at once. */
 const DELAY_MAX_MS = 2 ** 31 - 1
 
-/** Ends a wait with the position of its value, or with an error. Only the first call counts. */
-export type Settle = (result: number | Error) => void
+/** In place of a result: `deliver` was not called here, because the value came within a snapshot or repeats a key. */
+export const NO_RESULT: unique symbol = Symbol('no result')
+/** In place of a result: no member has delivered the value, because its author keeps too many keys. */
+export const TOO_MANY_KEYS: unique symbol = Symbol('too many keys')
 
-/** The calls of `order` that wait for the position of their value. */
+/** Ends a wait with the position of its value and the result of `deliver`, or with an error. Only the first call counts. */
+export type Settle = (position: number | Error, result?: unknown) => void
+
+/** Begins the work of a wait. It may return a function that runs when the wait ends. An exception ends the wait. */
+type Begin = (settle: Settle) => (() => void) | void
+
+/** The calls of the program that wait for the group. */
 export class AwaitedValues {
-  readonly #timers: Timers
+  readonly #timeouts: Timeouts
   readonly #explain: () => string | undefined
   #waiting = new Set<Settle>()
 
   /** `explain` names the likely cause of a timeout. */
-  constructor(timers: Timers, explain: () => string | undefined) {
-    this.#timers = timers
+  constructor(timeouts: Timeouts, explain: () => string | undefined) {
+    this.#timeouts = timeouts
     this.#explain = explain
   }
 
-  /** Calls `propose`, unless the options allow no wait. An exception of `propose` ends the wait. */
-  wait(options: OrderOptions, propose: (settle: Settle) => void): Promise<number> {
-    const { timeoutMs = TIMEOUT_MS, signal } = options
+  /** Calls `begin`, unless the options allow no wait. Resolves with the position, or with what `finish` makes of it at once. */
+  wait(options: OrderOptions, begin: Begin): Promise<number>
+  wait<T>(
+    options: OrderOptions,
+    begin: Begin,
+    finish: (position: number, result: unknown) => T,
+  ): Promise<T>
+  wait(
+    options: OrderOptions,
+    begin: Begin,
+    finish?: (position: number, result: unknown) => unknown,
+  ): Promise<unknown> {
+    const { timeoutMs = this.#timeouts.callMs, signal } = options
     if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0)) {
       throw new InvalidArgumentError('timeoutMs', 'must be a number from 0')
     }
@@ -33,25 +50,60 @@ export class AwaitedValues {
     }
     if (signal?.aborted === true) throw new ValueRefusedError('its signal is already aborted')
     return new Promise((resolve, reject) => {
-      const settle: Settle = (result) => {
+      let isOver = false
+      let onEnd: ReturnType<Begin>
+      const settle: Settle = (position, result) => {
+        if (isOver) return
+        isOver = true
         this.#waiting.delete(settle)
         cancel?.()
+        onEnd?.()
         signal?.removeEventListener('abort', onAbort)
-        if (typeof result === 'number') resolve(result)
-        else reject(result)
+        try {
+          if (typeof position !== 'number') reject(position)
+          else resolve(finish === undefined ? position : finish(position, result))
+        } catch (error) {
+          reject(error)
+        }
       }
       const onAbort = (): void => settle(new OutcomeUnknownError('abort', signal?.reason))
       const onTimeout = (): void =>
         settle(new OutcomeUnknownError('timeout', undefined, this.#explain()))
-      const cancel = timeoutMs > DELAY_MAX_MS ? undefined : this.#timers.after(timeoutMs, onTimeout)
+      const { timers } = this.#timeouts
+      const cancel = timeoutMs > DELAY_MAX_MS ? undefined : timers.after(timeoutMs, onTimeout)
       signal?.addEventListener('abort', onAbort)
       this.#waiting.add(settle)
       try {
-        propose(settle)
+        onEnd = begin(settle)
+        if (isOver) onEnd?.()
       } catch (error) {
-        settle(error instanceof Error ? error : new Error(String(error)))
+        settle(asError(error))
       }
     })
+  }
+
+  /** The same for work that changes nothing, so that no outcome is unknown. */
+  async waitToRead<T>(
+    options: OrderOptions,
+    begin: Begin,
+    finish: (result: unknown) => T,
+  ): Promise<T> {
+    let isFinished = false
+    try {
+      return await this.wait(options, begin, (_, result) => {
+        isFinished = true
+        return finish(result)
+      })
+    } catch (error) {
+      const isOfWait = error instanceof OutcomeUnknownError || error instanceof ValueRefusedError
+      if (isFinished || !isOfWait) throw error
+      const { reason } = error.details
+      throw new ReadFailedError(
+        reason,
+        error.cause,
+        reason === 'timeout' ? this.#explain() : undefined,
+      )
+    }
   }
 
   /** Returns the waits that have begun so far. The caller must end them. */

@@ -5,6 +5,7 @@ import type { BatchLog, ProvenBatch } from './batch-log.ts'
 import type { Background } from './context.ts'
 import type { HistoryCheck } from './history-check.ts'
 import type { Links } from './links.ts'
+import type { MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
 
 /** One range is stored while the next one arrives. */
@@ -13,10 +14,13 @@ const RANGES_MAX = 2
 export interface BatchDownloadInit {
   readonly log: BatchLog
   readonly links: Links
+  readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
   readonly background: Background
   /** Whether a snapshot is on its way, or the application lags. */
   readonly isHeld: () => boolean
+  /** Whether this member has a vote. Only then does its engine get batches. */
+  readonly isVoter: () => boolean
   /** Whether the engine waits for its store. */
   readonly isEngineBusy: () => boolean
   /** Asks a member of an earlier release, which answers with one batch. */
@@ -54,7 +58,8 @@ export class BatchDownload {
   noteHead(id: NodeId, head: number): void {
     this.#heads.set(id, head)
     if (head < this.#init.log.next) this.#isCatchingUp = false
-    if (this.#isCatchingUp && this.#ranges === 0) this.#ask(this.#init.log.next)
+    const isDue = this.#isCatchingUp || !this.#init.isVoter()
+    if (isDue && this.#ranges === 0) this.#ask(this.#init.log.next)
   }
 
   isSource(id: NodeId): boolean {
@@ -90,13 +95,15 @@ export class BatchDownload {
   }
 
   async #store(records: readonly Uint8Array[], from: NodeId): Promise<void> {
-    const { log, onBatch } = this.#init
+    const { log, history, onBatch } = this.#init
     let isFirst = true
+    await history.idle()
     for (const [index, record] of records.entries()) {
       await log.idle()
       const batch = this.#read(record, from)
       if (batch === 'known') continue
       if (batch === undefined) return this.#rate(from, 0)
+      if (log.lacksProofFor(batch)) return undefined
       this.#isCatchingUp = true
       if (isFirst) this.#ask(log.next + records.length - index)
       isFirst = false

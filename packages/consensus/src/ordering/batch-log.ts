@@ -15,7 +15,7 @@ import {
 } from '@bcos-ts/protocol'
 import { InvalidPacketError, StoreDamagedError } from '../errors.ts'
 import { announcedHash, decodeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
-import { type Bundles, isBundle } from './bundle.ts'
+import { type Bundle, type Bundles, isBundle } from './bundle.ts'
 import { type Context, otherLog } from './context.ts'
 import { decodeStored, requireEnd } from './damage.ts'
 import { afterBundles, firstState, type LogState } from './log-state.ts'
@@ -31,7 +31,7 @@ export interface ProvenBatch extends DecodedBlock {
 }
 
 /** The values of one transaction. The id is that of its bundle, or the hash of a plain value. */
-export interface Submission {
+export interface Submission extends Partial<Pick<Bundle, 'author' | 'extension'>> {
   readonly id: HashText
   readonly values: readonly Uint8Array[]
 }
@@ -150,6 +150,14 @@ export class BatchLog {
   /** A committed batch may have another parent: the same members can commit one in a log of another name. */
   isContinuedBy({ block }: ProvenBatch): boolean {
     return equalBytes(block.header.parentHash, this.#last.hash)
+  }
+
+  /** Whether this member must get the proof of a change from a voter before it can store the batch. */
+  lacksProofFor({ block }: ProvenBatch): boolean {
+    const { protocol, self } = this.#context
+    if (!protocol.signsChanges || this.#state.members.has(self)) return false
+    const isChange = !equalBytes(block.header.receiptsRoot, SAME_MEMBERS)
+    return isChange && this.#init.history.changes <= this.#state.changes
   }
 
   /** Stores the batch, unless the log has it. */

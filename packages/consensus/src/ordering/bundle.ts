@@ -24,6 +24,8 @@ import { NO_SIGNATURE } from './keyring.ts'
 
 export const VALUE_BYTES_MAX: number = 1 << 20
 export const KEY_BYTES_MAX = 8192
+/** Less than {@link OVERHEAD_BYTES}, so the cost of a value covers its key. */
+export const IDEMPOTENCY_KEY_BYTES_MAX = 256
 /** More than a waiting value needs beside its own bytes, in its encoding and in memory. */
 export const OVERHEAD_BYTES = 512
 /** The limit for the {@link costOf} of the waiting values of one member. */
@@ -38,12 +40,24 @@ const Kind = { plain: 0n, bundle: 1n } as const
 
 export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
 
+/** What a bundle can have in a log of format 2. Release 0.4.0 cannot read such an *extended* bundle. */
+export interface Extension {
+  /** The clock of the author, and how long it wants its idempotency keys to be kept. */
+  readonly clockMs: number
+  readonly keepMs: number
+  /** The newest format of snapshots that the program of the author can write. */
+  readonly snapshotFormat: number
+  /** The idempotency key of each value. An empty or missing one is none. */
+  readonly keys: readonly Uint8Array[]
+}
+
 export interface BundleContent {
   readonly author: NodeId
   readonly sequence: number
   readonly values: readonly Uint8Array[]
-  /** Results of {@link encodeVote}. */
+  /** In the forms of `member-votes.ts`. */
   readonly votes: readonly Uint8Array[]
+  readonly extension: Extension | undefined
 }
 
 export interface Bundle extends BundleContent {
@@ -51,20 +65,6 @@ export interface Bundle extends BundleContent {
   readonly id: HashText
   readonly signature: Uint8Array
 }
-
-/** A member's wish that a key be a member, or no member. */
-export interface MemberVote {
-  readonly key: Uint8Array
-  readonly shouldBeMember: boolean
-}
-
-export const encodeVote = ({ key, shouldBeMember }: MemberVote): Uint8Array =>
-  Uint8Array.of(shouldBeMember ? 1 : 0, ...key)
-
-export const decodeVote = (vote: Uint8Array): MemberVote => ({
-  key: vote.subarray(1),
-  shouldBeMember: vote[0] === 1,
-})
 
 export const isBundle = ({ blockLimit }: Transaction): boolean => blockLimit === Kind.bundle
 
@@ -83,13 +83,17 @@ export class Bundles {
   }
 
   /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
-  sign({ author, sequence, values, votes }: BundleContent, nonce: Uint8Array): Transaction {
+  sign(
+    { author, sequence, values, votes, extension }: BundleContent,
+    nonce: Uint8Array,
+  ): Transaction {
     const content = encodeList([
       encodeBytes(fromHex(author)),
       encodeInteger(sequence),
       encodeBytes(nonce),
       encodeList(values.map(encodeBytes)),
       encodeList(votes.map(encodeBytes)),
+      ...(extension === undefined ? [] : [encodeExtension(extension)]),
     ])
     const signature = this.#context.keyring.sign(this.#digestOf(content))
     return this.#transactionOf(encodeList([content, encodeBytes(signature)]), Kind.bundle, 0n)
@@ -100,12 +104,13 @@ export class Bundles {
     const known = this.#decoded.get(transaction)
     if (known !== undefined) return known
     const signed = decodeList(transaction.data, 2)
-    const content = signed.list(0, 5)
+    const content = signed.list(0, 6)
     const bundle = {
       author: toHex(content.fixed(0, 64)),
       sequence: content.number(1),
       values: stringsOf(content.list(3, BUNDLE_ITEMS_MAX)),
       votes: stringsOf(content.list(4, BUNDLE_ITEMS_MAX)),
+      extension: content.length > 5 ? decodeExtension(content.list(5, 4)) : undefined,
       id: toHex(this.#digestOf(signed.raw(0))),
       signature: signed.bytes(1),
     }
@@ -121,6 +126,21 @@ export class Bundles {
   #transactionOf(data: Uint8Array, blockLimit: bigint, nonce: bigint): Transaction {
     const raw = encodeSigned({ ...ZEROS, blockLimit, nonce, to: undefined, data }, NO_SIGNATURE)
     return decodeTransaction(raw, this.#context.keyring.suite)
+  }
+}
+
+function encodeExtension({ clockMs, keepMs, snapshotFormat, keys }: Extension): Uint8Array {
+  const numbers = [clockMs, keepMs, snapshotFormat].map(encodeInteger)
+  return encodeList([...numbers, encodeList(keys.map(encodeBytes))])
+}
+
+function decodeExtension(items: RlpList): Extension {
+  const keys = stringsOf(items.list(3, BUNDLE_ITEMS_MAX))
+  return {
+    clockMs: items.number(0),
+    keepMs: items.number(1),
+    snapshotFormat: items.number(2),
+    keys,
   }
 }
 

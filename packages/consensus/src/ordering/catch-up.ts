@@ -1,12 +1,15 @@
-import { decodeList, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
 import type { BatchDownload } from './batch-download.ts'
-import type { BatchLog } from './batch-log.ts'
+import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import type { Background, Context } from './context.ts'
+import type { Delivery } from './delivery.ts'
 import { encodeHeartbeat, encodeRequest, type Heartbeat, type Request } from './heartbeat.ts'
 import type { HistoryCheck } from './history-check.ts'
 import type { MemberName } from './init.ts'
 import type { Links } from './links.ts'
+import { LOG_FORMAT } from './log-state.ts'
 import type { MemberHistory } from './member-history.ts'
+import { learnersOf } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
 import type { Snapshots } from './snapshots.ts'
 import type { Transport } from './transport.ts'
@@ -25,6 +28,7 @@ export interface CatchUpInit {
   readonly historyCheck: HistoryCheck
   readonly snapshots: Snapshots
   readonly download: BatchDownload
+  readonly delivery: Delivery
   readonly transport: Transport
   readonly links: Links
   readonly background: Background
@@ -45,10 +49,15 @@ export class CatchUp {
     this.#init = init
   }
 
-  /** Whether the node is a member after the last batch of this log, or after the last known change. */
-  isPeer(id: NodeId): boolean {
+  /** Whether the node is a voter after the last batch of this log, or after the last known change. */
+  isVoter(id: NodeId): boolean {
     const { log, history } = this.#init
     return log.state.members.has(id) || history.latest().includes(id)
+  }
+
+  /** Whether the node is a voter, or a learner after the last known change. */
+  isPeer(id: NodeId): boolean {
+    return this.isVoter(id) || this.#init.history.everyone().includes(id)
   }
 
   onHeartbeat(): void {
@@ -58,7 +67,35 @@ export class CatchUp {
 
   tellAll(): void {
     const { log, history } = this.#init
-    for (const id of new Set([...log.state.members.keys(), ...history.latest()])) this.tell(id)
+    for (const id of new Set([...log.state.members.keys(), ...history.everyone()])) this.tell(id)
+  }
+
+  /**
+   * Spreads a batch that has changed the members, because they all wait for it. A Raft leader leaves its office with
+   * that batch, so it sends the batch itself in place of its next heartbeat.
+   */
+  spreadChange({ header, before, after }: AppliedBatch, isRaftLeader: boolean): void {
+    const { log, history, links } = this.#init
+    const former = [...before.members.keys(), ...learnersOf(before).map(([id]) => id)]
+    const [change, batch] = [history.record(after.changes), log.record(header.number)]
+    if (isRaftLeader && change !== undefined && batch !== undefined) {
+      links.post(
+        former.filter((id) => !before.members.has(id)),
+        OrdererMessage.change,
+        change,
+      )
+      links.post(former, OrdererMessage.batch, batch)
+    }
+    for (const id of former) this.#sayFarewell(id)
+    this.tellAll()
+  }
+
+  /** Tells a removed member that this one no longer needs it for the batch of the removal. */
+  #sayFarewell(id: NodeId): void {
+    const { log, history, links } = this.#init
+    const change = history.changesFor(id)
+    if (history.isRemoved(id) && log.state.changes >= change && !links.isEarlierRelease(id))
+      links.post([id], OrdererMessage.farewell, encodeList([encodeInteger(change)]))
   }
 
   /**
@@ -90,7 +127,9 @@ export class CatchUp {
       // A removed sender may have been added again.
       if (!this.isPeer(from) || links.isEarlierRelease(from))
         this.#askForChanges(transport.nameOf(from)!)
-    } else if (!history.isRemoved(from)) {
+    } else if (history.isRemoved(from)) {
+      this.#sayFarewell(from)
+    } else {
       snapshots.onRequest(from, heartbeat)
       if (!links.isEarlierRelease(from)) return
       this.#serveBatch(from, next)
@@ -161,12 +200,14 @@ export class CatchUp {
   }
 
   #heartbeatFor(id: NodeId): Uint8Array {
-    const { log, historyCheck, transport } = this.#init
+    const { log, historyCheck, transport, delivery } = this.#init
     const heartbeat = encodeHeartbeat({
       ...this.#ownRequest(),
       head: log.head,
       headHash: log.last.hash,
       seesOtherHistory: historyCheck.hasSeenDifference(id),
+      logFormat: LOG_FORMAT,
+      position: delivery.position,
     })
     return transport.encode(OrdererMessage.heartbeat, true, heartbeat)
   }

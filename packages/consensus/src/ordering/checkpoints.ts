@@ -8,9 +8,11 @@ import {
   type NodeId,
 } from '@bcos-ts/protocol'
 import { StateDiffersError } from '../errors.ts'
+import type { SavedState } from './application.ts'
 import type { Context } from './context.ts'
 import type { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
+import { learnersOf } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
 import {
   type Certificate,
@@ -74,13 +76,14 @@ export class Checkpoints {
     const interval = every ?? 2 ** (weight - 1).toString(2).length
     const countOf = (state: LogState): number =>
       Math.floor((every === undefined ? state.weight : state.entries) / interval)
-    return countOf(after) > countOf(before)
+    return countOf(after) > countOf(before) || after.snapshotFormat > before.snapshotFormat
   }
 
   /** Signs the state of the application after a batch, and tells the other members. */
-  async propose(data: Uint8Array, header: BlockHeader, state: LogState): Promise<void> {
+  async propose(saved: SavedState, header: BlockHeader, state: LogState): Promise<void> {
     const { context } = this.#init
-    const manifest = await manifestOf(data, { header, state }, context)
+    const { data } = saved
+    const manifest = await manifestOf(saved, { header, state }, context)
     const { hash } = manifest
     const batch = header.number
     const signature = context.keyring.sign(snapshotDigest(batch, hash, context))
@@ -108,8 +111,13 @@ export class Checkpoints {
 
   /** Repeats the votes of this member until a quorum has signed. */
   sendVotes(): void {
-    for (const { manifest, ownVote } of this.#candidates)
-      this.#init.links.post(manifest.state.members.keys(), OrdererMessage.snapshotVote, ownVote)
+    for (const {
+      manifest: { state },
+      ownVote,
+    } of this.#candidates) {
+      const to = [...state.members.keys(), ...learnersOf(state).map(([id]) => id)]
+      this.#init.links.post(to, OrdererMessage.snapshotVote, ownVote)
+    }
   }
 
   /** Returns the batch of the vote. Throws a typed error for malformed bytes. */
@@ -140,7 +148,9 @@ export class Checkpoints {
 
   /** Whether a quorum with this member has voted for later snapshots, so that votes for this one were lost. */
   #isPassed({ manifest: { header, state } }: Candidate): boolean {
-    const ahead = [...this.#early.values()].filter((one) => Math.max(...one.keys()) > header.number)
+    const ahead = [...this.#early].filter(
+      ([id, votes]) => state.members.has(id) && Math.max(...votes.keys()) > header.number,
+    )
     return ahead.length + 1 >= this.#init.context.protocol.quorum(state.members.size)
   }
 

@@ -3,10 +3,7 @@ import {
   type Logger,
   type RandomSource,
   silentLogger,
-  SteadyClock,
-  systemClock,
   systemRandom,
-  systemTimers,
   type Timers,
   toHex,
   utf8,
@@ -18,6 +15,7 @@ import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
 import { Keyring } from './keyring.ts'
 import { checkedStore, checkOptions, unknownOptions } from './options.ts'
 import { type Protocol, PROTOCOLS } from './protocols.ts'
+import { timeOf, type Timeouts } from './timeouts.ts'
 
 /** Runs a task beside the protocol. Its failure stops the member. */
 export type Background = (action: string, task: () => Promise<void>) => void
@@ -34,8 +32,10 @@ export interface Context {
   readonly store: Required<OrdererStore>
   /** Whether the store outlives the process. */
   readonly isDurable: boolean
+  /** The time of the protocol, which {@link Timeouts.stretch} slows down. */
   readonly clock: Clock
   readonly timers: Timers
+  readonly timeouts: Timeouts
   readonly random: RandomSource
   readonly logger: Logger
   /** Reports a mistake in the options of the group. It reaches the user also without a logger. */
@@ -45,7 +45,7 @@ export interface Context {
 }
 
 /** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
-export function contextOf(init: OrdererInit<MemberName>): Context {
+export function contextOf(init: OrdererInit<MemberName, unknown>): Context {
   checkOptions(init)
   const { protocol: protocolName = 'pbft' } = init
   const logger = init.logger && guardedLogger(init.logger)
@@ -76,8 +76,7 @@ export function contextOf(init: OrdererInit<MemberName>): Context {
     logId: hashHeader(firstHeader, keyring.suite),
     store: init.store === undefined ? memoryStore() : checkedStore(init.store),
     isDurable: init.store !== undefined,
-    clock: new SteadyClock(init.clock ?? systemClock),
-    timers: init.timers ?? systemTimers,
+    ...timeOf(init),
     random: init.random ?? systemRandom,
     logger: logger ?? silentLogger,
     warn,
@@ -90,7 +89,7 @@ function copyKey(key: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
 }
 
-function selfOf(init: OrdererInit<MemberName>, keyring: Keyring): NodeId {
+function selfOf(init: OrdererInit<MemberName, unknown>, keyring: Keyring): NodeId {
   const { self } = init
   if (!ArrayBuffer.isView(self)) {
     const founder = typeof self === 'number' ? keyring.find(self) : undefined

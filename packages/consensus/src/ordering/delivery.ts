@@ -1,8 +1,12 @@
+import type { NodeId } from '@bcos-ts/protocol'
 import type { Application } from './application.ts'
-import type { Settle } from './awaited-values.ts'
-import type { AppliedBatch } from './batch-log.ts'
+import { NO_RESULT, type Settle, TOO_MANY_KEYS } from './awaited-values.ts'
+import type { AppliedBatch, Submission } from './batch-log.ts'
 import { costOf, MEMBER_BYTES_MAX } from './bundle.ts'
 import type { Background } from './context.ts'
+import type { MemberName } from './init.ts'
+import type { KeptCalls } from './kept-calls.ts'
+import type { LogState } from './log-state.ts'
 
 /**
  * The backlog of undelivered bytes at which a member stops proposing and fetching batches. At twice this size it stops
@@ -21,14 +25,17 @@ interface Step {
 }
 
 interface Load {
-  /** The last batch and the number of values in the snapshot. */
+  /** The last batch in the snapshot, and the state of the log after it. */
   readonly batch: number
-  readonly position: number
+  readonly state: LogState
   run(): Promise<void>
 }
 
 export interface DeliveryInit {
   readonly application: Application
+  readonly kept: KeptCalls
+  /** A new copy of the name by which the program knows a member. */
+  readonly nameOf: (id: NodeId) => MemberName
   readonly background: Background
   /** Called when the application has all values of a batch. Delivery waits until the promise resolves. */
   readonly afterBatch: (batch: AppliedBatch) => Promise<void>
@@ -41,6 +48,8 @@ export interface DeliveryInit {
 export class Delivery {
   /** The number of values that the state of the application contains. */
   position = 0
+  /** The format of snapshots that the group has agreed on after these values. */
+  snapshotFormat = 1
   /** Set when the stored snapshot is damaged. Nothing is delivered until another one is loaded. */
   lacksState = false
   readonly #init: DeliveryInit
@@ -75,7 +84,7 @@ export class Delivery {
   }
 
   /** Calls `run` when all batches and snapshots queued before it are delivered. */
-  afterwards(run: () => void): void {
+  afterwards(run: () => Promise<void> | void): void {
     this.#add({ bytes: 0, run })
   }
 
@@ -135,7 +144,8 @@ export class Delivery {
     const run = async (): Promise<void> => {
       await load.run()
       this.#loadedBatch = load.batch
-      this.position = load.position
+      this.position = load.state.position
+      this.snapshotFormat = load.state.snapshotFormat
     }
     return { bytes: 0, run }
   }
@@ -144,18 +154,51 @@ export class Delivery {
     const { application, afterBatch } = this.#init
     const isNew = batch.header.number > this.#loadedBatch
     let { position } = batch.before
-    for (const [at, { values }] of batch.submissions.entries()) {
+    for (const [at, submission] of batch.submissions.entries()) {
+      const { values, extension } = submission
       const own = callers[at]!
+      const deliver = isNew ? this.#delivererOf(submission, batch.before) : () => NO_RESULT
       for (let i = 0; i < values.length; i++) {
-        const pending = isNew ? application.deliver(values[i]!, position) : undefined
-        if (pending !== undefined) await pending
+        let result = deliver(i, position)
+        // The result of a call with a key belongs to the state.
+        if (result instanceof Promise && (application.isAwaited || extension?.keys[i]?.length))
+          result = await result
         if (isNew) this.position = position + 1
-        own[i]?.settle?.(position)
+        own[i]?.settle?.(position, result)
         position++
       }
       for (const vote of own.slice(values.length)) vote.settle?.(position)
     }
-    if (isNew) await afterBatch(batch)
+    if (!isNew) return
+    this.snapshotFormat = batch.after.snapshotFormat
+    await afterBatch(batch)
+  }
+
+  /** A function that delivers the value with an index, unless it repeats an idempotency key, and returns its result. */
+  #delivererOf(
+    { author, values, extension }: Submission,
+    { members }: LogState,
+  ): (index: number, position: number) => unknown {
+    const { application, kept, nameOf } = this.#init
+    const name = author === undefined ? undefined : nameOf(author)
+    const deliver = (index: number, position: number): unknown =>
+      application.deliver(values[index]!, position, name)
+    const publicKey = members.get(author ?? '')?.key
+    if (publicKey === undefined || !extension?.keys.length) return deliver
+    const { keys, keepMs } = extension
+    kept.advance(
+      publicKey,
+      extension,
+      Array.from(members.values(), ({ key }) => key),
+    )
+    return (index, position) => {
+      const key = keys[index]
+      if (!key?.length) return deliver(index, position)
+      const keep = kept.admit(publicKey, { key, value: values[index]!, keepMs })
+      if (typeof keep === 'string') return keep === 'full' ? TOO_MANY_KEYS : NO_RESULT
+      const result = deliver(index, position)
+      return result instanceof Promise ? result.then(keep) : keep(result)
+    }
   }
 
   async #until(isTrue: () => boolean): Promise<void> {

@@ -1,6 +1,7 @@
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { type ConsensusEngine, NO_TABLES } from '@bcos-ts/protocol/ports'
 import type { PbftHost, VoteStore } from '../driver/host.ts'
+import type { BuiltInEngine } from '../driver/standing.ts'
 import type { RaftHost } from '../raft/host.ts'
 import type { BatchLog, ProvenBatch } from './batch-log.ts'
 import type { Context } from './context.ts'
@@ -33,6 +34,7 @@ export interface EngineParts {
   /** Whether the application lags so far that this member proposes nothing. */
   readonly isHeld: () => boolean
   readonly commit: (batch: ProvenBatch) => Promise<void>
+  readonly onLeader: () => void
   readonly onFailure: (error: Error) => void
 }
 
@@ -43,7 +45,10 @@ export const isAbstaining = (engine: ConsensusEngine): boolean =>
   engine.status().votesAfterBlock !== undefined
 
 /** The PBFT or Raft of a node, with the log as its chain. */
-export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts): ConsensusEngine {
+export function createEngine(
+  init: OrdererInit<MemberName, unknown>,
+  parts: EngineParts,
+): BuiltInEngine {
   const { context, log } = parts
   const { protocol } = context
   const host: PbftHost & RaftHost = {
@@ -78,7 +83,10 @@ export function createEngine(init: OrdererInit<MemberName>, parts: EngineParts):
     // A member with a store in memory loses its votes at every restart.
     abandonsLostVotes: !context.isDurable,
     isOverloaded: parts.isHeld,
+    onStopped: (listener) => parts.links.onGoodbye(listener),
+    onLeader: parts.onLeader,
     onFailure: parts.onFailure,
   }
-  return protocol.createEngine(host, { minBlockGenerationMs: init.batchMs ?? BATCH_MS })
+  const minBlockGenerationMs = (init.batchMs ?? BATCH_MS) / context.timeouts.stretch
+  return protocol.createEngine(host, { minBlockGenerationMs })
 }

@@ -26,13 +26,18 @@ export interface Heartbeat extends Request {
   readonly headHash?: Uint8Array
   /** The sender has seen that the receiver has other batches than it has. */
   readonly seesOtherHistory?: boolean
+  /** The newest format of a log that the sender can read. */
+  readonly logFormat: number
+  /** The number of values in the state of the sender. */
+  readonly position?: number
 }
 
 export function encodeHeartbeat(beat: Required<Heartbeat>): Uint8Array {
   // The second and the third flag are unused.
   const flags = [Number(beat.seesOtherHistory), 0, 0]
   const numbers = [beat.next, beat.changes, beat.downloading, beat.head, ...flags]
-  return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash)])
+  const later = [beat.logFormat, beat.position].map(encodeInteger)
+  return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash), ...later])
 }
 
 /** Throws a typed error for malformed bytes, as the other decoders do. */
@@ -45,6 +50,9 @@ export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
     head: items.number(3),
     seesOtherHistory: items.number(4) === 1,
     headHash: items.fixed(7, 32).slice(),
+    ...(items.length > 8
+      ? { logFormat: items.number(8), position: items.number(9) }
+      : { logFormat: 1 }),
   }
 }
 
@@ -58,7 +66,7 @@ export function decodeRequest(payload: Uint8Array): Heartbeat {
   const items = decodeList(payload, ITEMS_MAX)
   const next = items.number(0)
   const [changes, downloading] = items.length === 1 ? [0, 0] : [items.number(1), items.number(2)]
-  return { next, changes, downloading, head: next - 1 }
+  return { next, changes, downloading, head: next - 1, logFormat: 1 }
 }
 
 export function originOfRequest(

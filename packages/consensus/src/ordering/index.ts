@@ -5,15 +5,18 @@
 export { InvalidOrdererError } from '../errors.ts'
 export type {
   AwaitableOrderer,
+  CallOptions,
   MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   Orderer,
   OrdererInit,
+  OrdererMember,
   OrdererSnapshots,
   OrdererStore,
+  OrdererTimeouts,
   OrderOptions,
   Replica,
-  ReplicaStatus,
 } from './init.ts'
 export { createOrderer } from './orderer.ts'
+export type { ListedMember, MemberStatus, OpenVote, ReplicaStatus } from './status.ts'

@@ -1,4 +1,5 @@
-import type { Clock, Logger, RandomSource, Startable, Timers } from '@bcos-ts/common'
+import type { Clock, Logger, Metrics, RandomSource, Startable, Timers } from '@bcos-ts/common'
+import type { ListedMember, MemberStatus, ReplicaStatus } from './status.ts'
 
 /** Durable bytes by key, for one member of one log. `openRecordStore` of `@bcos-ts/storage-crud/level` opens one. */
 export interface OrdererStore {
@@ -12,9 +13,18 @@ export interface OrdererStore {
 /** The state of the application as bytes. No value is delivered while one of the two functions runs. */
 export interface OrdererSnapshots {
   /** The whole state. All members must return the same bytes after the same values, because a quorum signs them. */
-  save(): Uint8Array | Promise<Uint8Array>
+  save(format?: number): Uint8Array | Promise<Uint8Array>
   /** Replaces the whole state by one that `save` has returned, at this member or another. */
-  load(snapshot: Uint8Array): void | Promise<void>
+  load(
+    snapshot: Uint8Array,
+    about?: { readonly position: number; readonly format: number },
+  ): void | Promise<void>
+  /**
+   * The formats that `save` can write and `load` can read, as consecutive numbers. Every log begins with format 1, and goes
+   * on to the newest one that all voters have. `save` gets the format that it must write.
+   * @default [1], and `save` gets no argument
+   */
+  readonly formats?: readonly number[]
   /**
    * The number of values between two snapshots. All members need the same number.
    * @default after about 25,000 short values, and less often for a state above 4 MiB
@@ -22,11 +32,25 @@ export interface OrdererSnapshots {
   readonly every?: number
 }
 
+/** The times of an orderer, in milliseconds. */
+export interface OrdererTimeouts {
+  /** How long `order`, `call`, `read` and a vote wait, unless they name a `timeoutMs`. @default 30_000 */
+  readonly callMs?: number
+  /**
+   * The silence after which a member counts as failed, from 200. Heartbeats, elections and view changes stretch with it.
+   * The members may differ by a factor of two.
+   * @default 2000
+   */
+  readonly silenceMs?: number
+  /** How long the group keeps the idempotency key of a call of this member, at least. @default 3_600_000 */
+  readonly keyMs?: number
+}
+
 /** How a program names a member: by its position among the members, or by its public key. */
 export type MemberName = number | Uint8Array
 
 /** One member of a group that orders values. Five functions are required. */
-export interface OrdererInit<TMember extends MemberName = number> {
+export interface OrdererInit<TMember extends MemberName = number, TResult = void> {
   /** Public keys of the founding members, in the same order everywhere. The list stays the same when the members change. */
   readonly members: readonly Uint8Array[]
   /**
@@ -55,8 +79,10 @@ export interface OrdererInit<TMember extends MemberName = number> {
   /**
    * Gets each value once, in the same order at all members, except the values that a loaded snapshot contains.
    * Positions start at 0. An exception stops this member. With `snapshots`, a promise of it is awaited.
+   * `call` resolves with its result. `author` has submitted the value. With PBFT and without `snapshots`, the values of
+   * `order` and `submit` have no author until a member has used `call` or voted.
    */
-  deliver(value: Uint8Array, position: number): void
+  deliver(value: Uint8Array, position: number, author?: TMember): TResult
   /** Whether a value may be ordered. Must depend on the value alone. An exception counts as `false`. @default every value */
   isValid?(value: Uint8Array): boolean
   /** Lets this member drop the log before a snapshot, and start from that snapshot. @default the log is kept for ever */
@@ -68,6 +94,13 @@ export interface OrdererInit<TMember extends MemberName = number> {
   readonly store?: OrdererStore
   /** How long a leader collects values after the last batch, below 1000. @default 50 */
   readonly batchMs?: number
+  readonly timeouts?: OrdererTimeouts
+  /** Begins this log with the state in a result of `backup`. All founders need the same one, and a new `name`. */
+  readonly backup?: Uint8Array | undefined
+  /** Gets the members during `start`, and after each change. This member must be able to reach all of them. */
+  onMembers?(members: readonly ListedMember[]): void
+  /** Gets the gauges `bcos_orderer_…` at each heartbeat. */
+  readonly metrics?: Metrics
   /** Only measures timeouts: the clocks of the members may differ. @default that of the platform */
   readonly clock?: Clock
   readonly timers?: Timers
@@ -113,6 +146,12 @@ export interface AwaitableOrderer<TMember extends MemberName = number> extends O
   order(value: Uint8Array, options?: OrderOptions): Promise<number>
 }
 
+/** The options of `call`. */
+export interface CallOptions extends OrderOptions {
+  /** An idempotency key of at most 256 bytes. Of all calls with this key, at any member, only the first takes effect. */
+  readonly key?: string | Uint8Array | undefined
+}
+
 /** The options of a vote on a member. */
 export interface MemberChangeOptions extends OrderOptions {
   /** Votes even for a key of a new length, or if too few members run for a quorum after the change. @default false */
@@ -121,35 +160,46 @@ export interface MemberChangeOptions extends OrderOptions {
 
 /** How far a change of the members has come. */
 export interface MemberChangeResult {
-  /** Whether the key now is a member, or no member, as the vote has asked. */
+  /** Whether the key now is a member, or no member, as the vote has asked. A removed member can then be stopped. */
   readonly isDone: boolean
   /** How many more members must vote for the change. */
   readonly missingVotes: number
 }
 
-/** What a member knows of its group. */
-export interface ReplicaStatus {
-  /** The number of values that the state of this member contains. */
-  readonly position: number
-  /** The number of values in the newest stored snapshot, or 0. */
-  readonly snapshotPosition: number
-  /** Set while this member fetches a snapshot. */
-  readonly download: { readonly parts: number; readonly totalParts: number } | undefined
-  /** Whether this key is among {@link members}. */
-  readonly isMember: boolean
-  /** The members after the values that this member has. */
-  readonly members: readonly { readonly publicKey: Uint8Array; readonly isConnected: boolean }[]
-}
-
-/** The result of `createOrderer`. */
+/** An orderer whose members can change. */
 export interface Replica<TMember extends MemberName = number> extends AwaitableOrderer<TMember> {
   /**
    * Votes for this key to be a member, and resolves when the vote is in the log. PBFT needs the votes of a quorum, and
-   * Raft one vote. For a key that is a member, it withdraws a vote for its removal. Rejects as `order` does, and with
-   * `CONSENSUS_VALUE_REFUSED` if too few members run for a quorum after the change.
+   * Raft one vote. For a key that is a member, it withdraws a vote for its removal. Rejects as `order` does. The
+   * newcomer is a learner until it has caught up. If it runs, the deciding call waits for that until its timeout.
    */
   addMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult>
-  /** The opposite of {@link addMember}. The last member cannot be removed. */
+  /**
+   * The opposite of {@link addMember}. The deciding call waits until a quorum of the others knows of the removal. Rejects with
+   * `CONSENSUS_VALUE_REFUSED` if too few members run for a quorum after the change. The last member cannot be removed.
+   */
   removeMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult>
   status(): ReplicaStatus
+}
+
+/** The result of `createOrderer`. */
+export interface OrdererMember<
+  TMember extends MemberName = number,
+  TResult = void,
+> extends Replica<TMember> {
+  /**
+   * Orders a value, and resolves with what `deliver` has returned for it. With a `key`, the call can be repeated safely.
+   * Rejects as `order` does, and with `CONSENSUS_KEY_REUSED` and `CONSENSUS_RESULT_LOST`.
+   */
+  call(value: Uint8Array, options?: CallOptions): Promise<Awaited<TResult>>
+  /**
+   * Runs `query` between two values, when the state of this member has every value that any member had confirmed before.
+   * It writes nothing. Rejects with `CONSENSUS_READ_FAILED`, and with the exception of `query`.
+   */
+  read<T>(query: () => T, options?: OrderOptions): Promise<Awaited<T>>
+  /** Votes for this key to follow the log without a vote, as {@link addMember} does for a voter. A learner can only read. */
+  addLearner(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult>
+  /** The state of this member with its idempotency keys, for the option `backup`. It needs `snapshots`, but no quorum. */
+  backup(options?: OrderOptions): Promise<Uint8Array>
+  status(): MemberStatus
 }

@@ -13,7 +13,7 @@ export const NO_SIGNATURE: Uint8Array = new Uint8Array(65)
 /** The user's function signs, so the engine has no key. */
 export const NO_KEYS: KeyPair = { secretKey: EMPTY_BYTES, publicKey: EMPTY_BYTES }
 
-type Scheme = Pick<OrdererInit, 'hash' | 'sign' | 'verify'>
+type Scheme = Pick<OrdererInit<MemberName, unknown>, 'hash' | 'sign' | 'verify'>
 
 export interface KnownMember {
   readonly id: NodeId

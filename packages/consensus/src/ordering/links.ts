@@ -1,4 +1,4 @@
-import { Emitter } from '@bcos-ts/common'
+import { Emitter, EMPTY_BYTES } from '@bcos-ts/common'
 import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
 import { TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
@@ -45,6 +45,7 @@ export class Links {
   readonly #splitter: Splitter
   readonly #transfers: TransferWait
   readonly #changes = new Emitter<LinkChange>()
+  readonly #goodbyes = new Emitter<NodeId>()
   #handler: Handler | undefined
   #beat = 0
   #pings = 0
@@ -131,6 +132,7 @@ export class Links {
     else if (type === OrdererMessage.pong)
       this.#onPong(from, link, decodeList(payload, 1).number(0))
     else if (type === OrdererMessage.fragmentRequest) this.#sendAgain(from, payload)
+    else if (type === OrdererMessage.goodbye) this.#onGoodbye(from)
     else return message
     return undefined
   }
@@ -142,8 +144,7 @@ export class Links {
     for (const [nodeId, link] of this.#links) {
       link.assembler.onHeartbeat()
       if (link.silentBeats++ >= SILENT_BEATS_MAX) {
-        this.#links.delete(nodeId)
-        this.#changes.emit({ nodeId, isConnected: false })
+        this.#disconnect(nodeId)
       } else if (link.assembler.requests().length > 0) {
         this.#ping(nodeId)
       }
@@ -183,6 +184,26 @@ export class Links {
 
   onConnection(listener: (change: LinkChange) => void): () => void {
     return this.#changes.on(listener)
+  }
+
+  /** Tells the others that this member stops, so that they do not wait for it as their leader. */
+  sayGoodbye(): void {
+    const to = this.connected().filter((id) => !this.isEarlierRelease(id))
+    this.post(to, OrdererMessage.goodbye, EMPTY_BYTES)
+  }
+
+  onGoodbye(listener: (id: NodeId) => void): () => void {
+    return this.#goodbyes.on(listener)
+  }
+
+  #onGoodbye(nodeId: NodeId): void {
+    this.#disconnect(nodeId)
+    this.#goodbyes.emit(nodeId)
+  }
+
+  #disconnect(nodeId: NodeId): void {
+    this.#links.delete(nodeId)
+    this.#changes.emit({ nodeId, isConnected: false })
   }
 
   #connect(nodeId: NodeId): Link {

@@ -6,6 +6,7 @@ import { stringsOf } from './bundle.ts'
 import { type Context, otherLog } from './context.ts'
 import { decodeStored, requireEnd } from './damage.ts'
 import type { LogState } from './log-state.ts'
+import { learnersOf } from './member-votes.ts'
 
 export const CHANGE_PREFIX = 'members/'
 
@@ -13,15 +14,27 @@ export const CHANGE_PREFIX = 'members/'
 interface Epoch {
   readonly batch: number
   readonly members: readonly NodeId[]
+  readonly learners: readonly NodeId[]
   /** The digest of the change that began it. */
   readonly digest: Uint8Array
 }
 
-/** `[number of the change, batch, [key, …]]`, for the state after a batch that has changed the members. */
-export function encodeChange({ changes, members }: LogState, batch: number): Uint8Array {
-  const keys = [...members.values()].map(({ key }) => encodeBytes(key))
-  return encodeList([encodeInteger(changes), encodeInteger(batch), encodeList(keys)])
+/**
+ * `[number of the change, batch, [voter, …], [learner, …]]` with public keys, for the state after a batch that has changed
+ * the members. The last item is left out if there is no learner.
+ */
+export function encodeChange(state: LogState, batch: number): Uint8Array {
+  const voters = [...state.members.values()].map(({ key }) => encodeBytes(key))
+  const learners = learnersOf(state).map(([, { key }]) => encodeBytes(key))
+  const lists = learners.length === 0 ? [voters] : [voters, learners]
+  return encodeList([
+    ...[state.changes, batch].map(encodeInteger),
+    ...lists.map((one) => encodeList(one)),
+  ])
 }
+
+const isIn = ({ members, learners }: Epoch, id: NodeId): boolean =>
+  members.includes(id) || learners.includes(id)
 
 export function digestOfChange(change: Uint8Array, { keyring, logId }: Context): Uint8Array {
   return keyring.digest('members', logId, change)
@@ -40,7 +53,7 @@ export class MemberHistory {
   constructor(context: Context) {
     this.#context = context
     const members = context.keyring.founders.map(({ id }) => id)
-    this.#latest = { batch: 0, members, digest: context.logId }
+    this.#latest = { batch: 0, members, learners: [], digest: context.logId }
     this.#epochs = [this.#latest]
   }
 
@@ -49,8 +62,24 @@ export class MemberHistory {
     return this.#epochs.length - 1
   }
 
+  /** The voters after the last known change. */
   latest(): readonly NodeId[] {
     return this.#latest.members
+  }
+
+  /** The voters and the learners after the last known change. */
+  everyone(): readonly NodeId[] {
+    return [...this.#latest.members, ...this.#latest.learners]
+  }
+
+  /** The batch of the last known change. */
+  get latestBatch(): number {
+    return this.#latest.batch
+  }
+
+  /** Resolves when no write is in progress. */
+  idle(): Promise<void> {
+    return this.#writes.settled()
   }
 
   membersAfter(batch: number): readonly NodeId[] {
@@ -59,12 +88,12 @@ export class MemberHistory {
 
   /** The number of changes that a member may learn: a removed member learns nothing after its removal. */
   changesFor(id: NodeId): number {
-    const last = this.#epochs.findLastIndex(({ members }) => members.includes(id))
+    const last = this.#epochs.findLastIndex((epoch) => isIn(epoch, id))
     return Math.min(last + 1, this.changes)
   }
 
   isRemoved(id: NodeId): boolean {
-    return this.#context.keyring.get(id) !== undefined && !this.latest().includes(id)
+    return this.#context.keyring.get(id) !== undefined && !isIn(this.#latest, id)
   }
 
   /** Changes are numbered from 1. */
@@ -113,9 +142,12 @@ export class MemberHistory {
 
   #push(change: Uint8Array): void {
     const items = decodeList(change)
-    const members = stringsOf(items.list(2)).map((key) => this.#context.keyring.add(key))
+    const idsAt = (index: number): NodeId[] =>
+      index < items.length
+        ? stringsOf(items.list(index)).map((key) => this.#context.keyring.add(key))
+        : []
     const digest = digestOfChange(change, this.#context)
-    this.#latest = { batch: items.number(1), members, digest }
+    this.#latest = { batch: items.number(1), members: idsAt(2), learners: idsAt(3), digest }
     this.#epochs.push(this.#latest)
   }
 }

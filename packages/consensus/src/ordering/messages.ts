@@ -25,6 +25,12 @@ export const OrdererMessage = {
   valueRequest: 0x1e,
   ping: 0x1f,
   pong: 0x20,
+  readQuestion: 0x21,
+  readAnswer: 0x22,
+  /** The sender stops. */
+  goodbye: 0x23,
+  /** The sender has the batch that has removed the receiver. */
+  farewell: 0x24,
 } as const
 
 /**

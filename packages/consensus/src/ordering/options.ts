@@ -5,16 +5,34 @@
 import { integerArgument, isThenable } from '@bcos-ts/common/internal'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
-import type { MemberName, OrdererInit, OrdererSnapshots, OrdererStore } from './init.ts'
+import type {
+  MemberName,
+  OrdererInit,
+  OrdererSnapshots,
+  OrdererStore,
+  OrdererTimeouts,
+} from './init.ts'
 
-type Init = OrdererInit<MemberName>
+type Init = OrdererInit<MemberName, unknown>
 
 // oxfmt-ignore
 const OPTIONS: Readonly<Record<keyof Init, 0>> = {
   members: 0, self: 0, protocol: 0, name: 0, hash: 0, sign: 0, verify: 0, send: 0, deliver: 0, isValid: 0,
   snapshots: 0, store: 0, batchMs: 0, clock: 0, timers: 0, random: 0, logger: 0, onFailure: 0,
+  timeouts: 0, backup: 0, onMembers: 0, metrics: 0,
 }
-const OF_SNAPSHOTS: Readonly<Record<keyof OrdererSnapshots, 0>> = { save: 0, load: 0, every: 0 }
+const OF_SNAPSHOTS: Readonly<Record<keyof OrdererSnapshots, 0>> = {
+  save: 0,
+  load: 0,
+  every: 0,
+  formats: 0,
+}
+/** The least value of each. */
+const TIMEOUTS: Readonly<Record<keyof OrdererTimeouts, number>> = {
+  callMs: 0,
+  silenceMs: 200,
+  keyMs: 1,
+}
 
 const hasFunctions = (part: unknown, ...names: readonly string[]): boolean =>
   names.every((name) => typeof Object(part)[name] === 'function')
@@ -30,6 +48,11 @@ export function checkOptions(init: Init): void {
     throw new InvalidOrdererError('its logger is no Logger of @bcos-ts/common')
   if (Number.isNaN(Math.abs(init.batchMs ?? 0)))
     throw new InvalidOrdererError('batchMs is no number')
+  for (const [name, least] of Object.entries(TIMEOUTS)) {
+    const ms: unknown = Object(init.timeouts)[name] ?? least
+    if (name !== 'callMs' || ms !== Infinity)
+      integerArgument(ms, `timeouts.${name}`, least, 2 ** 40)
+  }
   checkSnapshots(init)
 }
 
@@ -46,11 +69,17 @@ function checkFunctions(init: Init): void {
   }
 }
 
-function checkSnapshots({ snapshots, store }: Init): void {
+function checkSnapshots({ snapshots, store, backup }: Init): void {
+  if (snapshots === undefined && backup !== undefined)
+    throw new InvalidOrdererError('its backup needs the option snapshots')
   if (snapshots === undefined) return
   if (!hasFunctions(snapshots, 'save', 'load'))
     throw new InvalidOrdererError('its option snapshots needs the functions save and load')
   if (snapshots.every !== undefined) integerArgument(snapshots.every, 'snapshots.every', 1)
+  const { formats = [1] } = snapshots
+  const first = integerArgument(formats[0], 'the first of snapshots.formats', 1, 2 ** 31)
+  if (formats.some((format, i) => format !== first + i))
+    throw new InvalidOrdererError('snapshots.formats must be consecutive numbers, such as [1, 2]')
   if (store !== undefined && !hasFunctions(store, 'remove'))
     throw new InvalidOrdererError('its store needs a function remove to drop the log')
 }
@@ -64,7 +93,8 @@ function othersIn(given: object | undefined, known: object): string[] {
 /** Names that may be misspelt, such as `storage`. */
 export function unknownOptions(init: Init): string[] {
   const ofSnapshots = othersIn(init.snapshots, OF_SNAPSHOTS).map((name) => `snapshots.${name}`)
-  return [...othersIn(init, OPTIONS), ...ofSnapshots]
+  const ofTimeouts = othersIn(init.timeouts, TIMEOUTS).map((name) => `timeouts.${name}`)
+  return [...othersIn(init, OPTIONS), ...ofSnapshots, ...ofTimeouts]
 }
 
 /** Many databases give `null` for a missing key. Only an orderer with snapshots removes keys. */

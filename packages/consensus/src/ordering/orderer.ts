@@ -1,4 +1,4 @@
-import { every, messageOf, toHex } from '@bcos-ts/common'
+import { equalBytes, every, messageOf } from '@bcos-ts/common'
 import {
   catchRejection,
   copyOfArgument,
@@ -8,37 +8,50 @@ import {
 } from '@bcos-ts/common/internal'
 import {
   ConsensusError,
+  HistoryDiffersError,
   HostFailedError,
   OutcomeUnknownError,
+  ReadFailedError,
   ValueRefusedError,
 } from '../errors.ts'
-import { AwaitedValues, type Settle } from './awaited-values.ts'
-import type { Submission } from './batch-log.ts'
-import { encodeVote, KEY_BYTES_MAX, type MemberVote, VALUE_BYTES_MAX } from './bundle.ts'
+import { AwaitedValues } from './awaited-values.ts'
+import { encodeBackup, type Origin, originOf } from './backup.ts'
+import type { AppliedBatch } from './batch-log.ts'
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from './bundle.ts'
+import { call } from './calls.ts'
 import { type Context, contextOf } from './context.ts'
 import { isAbstaining, LOST_VOTES } from './engine-host.ts'
 import { HEARTBEAT_MS } from './heartbeat.ts'
 import type {
+  CallOptions,
   MemberChangeOptions,
   MemberChangeResult,
   MemberName,
   OrdererInit,
+  OrdererMember,
   OrderOptions,
-  Replica,
-  ReplicaStatus,
 } from './init.ts'
-import { countVotes, hasBundles } from './log-state.ts'
+import { hasBundles } from './log-state.ts'
+import { type Goal, goalOf, tallyVotes } from './member-votes.ts'
+import type { Entry } from './outbox.ts'
 import { createParts, type Parts } from './parts.ts'
 import { Router } from './router.ts'
 import { DAMAGED_SNAPSHOT } from './snapshots.ts'
+import type { MemberStatus } from './status.ts'
 
 /**
  * One member of a replicated state machine. It orders any values with the PBFT or the Raft of the chain, and with any
  * signature scheme. Throws `CONSENSUS_INVALID_ORDERER`.
  */
-export function createOrderer(init: OrdererInit<Uint8Array>): Replica<Uint8Array>
-export function createOrderer(init: OrdererInit): Replica
-export function createOrderer(init: OrdererInit<MemberName>): Replica<MemberName> {
+export function createOrderer<TResult = void>(
+  init: OrdererInit<Uint8Array, TResult>,
+): OrdererMember<Uint8Array, TResult>
+export function createOrderer<TResult = void>(
+  init: OrdererInit<number, TResult>,
+): OrdererMember<number, TResult>
+export function createOrderer(
+  init: OrdererInit<MemberName, unknown>,
+): OrdererMember<MemberName, unknown> {
   return new Member(init, contextOf(init))
 }
 
@@ -50,8 +63,8 @@ interface Run {
 }
 
 /** The methods of a member. Starts and stops its parts. */
-class Member implements Replica<MemberName> {
-  readonly #init: OrdererInit<MemberName>
+class Member implements OrdererMember<MemberName, unknown> {
+  readonly #init: OrdererInit<MemberName, unknown>
   readonly #context: Context
   readonly #parts: Parts
   readonly #router: Router
@@ -59,24 +72,29 @@ class Member implements Replica<MemberName> {
   /** The writes of one run must end before the next run reads its records. */
   readonly #lifecycle = new SerialQueue()
   readonly #tasks = new Set<Promise<void>>()
+  /** The backup that this log begins with, until it is loaded. */
+  #origin: Origin | undefined
   #run: Run | undefined
   #isFlushDue = false
   /** Meanwhile `start` reports a failure, and not `onFailure`. */
   #isReadingStore = false
   #failure: Error | undefined
 
-  constructor(init: OrdererInit<MemberName>, context: Context) {
+  constructor(init: OrdererInit<MemberName, unknown>, context: Context) {
     this.#init = init
     this.#context = context
+    this.#origin = init.backup === undefined ? undefined : originOf(init.backup, context)
+    this.#awaited = new AwaitedValues(context.timeouts, () => this.#obstacle())
     this.#parts = createParts(init, context, {
+      awaited: this.#awaited,
+      propose: (entry) => this.#propose(entry),
       attempt: (action, task) => this.#attempt(action, task),
       isValid: (value) => this.#isValid(value),
       onFailure: (error) => this.#fail(this.#failureOf('ordering values', error)),
-      onAdvanced: (submissions) => this.#onAdvanced(submissions),
-      onChange: () => this.#checkRemoval(),
+      onAdvanced: (batch) => this.#onAdvanced(batch),
+      onChange: () => this.#onMembers(),
     })
     this.#router = new Router(context, this.#parts)
-    this.#awaited = new AwaitedValues(context.timers, () => this.#obstacle())
   }
 
   async start(): Promise<void> {
@@ -100,6 +118,7 @@ class Member implements Replica<MemberName> {
       HEARTBEAT_MS,
       () => void this.#attempt('sending a heartbeat', async () => this.#onHeartbeat()),
     )
+    this.#onMembers()
     await this.#parts.engine.start()
     if (this.#run !== run) return
     this.#parts.catchUp.tellAll()
@@ -117,7 +136,9 @@ class Member implements Replica<MemberName> {
       delivery.resume()
       history.open(votes.open())
       await snapshots.open()
-      this.#onAdvanced([])
+      if (this.#origin !== undefined) await snapshots.beginWith(this.#origin)
+      this.#origin = undefined
+      this.#onAdvanced()
       await delivered()
       await log.replay(delivered)
       votes.check()
@@ -133,10 +154,13 @@ class Member implements Replica<MemberName> {
   }
 
   async stop(): Promise<void> {
-    if (this.#isReady) this.#parts.delivery.pause()
+    const wasReady = this.#isReady
+    if (wasReady) this.#parts.delivery.pause()
     this.#run?.stopHeartbeat?.()
     this.#run = undefined
     const stopped = this.#parts.engine.stop()
+    // A member with another history must see the difference for long enough to report it too.
+    if (wasReady && !(this.#failure instanceof HistoryDiffersError)) this.#parts.links.sayGoodbye()
     const waiting = this.#awaited.take()
     await this.#lifecycle.run(async () => {
       await stopped
@@ -147,49 +171,74 @@ class Member implements Replica<MemberName> {
   }
 
   submit(value: Uint8Array): boolean {
-    return this.#propose(copyOfArgument(value, 'value'), false, undefined) === undefined
+    const bytes = copyOfArgument(value, 'value')
+    return this.#propose({ bytes, isVote: false, settle: undefined }) === undefined
   }
 
   async order(value: Uint8Array, options: OrderOptions = {}): Promise<number> {
-    return this.#order(copyOfArgument(value, 'value'), false, options)
+    const bytes = copyOfArgument(value, 'value')
+    this.#requireRun()
+    return this.#awaited.wait(options, (settle) => {
+      const refusal = this.#propose({ bytes, isVote: false, settle })
+      if (refusal !== undefined) throw new ValueRefusedError(refusal)
+    })
   }
 
-  async addMember(
-    publicKey: Uint8Array,
-    options: MemberChangeOptions = {},
-  ): Promise<MemberChangeResult> {
-    return this.#vote({ key: keyArgument(publicKey), shouldBeMember: true }, options)
+  async call(value: Uint8Array, options: CallOptions = {}): Promise<unknown> {
+    const bytes = copyOfArgument(value, 'value')
+    this.#requireRun()
+    // Only a bundle names the author of a value.
+    if (options.key === undefined) this.#parts.transport.usesBundles = true
+    return call(this.#parts, bytes, options)
   }
 
-  async removeMember(
-    publicKey: Uint8Array,
-    options: MemberChangeOptions = {},
-  ): Promise<MemberChangeResult> {
-    const key = keyArgument(publicKey)
-    const { keyring } = this.#context
-    const { members } = this.#parts.log.state
-    if (members.size === 1 && members.has(keyring.idOf(key))) {
-      throw new ValueRefusedError('the last member cannot be removed')
-    }
-    // For a mistyped key, `isDone` would say that the real member is gone.
-    const isKnown = keyring.find(key) !== undefined || countVotes(members).has(toHex(key))
-    if (!isKnown) throw new ValueRefusedError('this key has never been a member, and has no vote')
-    return this.#vote({ key, shouldBeMember: false }, options)
+  async read<T>(query: () => T, options: OrderOptions = {}): Promise<Awaited<T>> {
+    if (typeof query !== 'function')
+      throw new InvalidArgumentError('query', 'must be a function that reads the state')
+    const { reads, history } = this.#parts
+    if (history.isRemoved(this.#context.self))
+      throw new ReadFailedError('this member has been removed')
+    await this.#whenReadable()
+    return this.#awaited.waitToRead(
+      options,
+      (settle) => reads.add(settle),
+      () => Promise.resolve(query()),
+    )
   }
 
-  status(): ReplicaStatus {
-    const { self } = this.#context
-    const { members } = this.#parts.log.state
-    const isRemoved = this.#parts.history.isRemoved(self)
-    return {
-      position: this.#parts.delivery.position,
-      ...this.#parts.snapshots.status(),
-      isMember: members.has(self) && !isRemoved,
-      members: [...members].map(([id, { key }]) => ({
-        publicKey: new Uint8Array(key),
-        isConnected: id === self || this.#parts.links.isConnected(id),
-      })),
-    }
+  async backup(options: OrderOptions = {}): Promise<Uint8Array> {
+    const { application, delivery } = this.#parts
+    application.requireSnapshots()
+    await this.#whenReadable()
+    let bytes: Uint8Array = new Uint8Array()
+    await this.#awaited.waitToRead(
+      options,
+      (settle) =>
+        delivery.afterwards(async () => {
+          const { position } = delivery
+          const format = Math.max(delivery.snapshotFormat, application.formats[0]!)
+          bytes = encodeBackup(await application.save(format), { position, format }, this.#context)
+          settle(position)
+        }),
+      () => {},
+    )
+    return bytes
+  }
+
+  addMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult> {
+    return this.#vote(publicKey, 'voter', options)
+  }
+
+  addLearner(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult> {
+    return this.#vote(publicKey, 'learner', options)
+  }
+
+  removeMember(publicKey: Uint8Array, options?: MemberChangeOptions): Promise<MemberChangeResult> {
+    return this.#vote(publicKey, 'none', options)
+  }
+
+  status(): MemberStatus {
+    return this.#parts.report.status()
   }
 
   receive(bytes: Uint8Array, sender: MemberName): void {
@@ -210,9 +259,22 @@ class Member implements Replica<MemberName> {
   }
 
   #onHeartbeat(): void {
-    const { links, historyCheck, guard, votes, snapshots, download, catchUp, outbox } = this.#parts
-    for (const part of [links, historyCheck, guard, snapshots, download, catchUp, outbox])
+    const { links, historyCheck, guard, progress, snapshots, download, catchUp } = this.#parts
+    const { outbox, reads, changes, report, votes } = this.#parts
+    for (const part of [
+      links,
+      historyCheck,
+      guard,
+      progress,
+      snapshots,
+      download,
+      catchUp,
+      outbox,
+      reads,
+    ])
       part.onHeartbeat()
+    changes.update()
+    report.recordMetrics()
     votes.flush()
     if (isAbstaining(this.#parts.engine)) this.#context.warnOnce(LOST_VOTES)
     if (this.#parts.delivery.isBehind)
@@ -223,51 +285,65 @@ class Member implements Replica<MemberName> {
 
   /** Why this member cannot order values now, as far as it can tell. */
   #obstacle(): string | undefined {
-    const { guard, delivery, engine } = this.#parts
+    const { guard, delivery, engine, changes } = this.#parts
     if (isAbstaining(engine)) return LOST_VOTES
-    return delivery.lacksState ? DAMAGED_SNAPSHOT : guard.obstacle()
+    return delivery.lacksState ? DAMAGED_SNAPSHOT : (guard.obstacle() ?? changes.obstacle())
   }
 
-  async #vote(vote: MemberVote, options: MemberChangeOptions): Promise<MemberChangeResult> {
-    const { keyring, protocol, self } = this.#context
-    const id = keyring.idOf(vote.key)
-    const isRisky = options.force !== true && this.#parts.guard.objectionTo(vote) !== undefined
-    if (isRisky && this.#run !== undefined) await this.#parts.guard.awaitQuorum(vote)
-    try {
-      await this.#order(encodeVote(vote), true, options)
-    } catch (error) {
-      // A member may learn of its removal without the batch that has its vote.
-      if (vote.shouldBeMember || id !== self || !this.#parts.history.isRemoved(self)) throw error
-      return { isDone: true, missingVotes: 0 }
-    }
+  async #vote(
+    publicKey: Uint8Array,
+    goal: Goal,
+    options: MemberChangeOptions = {},
+  ): Promise<MemberChangeResult> {
+    const key = keyArgument(publicKey)
+    const { keyring } = this.#context
     const { members } = this.#parts.log.state
-    if (members.has(id) === vote.shouldBeMember) return { isDone: true, missingVotes: 0 }
-    const votes = countVotes(members).get(toHex(vote.key)) ?? 0
-    return {
-      isDone: false,
-      missingVotes: Math.max(1, protocol.votesForChange(members.size) - votes),
-    }
+    if (goal !== 'voter' && members.size === 1 && members.has(keyring.idOf(key)))
+      throw new ValueRefusedError('the last member cannot be removed')
+    // For a mistyped key, `isDone` would say that the real member is gone.
+    const isKnown =
+      keyring.find(key) !== undefined || tallyVotes(members).some((one) => equalBytes(one.key, key))
+    if (goal === 'none' && !isKnown)
+      throw new ValueRefusedError('this key has never been a member, and has no vote')
+    this.#requireRun()
+    return this.#parts.changes.vote({ key, goal }, options)
   }
 
-  #order(bytes: Uint8Array, isVote: boolean, options: OrderOptions): Promise<number> {
+  #requireRun(): void {
     if (this.#run === undefined)
       throw new ValueRefusedError('this member does not run', this.#failure)
-    return this.#awaited.wait(options, (settle) => {
-      const refusal = this.#propose(bytes, isVote, settle)
-      if (refusal !== undefined) throw new ValueRefusedError(refusal)
-    })
+  }
+
+  /** A start may still be delivering the stored log. */
+  async #whenReadable(): Promise<void> {
+    if (!this.#isReady) await this.#run?.started.catch(() => {})
+    if (!this.#isReady) throw new ReadFailedError('this member does not run', this.#failure)
   }
 
   /** Returns the reason for a refusal. */
-  #propose(bytes: Uint8Array, isVote: boolean, settle: Settle | undefined): string | undefined {
+  #propose(entry: Entry): string | undefined {
+    const { bytes, isVote, isExtended, settle } = entry
+    const { outbox, transport } = this.#parts
     if (this.#failure !== undefined) return 'this member has failed'
-    if (this.#parts.history.isRemoved(this.#context.self)) return 'this member has been removed'
+    // Nothing would end the wait of a call whose member has stopped meanwhile.
+    if (settle !== undefined && this.#run === undefined) return 'this member does not run'
+    const refusal = this.#whyNoVote()
+    if (refusal !== undefined) return refusal
     if (bytes.length > VALUE_BYTES_MAX) return 'it is longer than 1 MiB'
     if (!isVote && !this.#isValid(bytes)) return 'isValid refuses it'
-    if (!this.#parts.outbox.add({ bytes, isVote, settle })) return 'too many values are waiting'
-    if (isVote) this.#parts.transport.usesBundles = true
+    if (!outbox.add(entry)) return 'too many values are waiting'
+    if (isVote || isExtended === true) transport.usesBundles = true
     this.#flushSoon()
     return undefined
+  }
+
+  /** Why this member has no vote, and will get none. */
+  #whyNoVote(): string | undefined {
+    const { self } = this.#context
+    const { history, log } = this.#parts
+    if (history.isRemoved(self)) return 'this member has been removed'
+    const isLearner = !log.state.members.has(self) && goalOf(log.state, self) === 'learner'
+    return isLearner ? 'this member is a learner, and can only read' : undefined
   }
 
   #isValid(value: Uint8Array): boolean {
@@ -288,16 +364,25 @@ class Member implements Replica<MemberName> {
     })
   }
 
-  #onAdvanced(submissions: readonly Submission[]): void {
-    if (hasBundles(this.#parts.log.state)) this.#parts.transport.usesBundles = true
-    this.#parts.pool.update(submissions)
-    this.#parts.outbox.update()
-    this.#checkRemoval()
+  #onAdvanced(batch?: AppliedBatch): void {
+    const { log, transport, pool, outbox, catchUp, engine, reads, changes } = this.#parts
+    const { protocol, self } = this.#context
+    if (hasBundles(log.state)) transport.usesBundles = true
+    pool.update(batch?.submissions ?? [])
+    outbox.update()
+    if (this.#isReady && batch !== undefined && batch.after.changes > batch.before.changes)
+      catchUp.spreadChange(batch, protocol.hasOneLeader && engine.standing()?.leader === self)
+    this.#onMembers()
+    if (!this.#isReady) return
+    reads.update()
+    changes.update()
     this.#flushSoon()
   }
 
-  #checkRemoval(): void {
-    if (this.#parts.history.isRemoved(this.#context.self)) this.#parts.outbox.abandon()
+  /** The members may have changed. */
+  #onMembers(): void {
+    if (this.#whyNoVote() !== undefined) this.#parts.outbox.abandon()
+    if (this.#isReady) this.#parts.report.announceMembers()
   }
 
   /** Runs a task that `stop` waits for. Its failure stops this member. */

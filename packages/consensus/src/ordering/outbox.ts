@@ -1,4 +1,4 @@
-import { fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import {
   decodeList,
   encodeBytes,
@@ -9,12 +9,19 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol'
 import { OutcomeUnknownError } from '../errors.ts'
-import type { Settle } from './awaited-values.ts'
-import { BUNDLE_BYTES_MAX, type Bundles, costOf, MEMBER_BYTES_MAX } from './bundle.ts'
+import { NO_RESULT, type Settle } from './awaited-values.ts'
+import {
+  BUNDLE_BYTES_MAX,
+  type Bundles,
+  costOf,
+  type Extension,
+  MEMBER_BYTES_MAX,
+} from './bundle.ts'
 import type { Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
 import type { Links } from './links.ts'
-import { hasBundles, type LogState, type MemberState } from './log-state.ts'
+import { hasBundles, type LogState } from './log-state.ts'
+import type { Voter } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
 import type { Transport } from './transport.ts'
 import type { Offer, ValuePool } from './value-pool.ts'
@@ -31,14 +38,21 @@ const BYTES_FOR_A_BEAT = 1 << 17
 export interface Entry {
   readonly bytes: Uint8Array
   readonly isVote: boolean
+  /** Whether it needs an extended bundle. */
+  readonly isExtended?: boolean
+  /** The idempotency key of a value. */
+  readonly key?: Uint8Array | undefined
   readonly settle: Settle | undefined
 }
+
+/** Adds an entry to the outbox, or returns the reason for a refusal. */
+export type Propose = (entry: Entry) => string | undefined
 
 interface Sent {
   readonly transaction: Transaction
   readonly entries: readonly Entry[]
   /** This member's state when it signed the bundle. A plain value has none. */
-  readonly author: MemberState | undefined
+  readonly author: Voter | undefined
 }
 
 /** The repetitions of the oldest transaction. */
@@ -65,6 +79,8 @@ export interface OutboxInit {
   /** The members that may propose the next batches. */
   readonly proposers: () => readonly NodeId[]
   readonly state: () => LogState
+  /** The newest format of snapshots that the program can write. */
+  readonly snapshotFormat: number
 }
 
 /**
@@ -162,7 +178,7 @@ export class Outbox {
       } else if (now.lastBundle === id) {
         this.take(id)
         this.#init.delivery.afterwards(() =>
-          entries.forEach(({ settle }, i) => settle?.(now.lastPosition + i)),
+          entries.forEach(({ settle }, i) => settle?.(now.lastPosition + i, NO_RESULT)),
         )
       } else if (author === undefined || now.sequence > author.sequence) {
         // A bundle from before a restart has taken the sequence number, or the log takes no more plain values.
@@ -173,7 +189,7 @@ export class Outbox {
     if (lost.length > 0) this.#queue = [...lost, ...this.#queue]
   }
 
-  /** Ends all waits, because this member has been removed. */
+  /** Ends all waits, because this member has lost its vote. */
   abandon(): void {
     for (const id of this.#sent.keys()) this.#abandon(this.take(id))
     this.#abandon(this.#queue.splice(0))
@@ -184,7 +200,7 @@ export class Outbox {
     for (const { settle } of entries) settle?.(new OutcomeUnknownError('removal'))
   }
 
-  #sendBundle(author: MemberState): void {
+  #sendBundle(author: Voter): void {
     const { context, bundles } = this.#init
     let bytes = 0
     const end = this.#queue.findIndex((entry) => (bytes += costOf(entry.bytes)) > BUNDLE_BYTES_MAX)
@@ -196,6 +212,7 @@ export class Outbox {
       sequence: author.sequence + 1,
       values: values.map((entry) => entry.bytes),
       votes: votes.map((entry) => entry.bytes),
+      extension: next.some(({ isExtended }) => isExtended) ? this.#extensionOf(values) : undefined,
     }
     const transaction = bundles.sign(content, context.random.bytes(NONCE_BYTES))
     this.#send(bundles.read(transaction).id, {
@@ -203,6 +220,14 @@ export class Outbox {
       entries: [...values, ...votes],
       author,
     })
+  }
+
+  #extensionOf(values: readonly Entry[]): Extension {
+    const { context, snapshotFormat } = this.#init
+    const { clock, keyMs } = context.timeouts
+    const hasKeys = values.some(({ key }) => key !== undefined)
+    const keys = hasKeys ? values.map(({ key }) => key ?? EMPTY_BYTES) : []
+    return { clockMs: Math.max(0, Math.floor(clock.nowMs())), keepMs: keyMs, snapshotFormat, keys }
   }
 
   #send(id: HashText, sent: Sent): void {

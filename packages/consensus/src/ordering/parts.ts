@@ -3,10 +3,11 @@
  * @module
  */
 import type { NodeId } from '@bcos-ts/protocol'
-import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
+import type { BuiltInEngine, Standing } from '../driver/standing.ts'
 import { Application } from './application.ts'
+import type { AwaitedValues } from './awaited-values.ts'
 import { BatchDownload } from './batch-download.ts'
-import { type AppliedBatch, BatchLog, type Submission } from './batch-log.ts'
+import { type AppliedBatch, BatchLog } from './batch-log.ts'
 import { Bundles } from './bundle.ts'
 import { CatchUp } from './catch-up.ts'
 import type { Background, Context } from './context.ts'
@@ -14,11 +15,16 @@ import { Delivery } from './delivery.ts'
 import { createEngine } from './engine-host.ts'
 import { HistoryCheck } from './history-check.ts'
 import type { MemberName, OrdererInit } from './init.ts'
+import { KeptCalls } from './kept-calls.ts'
 import { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
+import { MemberChanges } from './member-changes.ts'
 import { MemberHistory } from './member-history.ts'
-import { Outbox } from './outbox.ts'
+import { Outbox, type Propose } from './outbox.ts'
+import { Progress } from './progress.ts'
 import { QuorumGuard } from './quorum-guard.ts'
+import { Reads } from './reads.ts'
+import { Report } from './report.ts'
 import { Snapshots } from './snapshots.ts'
 import { StoredVotes } from './stored-votes.ts'
 import { Transport } from './transport.ts'
@@ -28,34 +34,46 @@ import { ValuePool } from './value-pool.ts'
 export interface Owner {
   /** Runs a task that `stop` waits for. Its failure stops the member. */
   readonly attempt: (action: string, task: () => Promise<void>) => Promise<void>
+  readonly awaited: AwaitedValues
+  readonly propose: Propose
   readonly isValid: (value: Uint8Array) => boolean
   readonly onFailure: (error: Error) => void
-  /** The log has a further batch, or continues after a snapshot. */
-  readonly onAdvanced: (submissions: readonly Submission[]) => void
+  /** The log has this further batch. Without a batch, it continues after a snapshot. */
+  readonly onAdvanced: (batch?: AppliedBatch) => void
   /** Another member has brought a change of the members. */
   readonly onChange: () => void
 }
 
-export interface Parts {
+export interface Parts extends Pick<Owner, 'awaited' | 'propose'> {
   readonly application: Application
   readonly catchUp: CatchUp
+  readonly changes: MemberChanges
   readonly delivery: Delivery
   readonly download: BatchDownload
-  readonly engine: ConsensusEngine
+  readonly engine: BuiltInEngine
   readonly guard: QuorumGuard
   readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
+  readonly kept: KeptCalls
   readonly links: Links
   readonly log: BatchLog
   readonly outbox: Outbox
   readonly pool: ValuePool
+  readonly progress: Progress
+  readonly reads: Reads
+  readonly report: Report
   readonly snapshots: Snapshots
   readonly transport: Transport
   readonly votes: StoredVotes
 }
 
-export function createParts(init: OrdererInit<MemberName>, context: Context, owner: Owner): Parts {
-  const { attempt, isValid, onFailure, onAdvanced, onChange } = owner
+/** The parts that hold the log and deliver it. `later` returns the parts that build on them. */
+function createLogParts(
+  init: OrdererInit<MemberName, unknown>,
+  context: Context,
+  { attempt, awaited, propose, onFailure, onAdvanced }: Owner,
+  later: () => Parts,
+) {
   const background: Background = (action, task) => void attempt(action, task)
   const state = (): LogState => log.state
   const bundles = new Bundles(context)
@@ -63,33 +81,54 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
   const transport = new Transport(init, context)
   const links = new Links(transport, context)
   const onBatch = (batch: AppliedBatch): void => {
-    const callers = batch.submissions.map(({ id }) => outbox.take(id))
+    const callers = batch.submissions.map(({ id }) => later().outbox.take(id))
     delivery.addBatch(batch, callers)
-    onAdvanced(batch.submissions)
+    onAdvanced(batch)
   }
   const log = new BatchLog({ context, bundles, history, onBatch })
-  const application = new Application({ init, head: () => log.head, onFailure })
-  const afterBatch = (batch: AppliedBatch): Promise<void> => snapshots.afterBatch(batch)
-  const delivery = new Delivery({ application, background, afterBatch })
-  const isHeld = (): boolean => delivery.isBehind
-  const pool = new ValuePool({ keyring: context.keyring, bundles, state, isValid, isHeld })
+  const kept = new KeptCalls(context.keyring)
+  const application = new Application({ init, kept, head: () => log.head, onFailure })
+  const delivery = new Delivery({
+    application,
+    kept,
+    background,
+    nameOf: (id) => transport.copyOfName(id),
+    afterBatch: (batch) => later().snapshots.afterBatch(batch),
+  })
   const historyCheck = new HistoryCheck(context, log, links)
-  const shared = { context, log, history, historyCheck, transport, links, delivery, background }
+  const progress = new Progress(context, links, state)
+  const standing = (): Standing | undefined => later().engine.standing()
+  const snapshotFormat = application.formats.at(-1)!
+  const ofLog = { log, state, bundles, history, historyCheck }
+  const ofGroup = { transport, links, progress, standing }
+  const ofProgram = { init, application, delivery, kept, snapshotFormat, awaited, propose }
+  return { context, background, ...ofLog, ...ofGroup, ...ofProgram }
+}
+
+export function createParts(
+  init: OrdererInit<MemberName, unknown>,
+  context: Context,
+  owner: Owner,
+): Parts {
+  const { attempt, isValid, onFailure, onAdvanced, onChange } = owner
+  const shared = createLogParts(init, context, owner, () => parts)
+  const { log, state, delivery, standing } = shared
+  const isHeld = (): boolean => delivery.isBehind
+  const isVoter = (): boolean => state().members.has(context.self)
+  const pool = new ValuePool({ ...shared, keyring: context.keyring, isValid, isHeld })
   const votes = new StoredVotes(shared)
   const proposers = (): NodeId[] =>
-    context.protocol.hasOneLeader
-      ? [engine.status().leader ?? []].flat()
-      : [...state().members.keys()]
-  const outbox = new Outbox({ ...shared, bundles, pool, proposers, state })
+    context.protocol.hasOneLeader ? [standing()?.leader ?? []].flat() : [...state().members.keys()]
+  const outbox = new Outbox({ ...shared, pool, proposers })
   const onInstalled = (): void => {
-    onAdvanced([])
+    onAdvanced()
     engine.onBlockCommitted()
     catchUp.tellAll()
   }
-  const options = init.snapshots
-  const snapshots = new Snapshots({ ...shared, application, options, onFailure, onInstalled })
+  const snapshots = new Snapshots({ ...shared, options: init.snapshots, onFailure, onInstalled })
   const download: BatchDownload = new BatchDownload({
     ...shared,
+    isVoter,
     isHeld: () => delivery.isBehind || snapshots.replacesLog,
     isEngineBusy: () => votes.isWriting,
     requestBatch: (from, batch) => catchUp.requestBatch(from, batch),
@@ -101,11 +140,19 @@ export function createParts(init: OrdererInit<MemberName>, context: Context, own
     pool,
     votes,
     isHeld,
+    onLeader: () => outbox.onHeartbeat(),
     onFailure,
     commit: (batch) =>
       attempt('storing a batch', () => delivery.room().then(() => log.append(batch))),
   })
-  const guard = new QuorumGuard(context, links, state)
-  const own = { application, catchUp, download, engine, guard, outbox, pool, snapshots }
-  return { ...shared, ...own, votes }
+  const guard = new QuorumGuard(shared)
+  const changes = new MemberChanges({ ...shared, guard })
+  const reads = new Reads({
+    ...shared,
+    onHead: (from, head) => void (isVoter() || download.noteHead(from, head)),
+  })
+  const report = new Report({ ...shared, snapshots })
+  const own = { catchUp, changes, download, engine, guard, outbox, pool, reads, report }
+  const parts: Parts = { ...shared, ...own, snapshots, votes }
+  return parts
 }

@@ -14,17 +14,18 @@ import {
   type NodeId,
 } from '@bcos-ts/protocol'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
-import type { ConsensusEngine, CryptoSuite } from '@bcos-ts/protocol/ports'
+import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { committeeOf } from '../committee.ts'
-import { createPbftEngine } from '../driver/engine.ts'
 import type { PbftHost } from '../driver/host.ts'
+import { PbftDriver } from '../driver/pbft-driver.ts'
+import type { BuiltInEngine } from '../driver/standing.ts'
 import { decodeVoteRecord } from '../driver/vote-record.ts'
 import { bindingOf } from '../pbft/binding.ts'
 import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
 import { PacketId, PbftPacketType } from '../pbft/messages.ts'
-import { createRaftEngine } from '../raft/engine.ts'
 import type { RaftHost, RaftOptions } from '../raft/host.ts'
+import { RaftDriver } from '../raft/raft-driver.ts'
 import { decodeRaftRecord, hasEntry } from '../raft/record.ts'
 import { raftQuorum } from '../raft/step.ts'
 import type { Keyring } from './keyring.ts'
@@ -52,12 +53,14 @@ export interface Protocol {
   quorum(n: number): number
   /** How many of `n` members add or remove one. */
   votesForChange(n: number): number
-  createEngine(host: PbftHost & RaftHost, options: RaftOptions): ConsensusEngine
+  createEngine(host: PbftHost & RaftHost, options: RaftOptions): BuiltInEngine
   /** Whether the engine may see this packet. Throws a typed error for malformed bytes. */
   admits(packetType: number, payload: Uint8Array): boolean
   isCommitted(commit: Commit, members: readonly NodeId[], keyring: Keyring): boolean
   /** Evidence of a batch that has changed the members. The receipts root of that batch is the digest of the change. */
   proveChange(commit: Commit, self: NodeId, keyring: Keyring): Uint8Array
+  /** Whether that evidence is the signature of a voter, which a learner cannot give. */
+  readonly signsChanges: boolean
   /** `members` are those before the change. Throws a typed error for malformed bytes. */
   isChangeProven(
     proof: Uint8Array,
@@ -79,7 +82,7 @@ const pbft: Protocol = {
   cheaters: (n) => n - quorumOf(n),
   quorum: quorumOf,
   votesForChange: quorumOf,
-  createEngine: createPbftEngine,
+  createEngine: (host, options) => new PbftDriver({ host, options }),
   // The engine counts votes without a binding, for C++ nodes. Here one would leave a batch without a proof.
   admits(packetType, payload) {
     if (packetType > PbftPacketType.prepareWithHashes) return true
@@ -92,6 +95,7 @@ const pbft: Protocol = {
     const place = { height: header.number, hash: toHex(hashHeader(header, suite)) }
     return provesCommit(proof, place, { committee, suite })
   },
+  signsChanges: false,
   proveChange: ({ header, proof }) => encodeList([encodeHeader(header), encodeBytes(proof)]),
   isChangeProven(proof, digest, members, keyring) {
     const items = decodeList(proof)
@@ -114,9 +118,10 @@ const raft: Protocol = {
   cheaters: () => 0,
   quorum: raftQuorum,
   votesForChange: () => 1,
-  createEngine: createRaftEngine,
+  createEngine: (host, options) => new RaftDriver({ host, options }),
   admits: () => true,
   isCommitted: () => true,
+  signsChanges: true,
   proveChange: ({ header }, self, keyring) =>
     encodeList([fromHex(self), keyring.sign(header.receiptsRoot)].map(encodeBytes)),
   isChangeProven(proof, digest, members, keyring) {

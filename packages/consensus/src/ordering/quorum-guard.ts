@@ -1,32 +1,39 @@
 import { sleep } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import { ValueRefusedError } from '../errors.ts'
-import type { MemberVote } from './bundle.ts'
 import type { Context } from './context.ts'
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { MemberName } from './init.ts'
 import type { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
+import type { MemberHistory } from './member-history.ts'
+import { goalOf, type MemberVote } from './member-votes.ts'
+import type { Progress } from './progress.ts'
 
 /** A program that names members by position cannot tell which key a stranger has. */
 const ANY_KEY = ''
 
+export interface QuorumGuardInit {
+  readonly context: Context
+  readonly links: Links
+  readonly progress: Progress
+  readonly history: MemberHistory
+  readonly state: () => LogState
+}
+
 /** Tells whether a quorum runs, now and after a change of the members. A group without one could not even undo the change. */
 export class QuorumGuard {
-  readonly #context: Context
-  readonly #links: Links
-  readonly #state: () => LogState
+  readonly #init: QuorumGuardInit
   /** Those who have asked for the log without being members, each with the heartbeats since then. */
   readonly #candidates = new Map<NodeId, number>()
 
-  constructor(context: Context, links: Links, state: () => LogState) {
-    this.#context = context
-    this.#links = links
-    this.#state = state
+  constructor(init: QuorumGuardInit) {
+    this.#init = init
   }
 
   noteCandidate(name: MemberName): void {
-    this.#candidates.set(typeof name === 'number' ? ANY_KEY : this.#context.keyring.idOf(name), 0)
+    const { keyring } = this.#init.context
+    this.#candidates.set(typeof name === 'number' ? ANY_KEY : keyring.idOf(name), 0)
   }
 
   onHeartbeat(): void {
@@ -36,45 +43,76 @@ export class QuorumGuard {
     }
   }
 
-  /** Why this member cannot order values now, as far as it can tell. */
-  obstacle(): string | undefined {
-    const { protocol, self } = this.#context
-    const members = [...this.#state().members.keys()]
-    if (!members.includes(self)) {
-      return 'This key is not known as a member: call addMember at the others, give it their options, and connect it to them'
-    }
-    const running = this.#running(members)
-    const quorum = protocol.quorum(members.length)
-    if (running >= quorum) return undefined
-    return `${running} of ${members.length} members are connected, and ${quorum} are needed: start the others, and pass their messages to receive`
+  /** Whether this member hears a member, or a key that waits to become one. */
+  isRunning(id: NodeId): boolean {
+    const isCandidate = !this.#init.state().members.has(id) && this.#candidates.has(ANY_KEY)
+    const { context, links } = this.#init
+    return id === context.self || links.isConnected(id) || this.#candidates.has(id) || isCandidate
   }
 
-  /** The reason to refuse this vote now. */
-  objectionTo({ key, shouldBeMember }: MemberVote): string | undefined {
-    const { keyring, protocol } = this.#context
-    const { members } = this.#state()
-    const subject = keyring.idOf(key)
-    if (members.has(subject) === shouldBeMember) return undefined
+  /** Why this member cannot order values now, as far as it can tell. */
+  obstacle(): string | undefined {
+    const { protocol, self } = this.#init.context
+    const state = this.#init.state()
+    const members = [...state.members.keys()]
+    if (!members.includes(self) && goalOf(state, self) === 'none') {
+      return 'This key is not known as a member: call addMember at the others, give it their options, and connect it to them'
+    }
+    const running = members.filter((id) => this.isRunning(id)).length
+    const quorum = protocol.quorum(members.length)
+    if (running < quorum)
+      return `${running} of ${members.length} members are connected, and ${quorum} are needed: start the others, and pass their messages to receive`
+    return members.includes(self) ? undefined : 'This member is a learner, and has not caught up'
+  }
+
+  /** The reason to refuse what only a log of the newest format can do. */
+  outdatedRelease(): string | undefined {
+    const { context, progress } = this.#init
+    const positions = progress.outdated().map((id) => context.keyring.get(id)!.position)
+    if (positions.length === 0) return undefined
+    return `member ${positions.join(' and member ')} may run an earlier release, which knows neither idempotency keys nor learners; upgrade and start it, or remove it`
+  }
+
+  /** The reason to refuse this vote now. `unordered` are the other votes of this member that are under way. */
+  objectionTo({ key, goal }: MemberVote, unordered: Iterable<MemberVote>): string | undefined {
+    const { context, progress } = this.#init
+    const state = this.#init.state()
+    const { members } = state
+    const subject = context.keyring.idOf(key)
     const lengths = new Set([...members.values()].map((member) => member.key.length))
-    if (!lengths.has(key.length))
+    if (goal !== 'none' && !lengths.has(key.length))
       return `the key has ${key.length} bytes, and the members have ${[...lengths].join(' or ')}; correct it, or pass force`
-    const others = [...members.keys()].filter((id) => id !== subject)
-    const isHeard = this.#candidates.has(subject) || this.#candidates.has(ANY_KEY)
-    const running = this.#running(others) + (shouldBeMember && isHeard ? 1 : 0)
-    const quorum = protocol.quorum(others.length + (shouldBeMember ? 1 : 0))
+    if (members.has(subject) === (goal === 'voter')) return undefined
+    // A log of the newest format makes a newcomer a learner first, and takes one step at a time.
+    const hasSteps = progress.outdated().length === 0
+    if (hasSteps && goal === 'voter') return undefined
+    const others = hasSteps ? [] : [...(members.get(context.self)?.votes ?? []), ...unordered]
+    const after = new Set(members.keys())
+    for (const vote of [...others, { key, goal }])
+      after[vote.goal === 'voter' ? 'add' : 'delete'](context.keyring.idOf(vote.key))
+    const running = [...after].filter((id) => this.isRunning(id)).length
+    const quorum = context.protocol.quorum(after.size)
     if (running >= quorum) return undefined
     return `after this change the group needs ${quorum} running members, and would have ${running}; start the others first, or pass force`
   }
 
   /** Waits for the heartbeats of members that have just started. Throws if the objection remains. */
-  async awaitQuorum(vote: MemberVote): Promise<void> {
-    for (let beats = 0, objection; (objection = this.objectionTo(vote)); beats++) {
-      if (beats === SILENT_BEATS_MAX) throw new ValueRefusedError(objection)
-      await sleep(this.#context.timers, HEARTBEAT_MS)
+  async awaitConsent(objection: () => string | undefined): Promise<void> {
+    for (let beats = 0, reason; (reason = objection()); beats++) {
+      if (beats === SILENT_BEATS_MAX) throw new ValueRefusedError(reason)
+      await sleep(this.#init.context.timers, HEARTBEAT_MS)
     }
   }
 
-  #running(members: readonly NodeId[]): number {
-    return members.filter((id) => id === this.#context.self || this.#links.isConnected(id)).length
+  /** Whether a quorum has caught up, after this learner has got its vote or this voter has lost it. */
+  isSafeStep(id: NodeId): boolean {
+    const { context, progress, history } = this.#init
+    const after = new Set(this.#init.state().members.keys())
+    if (!after.delete(id)) {
+      if (!progress.hasCaughtUp(id, history.latestBatch)) return false
+      after.add(id)
+    }
+    const ready = [...after].filter((one) => progress.hasCaughtUp(one, history.latestBatch))
+    return ready.length >= Math.max(1, context.protocol.quorum(after.size))
   }
 }

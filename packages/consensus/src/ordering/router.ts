@@ -8,6 +8,11 @@ import type { Parts } from './parts.ts'
 
 /** More batches than fit into a range. */
 const RECORDS_MAX = 4096
+/** The messages that count from a learner too, besides its requests. */
+const FROM_LEARNERS: ReadonlySet<number> = new Set([
+  OrdererMessage.snapshotVote,
+  OrdererMessage.part,
+])
 
 function heartbeatIn({ type, payload }: Message): Heartbeat | undefined {
   if (type === OrdererMessage.heartbeat) return decodeHeartbeat(payload)
@@ -55,14 +60,19 @@ export class Router {
   }
 
   #fromPeer(message: Message, from: NodeId): void {
-    const { catchUp, download, history, historyCheck, links } = this.#parts
+    const { catchUp, changes, download, history, historyCheck, links, progress } = this.#parts
     const heartbeat = heartbeatIn(message)
     if (heartbeat !== undefined) {
       historyCheck.compare(heartbeat, from)
-      download.noteHead(from, heartbeat.head)
-      return catchUp.answer(heartbeat, from)
+      progress.note(from, heartbeat)
+      if (catchUp.isVoter(from)) download.noteHead(from, heartbeat.head)
+      catchUp.answer(heartbeat, from)
+      return changes.update()
     }
     if (historyCheck.differs(from)) return
+    // With Raft a batch has no proof, and a learner need not be trusted.
+    if (!catchUp.isVoter(from) && !FROM_LEARNERS.has(message.type))
+      return this.#serve(message, from)
     if (message.type >= OrdererMessage.value) {
       if (!history.isRemoved(from)) this.#serve(message, from)
       return this.#take(message, from)
@@ -71,14 +81,15 @@ export class Router {
   }
 
   #serve({ type, payload }: Message, from: NodeId): void {
-    const { catchUp, outbox, snapshots } = this.#parts
+    const { catchUp, outbox, reads, snapshots } = this.#parts
     if (type === OrdererMessage.rangeRequest) catchUp.onRangeRequest(payload, from)
     else if (type === OrdererMessage.partRequest) snapshots.onPartRequest(payload, from)
     else if (type === OrdererMessage.valueRequest) outbox.onRequest(payload, from)
+    else if (type === OrdererMessage.readQuestion) reads.onQuestion(payload, from)
   }
 
   #take({ type, payload }: Message, from: NodeId): void {
-    const { download, outbox, pool, snapshots } = this.#parts
+    const { changes, download, outbox, pool, reads, snapshots } = this.#parts
     switch (type) {
       case OrdererMessage.value:
         return pool.add(decodeTransaction(payload, this.#context.keyring.suite), from)
@@ -93,6 +104,10 @@ export class Router {
           from,
         )
       }
+      case OrdererMessage.readAnswer:
+        return reads.onAnswer(payload, from)
+      case OrdererMessage.farewell:
+        return changes.onFarewell(payload, from)
       case OrdererMessage.snapshotVote:
         return snapshots.onVote(payload, from)
       case OrdererMessage.snapshotOffer:

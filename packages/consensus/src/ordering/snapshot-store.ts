@@ -11,6 +11,7 @@ import { quickCheck } from '../driver/sealed-record.ts'
 import { BATCH_PREFIX } from './batch-log.ts'
 import { type Context, otherLog } from './context.ts'
 import { decodeStored } from './damage.ts'
+import { LOG_FORMAT } from './log-state.ts'
 import {
   type Certificate,
   decodeCertificate,
@@ -20,7 +21,6 @@ import {
   partOf,
 } from './snapshot.ts'
 
-const FORMAT = 1
 export const INDEX_KEY = 'snapshot'
 const KEYS_IN_A_REMOVAL = 1000
 
@@ -77,6 +77,11 @@ export class SnapshotStore {
     this.#newest = newest
     this.#firstBatch = firstBatch
     this.#obsolete = obsolete
+  }
+
+  /** A log that begins with a backup has no batch 1. */
+  beginAfterBackup(): void {
+    this.#firstBatch = Math.max(this.#firstBatch, 2)
   }
 
   has(batch: number): boolean {
@@ -139,7 +144,8 @@ export class SnapshotStore {
   #decode(record: Uint8Array): Index | undefined {
     const items = decodeList(record)
     const format = items.number(0)
-    if (format > FORMAT) throw new NewerDataError('the snapshot of this member', format, FORMAT)
+    if (format > LOG_FORMAT)
+      throw new NewerDataError('the snapshot of this member', format, LOG_FORMAT)
     const content = concatBytes(...[0, 1, 2, 3].map((i) => items.raw(i)))
     if (items.length > 4 && !equalBytes(items.bytes(4), quickCheck(content))) return undefined
     const ranges = items.list(3)
@@ -178,7 +184,7 @@ export class SnapshotStore {
       encodeList([encodeBytes(utf8(prefix)), encodeInteger(start), encodeInteger(end)]),
     )
     const items = [
-      encodeInteger(FORMAT),
+      encodeInteger(newest?.state.format ?? 1),
       newest === undefined ? encodeInteger(0) : encodeCertificate(newest),
       encodeInteger(firstBatch),
       encodeList(ranges),

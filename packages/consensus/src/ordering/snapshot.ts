@@ -1,6 +1,6 @@
 /**
  * A snapshot is the state of the application in parts, and a manifest. The manifest has the hashes of the parts and the
- * orderer's own state: `[log id, header of the last batch, log state, size, [hash, …]]`. A certificate is the manifest
+ * orderer's own state: `[log id, header of the last batch, log state, size, [hash, …]]`. In a log of format 2, the size of the kept calls follows, which end the bytes. A certificate is the manifest
  * with the signatures of a quorum: `[manifest, [[member, signature], …]]`.
  * @module
  */
@@ -15,6 +15,7 @@ import {
   encodeList,
   type NodeId,
 } from '@bcos-ts/protocol'
+import type { SavedState } from './application.ts'
 import { stringsOf } from './bundle.ts'
 import type { Context } from './context.ts'
 import { decodeLogState, encodeLogState, type LogState } from './log-state.ts'
@@ -30,6 +31,7 @@ export interface Manifest {
   readonly header: BlockHeader
   readonly state: LogState
   readonly size: number
+  readonly callsSize: number
   readonly partHashes: readonly Uint8Array[]
 }
 
@@ -51,7 +53,7 @@ export function isPartOf(
 }
 
 export async function manifestOf(
-  data: Uint8Array,
+  { data, callsSize }: SavedState,
   { header, state }: Pick<Manifest, 'header' | 'state'>,
   context: Context,
 ): Promise<Manifest> {
@@ -67,9 +69,10 @@ export async function manifestOf(
     encodeLogState(state),
     encodeInteger(data.length),
     encodeList(partHashes.map(encodeBytes)),
+    ...(state.format === 1 ? [] : [encodeInteger(callsSize)]),
   ])
   const hash = keyring.suite.hash(bytes)
-  return { bytes, hash, logId, header, state, size: data.length, partHashes }
+  return { bytes, hash, logId, header, state, size: data.length, callsSize, partHashes }
 }
 
 /** What a member signs for the manifest with this hash. */
@@ -97,6 +100,7 @@ export function decodeCertificate(certificate: Uint8Array, context: Context): Ce
     header: decodeHeader(manifest.list(1)),
     state: decodeLogState(manifest.list(2), context),
     size: manifest.number(3),
+    callsSize: manifest.length > 5 ? manifest.number(5) : 0,
     partHashes: stringsOf(manifest.list(4)),
     signatures: new Map(signatures.map((row) => [toHex(row.bytes(0)), row.bytes(1)])),
   }

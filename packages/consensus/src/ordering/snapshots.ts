@@ -1,12 +1,13 @@
 import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
-import { StoreDamagedError } from '../errors.ts'
+import { InvalidOrdererError, StoreDamagedError } from '../errors.ts'
 import type { Application } from './application.ts'
+import type { Origin } from './backup.ts'
 import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import { Checkpoints } from './checkpoints.ts'
 import type { Background, Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
 import type { Request } from './heartbeat.ts'
-import type { OrdererSnapshots, ReplicaStatus } from './init.ts'
+import type { OrdererSnapshots } from './init.ts'
 import type { Links } from './links.ts'
 import { CHANGE_PREFIX, type MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
@@ -19,6 +20,7 @@ import {
   encodeCertificate,
   verifyCertificate,
 } from './snapshot.ts'
+import type { MemberStatus } from './status.ts'
 
 export const DAMAGED_SNAPSHOT =
   'The stored snapshot is damaged. This member keeps its votes and its log, and delivers values again when it has fetched a snapshot from the others'
@@ -82,11 +84,12 @@ export class Snapshots {
     return this.downloading > this.#init.log.head && this.#download?.isStalled === false
   }
 
-  status(): Pick<ReplicaStatus, 'snapshotPosition' | 'download'> {
+  status(): Pick<MemberStatus, 'snapshotPosition' | 'snapshotFormat' | 'download'> {
     const download = this.#download
     const totalParts = download?.certificate.partHashes.length ?? 0
     return {
       snapshotPosition: this.#store.newest?.state.position ?? 0,
+      snapshotFormat: this.#store.newest?.state.snapshotFormat ?? 0,
       download: download && { parts: totalParts - download.missingParts, totalParts },
     }
   }
@@ -113,11 +116,35 @@ export class Snapshots {
     })
   }
 
+  /** Begins the log with a backup, unless a snapshot has replaced that. Call it after {@link open}. */
+  async beginWith(origin: Origin): Promise<void> {
+    const { log, application, delivery } = this.#init
+    if (this.#store.newest !== undefined) return
+    if (log.record(1) !== undefined)
+      throw new InvalidOrdererError(
+        'its log has begun without a backup; give all members a new name and an empty store',
+      )
+    if (log.head > 0) return
+    const { header, state } = origin
+    const run = async (): Promise<void> => {
+      const about = { position: state.position, format: state.snapshotFormat }
+      await application.load({ ...origin, data: origin.data.slice() }, about)
+      await this.#checkpoints.propose(origin, header, state)
+    }
+    this.#store.beginAfterBackup()
+    await log.skipTo(origin, async () => delivery.addSnapshot({ batch: 1, state, run }))
+  }
+
   /** Takes a snapshot if one is due. Call it when the application has all values of a batch. */
   async afterBatch({ header, before, after }: AppliedBatch): Promise<void> {
-    const { options, application } = this.#init
+    const { context, options, application } = this.#init
     if (options === undefined || !this.#checkpoints.isDue(before, after)) return
-    await this.#checkpoints.propose(await application.save(), header, after)
+    const format = after.snapshotFormat
+    if (format < application.formats[0]!) {
+      const problem = `This member takes no snapshots, because the group still uses their format ${format}`
+      return context.warnOnce(problem, 'start all voters with a newer one in snapshots.formats')
+    }
+    await this.#checkpoints.propose(await application.save(format), header, after)
   }
 
   onHeartbeat(): void {
@@ -222,13 +249,14 @@ export class Snapshots {
 
   #load(certificate: Certificate, data: Uint8Array): void {
     const { context, application, delivery } = this.#init
-    const { position } = certificate.state
+    const { state, callsSize } = certificate
+    const { position } = state
     const run = async (): Promise<void> => {
-      await application.load(data)
+      await application.load({ data, callsSize }, { position, format: state.snapshotFormat })
       this.#checkpoints.onLoaded(certificate)
       context.logger.info('Snapshot loaded', { position })
     }
-    delivery.addSnapshot({ batch: certificate.header.number, position, run })
+    delivery.addSnapshot({ batch: certificate.header.number, state, run })
   }
 
   /** One write runs at a time, so a slow store skips snapshots instead of collecting them in memory. */

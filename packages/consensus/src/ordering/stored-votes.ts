@@ -8,6 +8,7 @@ import { BATCH_PREFIX, type BatchLog } from './batch-log.ts'
 import { stringsOf } from './bundle.ts'
 import { type Background, type Context, otherLog } from './context.ts'
 import { decodeStored } from './damage.ts'
+import type { Progress } from './progress.ts'
 
 const FORMAT = 1
 const VOTERS_KEY = 'voters'
@@ -15,12 +16,14 @@ const VOTERS_KEY = 'voters'
 export interface StoredVotesInit {
   readonly context: Context
   readonly log: BatchLog
+  readonly progress: Progress
   readonly background: Background
 }
 
 /**
- * The votes of the engine, and a second record that shows their loss: `[format, log id, batch, [member, …]]` with a
- * checksum. It names this member once it has voted, and a batch that the log had at that time.
+ * The votes of the engine, and a second record that shows their loss: `[format, log id, batch, [member, …], [member, …]]`
+ * with a checksum. It names this member once it has voted, a batch that the log had at that time, and the members that
+ * know the newest log format.
  */
 export class StoredVotes implements VoteStore {
   /** Whether the engine waits for a write. */
@@ -30,6 +33,8 @@ export class StoredVotes implements VoteStore {
   #hasVoted = false
   #head = 0
   #isChanged = false
+  /** The upgraded members in the record, as text. */
+  #upgraded = ''
   #record: Uint8Array | undefined
 
   constructor(init: StoredVotesInit) {
@@ -45,6 +50,9 @@ export class StoredVotes implements VoteStore {
     if (!equalBytes(items.bytes(1), logId)) throw otherLog()
     this.#head = items.number(2)
     this.#hasVoted = stringsOf(items.list(3)).some((id) => toHex(id) === self)
+    const upgraded = items.length > 4 ? stringsOf(items.list(4)).map((id) => toHex(id)) : []
+    for (const id of upgraded) this.#init.progress.upgraded.add(id)
+    this.#upgraded = upgraded.join()
     return true
   }
 
@@ -60,6 +68,9 @@ export class StoredVotes implements VoteStore {
     if (Math.max(head ?? 0, this.#head) > log.head)
       throw new StoreDamagedError(`${BATCH_PREFIX}${log.head + 1}`, 'missing')
     if (record !== undefined) this.#noteVote()
+    // The founders of a new log run one release, unless their heartbeats say otherwise.
+    const isNewLog = record === undefined && log.head === 0 && log.state.members.has(context.self)
+    if (isNewLog) for (const { id } of keyring.founders) this.#init.progress.upgraded.add(id)
   }
 
   restore(): Uint8Array[] {
@@ -89,12 +100,17 @@ export class StoredVotes implements VoteStore {
 
   /** Writes the second record if it has changed. No vote waits for it. */
   flush(): void {
+    const { context, background, progress } = this.#init
+    const upgraded = [...progress.upgraded]
+    this.#isChanged ||= this.#hasVoted && upgraded.join() !== this.#upgraded
     if (!this.#isChanged || this.isWriting) return
-    const { context, background } = this.#init
     this.#isChanged = false
-    const voters = encodeList([encodeBytes(fromHex(context.self))])
+    this.#upgraded = upgraded.join()
+    const lists = [[context.self], upgraded].map((ids) =>
+      encodeList(ids.map((id) => encodeBytes(fromHex(id)))),
+    )
     const items = [encodeInteger(FORMAT), encodeBytes(context.logId), encodeInteger(this.#head)]
-    const record = sealRecord([...items, voters], quickCheck)
+    const record = sealRecord([...items, ...lists], quickCheck)
     background('persisting a vote', () =>
       this.#writes.run(() => context.store.put(VOTERS_KEY, record)),
     )

@@ -26,12 +26,12 @@ interface Sender {
 export class Transport {
   /** Set when this member, its log or another member needs bundles. It is never cleared. */
   usesBundles: boolean
-  readonly #init: OrdererInit<MemberName>
+  readonly #init: OrdererInit<MemberName, unknown>
   readonly #context: Context
   readonly #senders = new Map<NodeId, Sender>()
   #beat = 0
 
-  constructor(init: OrdererInit<MemberName>, context: Context) {
+  constructor(init: OrdererInit<MemberName, unknown>, context: Context) {
     this.#init = init
     this.#context = context
     this.usesBundles = init.snapshots !== undefined || init.protocol === 'raft'
@@ -51,6 +51,12 @@ export class Transport {
   nameOf(id: NodeId): MemberName | undefined {
     const member = id === this.#context.self ? undefined : this.#context.keyring.get(id)
     return typeof this.#init.self === 'number' ? member?.position : member?.key
+  }
+
+  /** The name of any known member, which the program may keep and change. */
+  copyOfName(id: NodeId): MemberName {
+    const { position, key } = this.#context.keyring.get(id)!
+    return typeof this.#init.self === 'number' ? position : Uint8Array.prototype.slice.call(key)
   }
 
   /**

@@ -8,12 +8,14 @@ import {
   BUNDLE_BYTES_MAX,
   type Bundles,
   costOf,
+  IDEMPOTENCY_KEY_BYTES_MAX,
   isBundle,
   KEY_BYTES_MAX,
   VALUE_BYTES_MAX,
 } from './bundle.ts'
 import type { Keyring } from './keyring.ts'
 import { hasBundles, type LogState } from './log-state.ts'
+import { STEP_HEAD_BYTES } from './member-votes.ts'
 import { PlainPool } from './plain-pool.ts'
 
 /** A member sends its next bundle when it has committed the last one, which this member may not have yet. */
@@ -171,14 +173,16 @@ export class ValuePool {
   #isValid(transaction: Transaction): boolean {
     if (this.#valid.has(transaction)) return true
     const { bundles, keyring, isValid } = this.#init
-    const { author, id, signature, values, votes } = bundles.read(transaction)
+    const { author, id, signature, values, votes, extension } = bundles.read(transaction)
     const cost = [...values, ...votes].reduce((sum, item) => sum + costOf(item), 0)
+    const headBytes = extension === undefined ? 1 : STEP_HEAD_BYTES
     const isWithinLimits =
       cost > 0 &&
       cost <= BUNDLE_BYTES_MAX &&
       transaction.raw.length <= cost + ENVELOPE_BYTES_MAX &&
       values.every(({ length }) => length <= VALUE_BYTES_MAX) &&
-      votes.every(({ length }) => length > 1 && length <= 1 + KEY_BYTES_MAX)
+      votes.every(({ length }) => length > 1 && length <= headBytes + KEY_BYTES_MAX) &&
+      (extension?.keys ?? []).every(({ length }) => length <= IDEMPOTENCY_KEY_BYTES_MAX)
     if (!isWithinLimits || !keyring.verify(signature, fromHex(id), author)) return false
     if (!values.every((value) => isValid(value))) return false
     this.#valid.add(transaction)

@@ -6,7 +6,13 @@ import { common, enterTerm, type RaftDraft, update } from './draft.ts'
 import { beginLeading, isMajority } from './leading.ts'
 import { VoteFlag, type VoteRequest, type VoteResponse } from './messages.ts'
 import type { RaftState } from './state.ts'
-import { electionDeadlineMs, HEARTBEAT_MS, LOYALTY_MS, majorityTimeoutMs } from './timing.ts'
+import {
+  electionDeadlineMs,
+  HEARTBEAT_MS,
+  LOYALTY_MS,
+  majorityTimeoutMs,
+  vacancyDelayMs,
+} from './timing.ts'
 
 /**
  * A higher term makes this node a follower and ends its obligations of lower terms. It does not delay the own trial:
@@ -45,6 +51,16 @@ export function tryOut(draft: RaftDraft): void {
   })
   if (isMajority(draft.state, draft.state.supporters)) return stand(draft)
   draft.effects.push({ type: 'broadcast', message: requestOf(draft.state, true) })
+}
+
+/** Nobody waits for a leader that is known to be gone. The followers try one after the other, so that no votes are split. */
+export function onVacancy(draft: RaftDraft, gone: number | undefined): void {
+  const { role, leader, committee, deadlineMs } = draft.state
+  if (role !== 'follower' || leader !== gone) return
+  const { length } = committee.sealers
+  const turn = (committee.self - (gone ?? -1) - 1 + length) % length
+  const atMs = Math.min(deadlineMs, draft.nowMs + vacancyDelayMs(turn))
+  update(draft, { leader: undefined, leaderAtMs: -Infinity, deadlineMs: atMs })
 }
 
 /** Enters the next term and votes for itself. */

@@ -1,7 +1,6 @@
 import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common'
 import type { Block, NodeId } from '@bcos-ts/protocol'
 import {
-  type ConsensusEngine,
   type ConsensusStatus,
   P2pModule,
   protocolIdOf,
@@ -10,11 +9,12 @@ import {
   type SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
 import { Attendance } from '../attendance.ts'
-import { isSealer, NOT_A_SEALER } from '../committee.ts'
+import { isSameCommittee, isSealer, NOT_A_SEALER } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
 import { type CompleteHost, completeHost } from '../driver/host.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
 import { shortHash } from '../driver/report.ts'
+import type { BuiltInEngine, Standing } from '../driver/standing.ts'
 import { SyncView } from '../driver/sync-view.ts'
 import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
@@ -31,7 +31,7 @@ import type { RaftMessage } from './messages.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
-import { raftStatusOf } from './status.ts'
+import { raftStatusOf, standingOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
 import { HEARTBEAT_MS, raftDeadlineMs } from './timing.ts'
 
@@ -54,7 +54,7 @@ export interface RaftDriverInit {
 }
 
 /** Passes events to {@link raftStep} and executes the effects that it returns, one event at a time. */
-export class RaftDriver implements ConsensusEngine {
+export class RaftDriver implements BuiltInEngine {
   readonly type = 'raft'
   readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'network' | 'sync'>
   readonly #sealer: RaftSealer
@@ -75,6 +75,8 @@ export class RaftDriver implements ConsensusEngine {
   #subscriptions: readonly (() => void)[] = []
   #isHeadDue = false
   #isTickDue = false
+  /** A sealer that has said that it stops. */
+  #gone: NodeId | undefined
   #sealAtMs = Infinity
   /** Time of the next check for messages that are still arriving. */
   #checkAtMs = 0
@@ -127,6 +129,10 @@ export class RaftDriver implements ConsensusEngine {
     this.#subscriptions = [
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
+      host.onStopped?.((id) => {
+        this.#gone = id
+        this.#loop.wake()
+      }) ?? (() => {}),
     ]
     this.#checkAtMs = this.#clock.nowMs() + HEARTBEAT_MS
     this.#isTickDue = true
@@ -142,6 +148,10 @@ export class RaftDriver implements ConsensusEngine {
     const status = raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance)
     const abstention = this.#abstention
     return abstention === undefined ? status : { ...status, votesAfterBlock: abstention.lastBlock }
+  }
+
+  standing(): Standing | undefined {
+    return this.#state && standingOf(this.#state)
   }
 
   checkSyncedBlock(
@@ -209,7 +219,11 @@ export class RaftDriver implements ConsensusEngine {
       return this.#onTick()
     }
     const incoming = this.#inbox.shift()
-    return incoming === undefined ? undefined : this.#onMessage(state, incoming)
+    if (incoming !== undefined) return this.#onMessage(state, incoming)
+    // The last heartbeats of a leader must not renew the trust in it after it has stopped.
+    const leader = state.committee.sealers.indexOf(this.#gone ?? '')
+    this.#gone = undefined
+    return leader < 0 ? undefined : this.#submit({ type: 'vacancy', leader, ...this.#moment() })
   }
 
   async #onHead(state: RaftState): Promise<void> {
@@ -227,6 +241,8 @@ export class RaftDriver implements ConsensusEngine {
     this.#sealer.onNewHeight()
     if (this.#abstention !== undefined) return void this.#startFrom(state)
     await this.#submit({ type: 'head', head, committee, ...this.#moment() })
+    if (this.#host.onStopped !== undefined && !isSameCommittee(committee, state.committee))
+      await this.#submit({ type: 'vacancy', leader: undefined, ...this.#moment() })
   }
 
   async #onTick(): Promise<void> {
@@ -360,6 +376,7 @@ export class RaftDriver implements ConsensusEngine {
   #reportRole(before: RaftState, { role, term, leader, committee }: RaftState): void {
     if (before.role === role && before.leader === leader) return
     this.#logger.info('Role', { role, term, leader: leader ?? 'none', nodeIdx: committee.self })
+    if (leader !== undefined) this.#host.onLeader?.()
   }
 
   async #carryOut(effect: RaftEffect, state: RaftState): Promise<RaftEvent | undefined> {

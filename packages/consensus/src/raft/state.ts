@@ -117,6 +117,8 @@ export type RaftEvent =
   | (Chance & { readonly type: 'resumed'; readonly afterMs: number })
   /** This node can seal no block for now. The event is repeated while that lasts. */
   | (Chance & { readonly type: 'overloaded' })
+  /** This leader has stopped. Without a leader, the event says that the sealers have changed. */
+  | (Chance & { readonly type: 'vacancy'; readonly leader: number | undefined })
   /** This node has sealed a block. */
   | (Chance & {
       readonly type: 'sealed'

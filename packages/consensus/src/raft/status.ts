@@ -1,6 +1,7 @@
 import type { ConsensusStatus } from '@bcos-ts/protocol/ports'
 import type { Attendance } from '../attendance.ts'
 import { NOT_A_SEALER } from '../committee.ts'
+import type { Standing } from '../driver/standing.ts'
 import type { RaftState } from './state.ts'
 
 /** The answer of `getConsensusStatus`. An engine that does not run knows no leader. */
@@ -25,4 +26,11 @@ export function raftStatusOf(
     views: [],
     silentSeconds: attendance.silenceOf(expected),
   }
+}
+
+/** The messages of a leader tell a node whether it has lost votes, so a node without a leader promises nothing. */
+export function standingOf({ committee, leader, term, head, entry }: RaftState): Standing {
+  if (leader === undefined) return { leader, view: term, promised: undefined }
+  const promised = head.number + (entry === undefined ? 0 : 1)
+  return { leader: committee.sealers[leader], view: term, promised }
 }

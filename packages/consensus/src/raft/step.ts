@@ -11,6 +11,7 @@ import { common, persist, type RaftDraft, update } from './draft.ts'
 import {
   adoptTerm,
   follow,
+  onVacancy,
   onVoteRequest,
   onVoteResponse,
   requestVotes,
@@ -92,6 +93,8 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
       return onResumed(draft, event.afterMs)
     case 'overloaded':
       return follow(draft, draft.state.role === 'follower' ? draft.state.leader : undefined)
+    case 'vacancy':
+      return onVacancy(draft, event.leader)
     case 'sealed':
       return onSealed(draft, event.term, event.proposal)
     case 'mismatched':

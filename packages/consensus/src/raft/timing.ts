@@ -35,6 +35,11 @@ export function electionDeadlineMs(state: Failures, { nowMs, chance }: Chance): 
   return nowMs + timeoutMs * Math.min(stretchOf(state), ELECTION_STRETCH_MAX)
 }
 
+/** When the follower with this turn tries to replace a leader that is gone. The first waits until the others know that too. */
+export function vacancyDelayMs(turn: number): number {
+  return 30 + 200 * turn
+}
+
 /** A leader or candidate without answers of a majority for this time gives up. */
 export function majorityTimeoutMs(state: Failures): number {
   return MAJORITY_MS * stretchOf(state)

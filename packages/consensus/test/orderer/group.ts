@@ -124,13 +124,18 @@ export class Group {
     }
   }
 
-  vote(voter: number, change: 'addMember' | 'removeMember', member: number): Promise<unknown> {
+  vote(voter: number, change: 'addMember' | 'addLearner' | 'removeMember', member: number): Promise<unknown> {
     return this.outcome(this.machine(voter).orderer[change](keyOf(member)))
   }
 
   membersAt(machine: number): number[] {
     const { members } = this.machine(machine).orderer.status()
     return members.map(({ publicKey }) => memberOf(publicKey))
+  }
+
+  rolesAt(machine: number): Record<number, string> {
+    const { members } = this.machine(machine).orderer.status()
+    return Object.fromEntries(members.map(({ publicKey, role }) => [memberOf(publicKey), role]))
   }
 
   /** The number of values in the state of each running machine. */

@@ -81,17 +81,21 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
       change: (_, machine) => (machine === 2 ? { name: 'other' } : {}),
     })
     alone.cluster.start(2)
-    expect(await alone.vote(0, 'addMember', 1)).toMatchObject(refusal)
-    expect(await alone.vote(0, 'addMember', 2)).toMatchObject(refusal)
+    // A key that does not run, or runs another log, stays without a vote.
+    expect(await alone.vote(0, 'addMember', 1)).toEqual(DONE)
+    expect(await alone.vote(0, 'addMember', 2)).toEqual(DONE)
     await alone.order(0, 1)
-    const forced = alone.machine(0).orderer.addMember(keyOf(1), { force: true })
-    expect(await alone.outcome(forced)).toEqual(DONE)
+    expect(alone.rolesAt(0)).toEqual({ 0: 'voter', 1: 'joining', 2: 'joining' })
     alone.cluster.start(1)
-    await alone.order(0, 1)
+    await alone.order(1, 1)
+    expect(alone.rolesAt(0)).toEqual({ 0: 'voter', 1: 'voter', 2: 'joining' })
 
     const three = new Group({ protocol, founders: 3 })
     three.cluster.crash(2)
     expect(await three.vote(0, 'removeMember', 1)).toMatchObject(refusal)
+    if (protocol === 'pbft') return
+    const forced = three.machine(0).orderer.removeMember(keyOf(1), { force: true })
+    expect([await three.outcome(forced), three.membersAt(0)]).toEqual([DONE, [0, 2]])
   })
 
   it('tell a removed member of its removal and of nothing later, until it is added again', async () => {
@@ -136,7 +140,8 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
 
 describe('the members with pbft', () => {
   it('change only by the votes of a quorum, however often one member votes', async () => {
-    const group = new Group()
+    const group = new Group({ size: 5 })
+    group.cluster.start(4)
     for (let i = 0; i < 3; i++) expect(await group.vote(0, 'addMember', 4)).toEqual(missing(2))
     expect(await group.vote(0, 'removeMember', 1)).toEqual(missing(2))
     expect(await group.vote(1, 'addMember', 4)).toEqual(missing(1))
@@ -220,6 +225,7 @@ describe('the members with pbft', () => {
       ...init,
       timers,
       self: 0,
+      deliver: () => {},
       send: (to: number, message) =>
         timers.after(1, () => to === 1 && joiner.receive(message, keyOf(0))),
     })

@@ -1,0 +1,80 @@
+import { utf8 } from '@bcos-ts/common'
+import { copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import {
+  KeyReusedError,
+  OutcomeUnknownError,
+  ResultLostError,
+  ValueRefusedError,
+} from '../errors.ts'
+import { type AwaitedValues, NO_RESULT, TOO_MANY_KEYS } from './awaited-values.ts'
+import { IDEMPOTENCY_KEY_BYTES_MAX } from './bundle.ts'
+import type { CallOptions } from './init.ts'
+import type { KeptCall, KeptCalls } from './kept-calls.ts'
+import type { Propose } from './outbox.ts'
+import type { QuorumGuard } from './quorum-guard.ts'
+import { decodeResult } from './results.ts'
+
+export interface CallsInit {
+  readonly kept: KeptCalls
+  readonly guard: QuorumGuard
+  readonly awaited: AwaitedValues
+  readonly propose: Propose
+}
+
+/** Orders a value, and resolves with what `deliver` has returned for it, or for the first value with its key. */
+export async function call(
+  { kept, guard, awaited, propose }: CallsInit,
+  bytes: Uint8Array,
+  options: CallOptions,
+): Promise<unknown> {
+  const key = keyOf(options)
+  if (key !== undefined && guard.outdatedRelease() !== undefined)
+    await guard.awaitConsent(() => guard.outdatedRelease())
+  const earlier = key && kept.find(key, bytes)
+  if (earlier !== undefined) return resultOf(earlier)
+  return awaited.wait(
+    options,
+    (settle) => {
+      const refusal = propose({ bytes, isVote: false, isExtended: key !== undefined, key, settle })
+      if (refusal !== undefined) throw new ValueRefusedError(refusal)
+    },
+    (_, result) => {
+      if (result === TOO_MANY_KEYS)
+        throw new ValueRefusedError(
+          'the kept idempotency keys of this member fill 256 MiB; wait, or shorten timeouts.keyMs',
+        )
+      if (result !== NO_RESULT) return result
+      const first = key && kept.find(key, bytes)
+      if (first !== undefined) return resultOf(first)
+      if (key === undefined) throw new ResultLostError('it came within a snapshot')
+      // The value may also have been refused for lack of room, so only another call can tell.
+      throw new OutcomeUnknownError(
+        'timeout',
+        undefined,
+        'A snapshot has passed this call, and lacks its key',
+      )
+    },
+  )
+}
+
+function resultOf({ hasSameValue, result }: KeptCall): unknown {
+  if (!hasSameValue) throw new KeyReusedError()
+  if (result.length === 0)
+    throw new ResultLostError('it is longer than 64 KiB, or is no plain data')
+  return decodeResult(result)
+}
+
+function keyOf(options: CallOptions): Uint8Array | undefined {
+  // A misspelt option would leave a retry unprotected.
+  const other = Object.keys(options).find((name) => !['key', 'timeoutMs', 'signal'].includes(name))
+  if (other !== undefined)
+    throw new InvalidArgumentError(
+      other,
+      'is no option of call, which has key, timeoutMs and signal',
+    )
+  const { key } = options
+  if (key === undefined) return undefined
+  const bytes = typeof key === 'string' ? utf8(key) : copyOfArgument(key, 'key')
+  if (bytes.length > 0 && bytes.length <= IDEMPOTENCY_KEY_BYTES_MAX) return bytes
+  throw new InvalidArgumentError('key', `must have 1 to ${IDEMPOTENCY_KEY_BYTES_MAX} bytes`)
+}

@@ -1,0 +1,64 @@
+import type { NodeId } from '@bcos-ts/protocol'
+import type { Context } from './context.ts'
+import { type Heartbeat, SILENT_BEATS_MAX } from './heartbeat.ts'
+import type { Links } from './links.ts'
+import { LOG_FORMAT, type LogState } from './log-state.ts'
+
+/** What the heartbeats of the other members tell: how far each has come, and whether its release knows the newest log format. */
+export class Progress {
+  /** Those that were last heard with the newest log format. A store keeps them, because a member may be down for long. */
+  readonly upgraded: Set<NodeId> = new Set()
+  readonly #context: Context
+  readonly #links: Links
+  readonly #state: () => LogState
+  readonly #heartbeats = new Map<NodeId, Heartbeat>()
+  /** The number of values in this log at the last heartbeats, oldest first. */
+  readonly #positions: number[] = []
+
+  constructor(context: Context, links: Links, state: () => LogState) {
+    this.#context = context
+    this.#links = links
+    this.#state = state
+  }
+
+  note(id: NodeId, heartbeat: Heartbeat): void {
+    this.#heartbeats.set(id, heartbeat)
+    this.upgraded[heartbeat.logFormat >= LOG_FORMAT ? 'add' : 'delete'](id)
+  }
+
+  onHeartbeat(): void {
+    if (this.#positions.push(this.#state().position) > SILENT_BEATS_MAX) this.#positions.shift()
+  }
+
+  /** The voters that could not read an extended bundle, as far as this member knows. */
+  outdated(): NodeId[] {
+    const { format, members } = this.#state()
+    if (format >= LOG_FORMAT) return []
+    return [...members.keys()].filter((id) => id !== this.#context.self && !this.upgraded.has(id))
+  }
+
+  headOf(id: NodeId): number {
+    return this.#heartbeats.get(id)?.head ?? 0
+  }
+
+  /** The number of values in the state of a connected member. Earlier releases do not tell it. */
+  positionOf(id: NodeId): number | undefined {
+    return this.#links.isConnected(id) ? this.#heartbeats.get(id)?.position : undefined
+  }
+
+  /** Whether a member runs, and its state has the values that this log had two seconds ago. `batch` is one that it needs. */
+  hasCaughtUp(id: NodeId, batch: number): boolean {
+    if (id === this.#context.self) return true
+    const due = this.#positions[0] ?? this.#state().position
+    const { next = 0, head = 0 } = this.#heartbeats.get(id) ?? {}
+    return next !== 0 && head >= batch && (this.positionOf(id) ?? -1) >= due
+  }
+
+  /** The number of values that the group has ordered, by the word of more voters than may cheat. */
+  groupPosition(): number {
+    const { members, position } = this.#state()
+    const claims = [...members.keys()].map((id) => this.positionOf(id) ?? 0)
+    const credible = claims.toSorted((a, b) => b - a)[this.#context.protocol.cheaters(members.size)]
+    return Math.max(position, credible ?? 0)
+  }
+}

@@ -1,0 +1,34 @@
+import { type Clock, SteadyClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
+import type { OrdererInit } from './init.ts'
+
+const SILENCE_MS = SILENT_BEATS_MAX * HEARTBEAT_MS
+
+/** The times that a program has chosen, and its own clock and timers. */
+export interface Timeouts {
+  readonly callMs: number
+  readonly keyMs: number
+  /** How many times longer than by default each timeout of the protocol is. */
+  readonly stretch: number
+  readonly clock: Clock
+  readonly timers: Timers
+}
+
+/** The protocol gets a slower or faster clock, so its timeouts keep the proportions with which it is tested. */
+export function timeOf(init: Pick<OrdererInit, 'clock' | 'timers' | 'timeouts'>): {
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly timeouts: Timeouts
+} {
+  const { callMs = 30_000, keyMs = 3_600_000, silenceMs = SILENCE_MS } = init.timeouts ?? {}
+  const clock = new SteadyClock(init.clock ?? systemClock)
+  const timers = init.timers ?? systemTimers
+  const stretch = silenceMs / SILENCE_MS
+  const timeouts = { callMs, keyMs, stretch, clock, timers }
+  if (stretch === 1) return { clock, timers, timeouts }
+  return {
+    clock: { nowMs: () => Math.floor(clock.nowMs() / stretch) },
+    timers: { after: (delayMs, run) => timers.after(delayMs * stretch, run) },
+    timeouts,
+  }
+}
