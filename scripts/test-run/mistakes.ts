@@ -1,6 +1,6 @@
 /**
- * Mistakes in storage, recovery and the service that the gate must find. `npm run test:mistakes` plants them one at a time.
- * The tests of consensus and the bank test plant their own.
+ * Mistakes in storage, recovery, the service and the orderer that the gate must find. `npm run test:mistakes` plants them one at a time.
+ * The tests of the engines and the bank test plant their own.
  * @module
  */
 
@@ -105,5 +105,40 @@ export const MISTAKES: readonly Mistake[] = [
     correct: 'await batch.write({ sync: true })\n    } catch',
     wrong: 'await batch.write({ sync: false })\n    } catch',
     foundBy: 'packages/cli/test/power-failure.test.ts',
+  },
+  {
+    name: 'orderer: a read with Raft ignores an accepted batch',
+    file: 'packages/consensus/src/raft/status.ts',
+    correct: 'head.number + (entry === undefined ? 0 : 1)',
+    wrong: 'head.number + (entry === undefined ? 0 : 0)',
+    foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
+  },
+  {
+    name: 'orderer: a read with PBFT ignores a locked batch',
+    file: 'packages/consensus/src/driver/pbft-driver.ts',
+    correct: 'head.number + (lock === undefined ? 0 : 1)',
+    wrong: 'head.number + (lock === undefined ? 0 : 0)',
+    foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
+  },
+  {
+    name: 'orderer: a read believes a cheater',
+    file: 'packages/consensus/src/ordering/reads.ts',
+    correct: '.quorum(members.size)',
+    wrong: '.quorum(members.size) - this.#init.context.protocol.cheaters(members.size)',
+    foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
+  },
+  {
+    name: 'orderer: a snapshot forgets the idempotency keys',
+    file: 'packages/consensus/src/ordering/application.ts',
+    correct: 'this.#init.kept.load(data.subarray(end))',
+    wrong: 'this.#init.kept.load(data.subarray(0, 0))',
+    foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
+  },
+  {
+    name: 'orderer: a learner gets its vote before it has caught up',
+    file: 'packages/consensus/src/ordering/quorum-guard.ts',
+    correct: 'if (!progress.hasCaughtUp(id, history.latestBatch)) return false',
+    wrong: '',
+    foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
   },
 ]

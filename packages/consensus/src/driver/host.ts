@@ -83,6 +83,12 @@ export interface PbftHost {
    */
   readonly syncedBlocks?: SyncedBlocks | undefined
   /**
+   * Reports each sealer that has said that it stops, just before its connection ends, and returns a function that ends the
+   * reports. Such a leader is replaced at once, and Raft also elects at once after a change of the sealers.
+   * @default both wait for a timeout
+   */
+  readonly onStopped?: (listener: (id: NodeId) => void) => () => void
+  /**
    * The engine has stopped permanently: the disk or the ledger failed, or an invariant is broken. Called at most once.
    * Stop the node too: a node that continues could contradict its votes.
    */

@@ -84,6 +84,8 @@ export class PbftDriver implements BuiltInEngine {
   #isHeadDue = false
   #isTickDue = false
   #arePeersDue = false
+  /** The sealers that have said that they stop, since the last event about the peers. */
+  readonly #stopped = new Set<NodeId>()
   #haveArrived = false
 
   constructor(init: PbftDriverInit) {
@@ -166,6 +168,7 @@ export class PbftDriver implements BuiltInEngine {
         this.#arePeersDue = true
         this.#loop.wake()
       }),
+      host.onStopped?.((id) => void this.#stopped.add(id)) ?? (() => {}),
       pool.onAdded((transaction) => {
         if (transactions.onAdded(transaction)) {
           this.#haveArrived = true
@@ -303,7 +306,8 @@ export class PbftDriver implements BuiltInEngine {
     const { network } = this.#host
     const isThere = (index: number): boolean => network.isConnected(sealers[index] ?? '')
     const connected = working.filter(isThere)
-    await this.#submit(running, { type: 'peers', connected, nowMs: this.#clock.nowMs() })
+    const stopped = working.filter((index) => this.#stopped.delete(sealers[index] ?? ''))
+    await this.#submit(running, { type: 'peers', connected, stopped, nowMs: this.#clock.nowMs() })
   }
 
   async #onTick(running: Running): Promise<void> {

@@ -197,8 +197,8 @@ export class Links {
   }
 
   #onGoodbye(nodeId: NodeId): void {
-    this.#disconnect(nodeId)
     this.#goodbyes.emit(nodeId)
+    this.#disconnect(nodeId)
   }
 
   #disconnect(nodeId: NodeId): void {

@@ -12,6 +12,8 @@ import { votesForRound } from './votes.ts'
 /** Sends everything to a sealer that connects. When a quorum is connected again, timeouts start anew. */
 export function onPeers(draft: Draft, event: PeersEvent): void {
   const { state, nowMs } = draft
+  for (const index of event.stopped ?? [])
+    update(draft, { heardAtMs: new Map(draft.state.heardAtMs).set(index, -Infinity) })
   const links = linksAfter(state, event)
   if (links === undefined) return
   const isComplete = !isQuorumReachable(state) && isQuorumReachable({ ...state, links })

@@ -195,6 +195,8 @@ export interface HeadEvent extends Timed {
 export interface PeersEvent extends Timed {
   readonly type: 'peers'
   readonly connected: readonly number[]
+  /** Sealers that have said that they stop. Nobody waits for them as leaders. */
+  readonly stopped?: readonly number[]
 }
 
 interface TimerEvent extends Timed {

@@ -26,7 +26,7 @@ export const TELL_EVERY_MS = 1000
 const REPEAT_MS = 1000
 /** Precision of the time of a sealer's last message. */
 export const HEARD_EVERY_MS = 500
-/** Time limit for a leader without a connection to this node to propose. */
+/** Time in which a leader that was never heard, and has no connection to this node, can show that it runs. */
 const ABSENT_TIMEOUT_MS = 500
 /** Time limit for a view whose proposal this node has refused. */
 const REFUSED_TIMEOUT_MS = 500
@@ -51,16 +51,19 @@ export function isTimeUsedUp(state: PbftState, nowMs: number): boolean {
 }
 
 /**
- * When an absent leader has used up its time. Applies only while a quorum is connected: without one no view can be
+ * When a leader counts as absent. One that has been silent for long loses each turn at once. Applies only while a quorum is connected: without one no view can be
  * entered, and asking for higher ones is useless.
  */
 function absentDeadlineMs(state: PbftState): number {
   const { committee, round, links, heardAtMs } = state
   const leader = leaderOf(committee, state.view, state.head.number)
   if (round !== undefined || state.isLeaderFailed || leader === committee.self) return Infinity
-  if (links.get(leader)?.isUp !== false || !isQuorumReachable(state)) return Infinity
-  const silentMs = (heardAtMs.get(leader) ?? -Infinity) + SILENT_AFTER_MS
-  return Math.max(state.lastConsensusMs + ABSENT_TIMEOUT_MS, silentMs)
+  const link = links.get(leader)
+  if (link?.isUp !== false || !isQuorumReachable(state)) return Infinity
+  const heardMs = heardAtMs.get(leader)
+  const absentMs =
+    heardMs === undefined ? link.sinceMs + ABSENT_TIMEOUT_MS : heardMs + SILENT_AFTER_MS
+  return Math.max(state.lastConsensusMs, absentMs)
 }
 
 /** Whether this node and its connected sealers form a quorum. */

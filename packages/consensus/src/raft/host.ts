@@ -1,5 +1,4 @@
 import type { RandomSource } from '@bcos-ts/common'
-import type { NodeId } from '@bcos-ts/protocol'
 import type { PbftHost } from '../driver/host.ts'
 
 /** What Raft needs from the node. Messages are not signed. */
@@ -12,11 +11,6 @@ export interface RaftHost extends Omit<PbftHost, 'keys'> {
    * Default false: the node first waits for the blocks of the others.
    */
   readonly abandonsLostVotes?: boolean
-  /**
-   * Reports sealers that have said that they stop, and returns a function that ends the reports. With it, an election
-   * begins at once when the leader stops or the sealers change. Default: it begins after a timeout.
-   */
-  readonly onStopped?: (listener: (id: NodeId) => void) => () => void
   /** This node has learnt of a new leader, which may be itself. */
   readonly onLeader?: () => void
 }

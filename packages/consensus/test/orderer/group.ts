@@ -124,7 +124,11 @@ export class Group {
     }
   }
 
-  vote(voter: number, change: 'addMember' | 'addLearner' | 'removeMember', member: number): Promise<unknown> {
+  vote(
+    voter: number,
+    change: 'addMember' | 'addLearner' | 'removeMember',
+    member: number,
+  ): Promise<unknown> {
     return this.outcome(this.machine(voter).orderer[change](keyOf(member)))
   }
 

@@ -1,0 +1,147 @@
+import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { describe, expect, it } from 'vitest'
+import { KeptCalls } from '../../src/ordering/kept-calls.ts'
+import { Keyring } from '../../src/ordering/keyring.ts'
+import { type Init, keyOf, memberOf } from './group.ts'
+import { Ledgers } from './ledger.ts'
+
+const code = (name: string) => ({ code: `CONSENSUS_${name}` })
+
+describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
+  it('has the result of deliver, which learns the author', async () => {
+    const authors: number[] = []
+    const change = ({ deliver }: Init, machine: number): Partial<Init> => ({
+      deliver(value, position, author) {
+        if (machine === 0) authors.push(memberOf(author!))
+        return deliver(value, position)
+      },
+    })
+    const ledgers = new Ledgers({ protocol, change })
+    expect([await ledgers.call(2, 'a'), await ledgers.call(1, 'a')]).toEqual([1, 2])
+    await ledgers.read(0)
+    expect(authors).toEqual([2, 1])
+  })
+
+  it('takes effect once, also at all members at once, and after a restart of all', async () => {
+    const ledgers = new Ledgers({ protocol })
+    const { group } = ledgers
+    const all = [0, 1, 2, 3]
+    const calls = all.map((machine) => ledgers.at(machine).call(utf8('pay'), { key: 'k' }))
+    expect(await group.outcome(Promise.all(calls))).toEqual([1, 1, 1, 1])
+    for (let i = 0; i < 8; i++) await ledgers.call(0, `other ${i}`)
+    await group.pass(2000)
+    expect(group.keysOn(1, 'batch/')).not.toContain('batch/1')
+    for (const machine of all) group.cluster.crash(machine)
+    for (const machine of all) group.cluster.start(machine)
+    expect(await ledgers.call(1, 'pay', 'k')).toBe(1)
+    expect(await ledgers.call(1, 'pay twice', 'k')).toMatchObject(code('KEY_REUSED'))
+    expect(await ledgers.read(2)).toHaveLength(9)
+  })
+
+  it('keeps its key for keyMs by the clock of its author, whatever the other clocks say', async () => {
+    const change = ({ clock }: Init, machine: number): Partial<Init> => ({
+      timeouts: { keyMs: 10_000 },
+      ...(machine === 1 && { clock: { nowMs: () => clock!.nowMs() + 1e10 } }),
+    })
+    const ledgers = new Ledgers({ protocol, change })
+    await ledgers.call(0, 'pay', 'k')
+    await ledgers.group.pass(7000)
+    for (const machine of [0, 1]) await ledgers.call(machine, 'other', `of ${machine}`)
+    expect(await ledgers.call(1, 'pay', 'k')).toBe(1)
+    await ledgers.group.pass(4000)
+    await ledgers.call(0, 'later', 'later')
+    expect(await ledgers.call(0, 'pay', 'k')).toBe(5)
+  })
+
+  it('of a member that gets it within a snapshot has its result only with a key', async () => {
+    let isDeaf = false
+    const change = ({ send }: Init): Partial<Init> => ({
+      send: (to, message) => (isDeaf && memberOf(to) === 3 ? undefined : send(to, message)),
+    })
+    const ledgers = new Ledgers({ protocol, change, seed: 2 })
+    await ledgers.call(3, 'first')
+    isDeaf = true
+    const options = { timeoutMs: Infinity }
+    const orderer = ledgers.at(3)
+    const calls = [
+      orderer.call(utf8('a'), options),
+      orderer.call(utf8('b'), { ...options, key: 'b' }),
+    ]
+    const results = Promise.all(calls.map((call) => call.catch((error: unknown) => error)))
+    await ledgers.group.pass(5000)
+    for (let i = 0; i < 8; i++) await ledgers.call(0, `other ${i}`)
+    // The others drop the log only for a member that they do not hear.
+    ledgers.group.cluster.network.partition((from, to) => from === 3 || to === 3)
+    await ledgers.group.pass(5000)
+    ledgers.group.cluster.network.heal()
+    isDeaf = false
+    expect(await ledgers.group.outcome(results)).toMatchObject([code('RESULT_LOST'), 3])
+  })
+})
+
+describe('the result of a repeated call', () => {
+  const circle: unknown[] = []
+  circle.push(circle)
+  const KEPT = [
+    undefined,
+    null,
+    -1.5,
+    Number.NaN,
+    2n ** 80n,
+    '余额 \ud800',
+    [true, [Uint8Array.of(1)]],
+    JSON.parse('{ "__proto__": { "a": [] }, "b": {} }'),
+  ]
+  const LOST = [
+    new Map(),
+    new Date(0),
+    () => {},
+    'x'.repeat(70_000),
+    circle,
+    { a: new Error('no') },
+  ]
+
+  it.each([false, true])('equals the first, or is refused; async: %s', async (isAsync) => {
+    const all = [...KEPT, ...LOST]
+    const resultOf = (value: Uint8Array): unknown => all[Number(fromUtf8(value))]
+    const change = (): Partial<Init> => ({
+      deliver: (value) => (isAsync ? Promise.resolve(resultOf(value)) : resultOf(value)),
+    })
+    const ledgers = new Ledgers({ founders: 1, isPlain: true, change })
+    for (const [i, result] of all.entries()) {
+      expect(await ledgers.call(0, `${i}`, `${i}`)).toBe(result)
+      const lost = expect.objectContaining(code('RESULT_LOST'))
+      expect(await ledgers.call(0, `${i}`, `${i}`)).toEqual(i < KEPT.length ? result : lost)
+    }
+  })
+})
+
+it.each([{ key: '' }, { key: 'k'.repeat(257) }, { key: 7 }, { idempotencyKey: 'k' }])(
+  'a call with the options %j is refused',
+  async (options) => {
+    const ledgers = new Ledgers({ founders: 1 })
+    const call = ledgers.at(0).call(utf8('a'), options as never)
+    expect(await ledgers.group.outcome(call)).toMatchObject({ code: 'COMMON_INVALID_ARGUMENT' })
+  },
+)
+
+it('a member whose keys fill their room is refused until they expire, and the others are not', () => {
+  const hash = (): Uint8Array => new Uint8Array(32)
+  const kept = new KeptCalls(new Keyring({ hash, sign: hash, verify: () => true }, []), 1000)
+  const voters = [keyOf(0), keyOf(1)]
+  const admit = (member: number, key: string, clockMs: number): unknown => {
+    kept.advance(keyOf(member), { clockMs, keepMs: 100, snapshotFormat: 1, keys: [] }, voters)
+    const verdict = kept.admit(keyOf(member), { key: utf8(key), value: utf8(''), keepMs: 100 })
+    return typeof verdict === 'string' ? verdict : verdict('delivered')
+  }
+  const verdicts = Array.from({ length: 7 }, (_, i) => admit(0, `${i}`, 0))
+  expect([verdicts[0], verdicts[6]]).toEqual(['delivered', 'full'])
+  expect([admit(0, '0', 100), admit(1, '6', 0), admit(0, '7', 101)]).toEqual([
+    'repeated',
+    'delivered',
+    'delivered',
+  ])
+  // The keys of a former voter age by the clocks of the others.
+  voters.shift()
+  expect([admit(1, '7', 100), admit(1, '7', 101)]).toEqual(['repeated', 'delivered'])
+})
