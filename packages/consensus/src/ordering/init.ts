@@ -42,7 +42,7 @@ export interface OrdererTimeouts {
    * @default 2000
    */
   readonly silenceMs?: number
-  /** How long the group keeps the idempotency key of a call of this member, at least. @default 3_600_000 */
+  /** How long the group keeps the idempotency key of a call of this member, at least. The most is 31 days. @default 3_600_000 */
   readonly keyMs?: number
 }
 

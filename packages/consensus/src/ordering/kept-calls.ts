@@ -13,6 +13,8 @@ import { encodeResult } from './results.ts'
 const AUTHOR_BYTES_MAX: number = 256 << 20
 /** The memory that a call needs beside its key and its record. */
 const CALL_BYTES = 160
+/** No key is kept for longer, so those of a removed cheater expire too. */
+export const KEEP_MS_MAX: number = 31 * 24 * 3_600_000
 const TIME_BYTES = 6
 const TIME_MAX = 2 ** (8 * TIME_BYTES) - 1
 const HASH_BYTES = 16
@@ -87,7 +89,10 @@ export class KeptCalls {
     if (this.#recordOf(name) !== undefined) return 'repeated'
     const author = this.#authors.get(bytesToText(publicKey))!
     if (author.bytes >= this.#bytesMax) return 'full'
-    const expiry = textOfNumber(Math.min(author.elapsedMs + keepMs, TIME_MAX), TIME_BYTES)
+    const expiry = textOfNumber(
+      Math.min(author.elapsedMs + Math.min(keepMs, KEEP_MS_MAX), TIME_MAX),
+      TIME_BYTES,
+    )
     return (result) => {
       add(author, name, [expiry, this.#hashOf(value), bytesToText(encodeResult(result))].join(''))
       return result

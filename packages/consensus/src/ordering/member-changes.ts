@@ -83,6 +83,10 @@ export class MemberChanges {
   /** Call it when the log has advanced, and at each heartbeat of any member. */
   update(): void {
     for (const watcher of this.#watchers) watcher()
+    // The force must not apply to a later removal of the same key.
+    const { members } = this.#init.log.state
+    for (const id of this.#forced)
+      if (!members.has(id) && this.#unordered.size === 0) this.#forced.delete(id)
     const bytes = this.#hasOwnVoteUnderWay ? undefined : this.#nextVote()
     if (bytes === undefined) return
     const settle = (): void => void (this.#hasOwnVoteUnderWay = false)

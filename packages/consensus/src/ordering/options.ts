@@ -12,6 +12,7 @@ import type {
   OrdererStore,
   OrdererTimeouts,
 } from './init.ts'
+import { KEEP_MS_MAX } from './kept-calls.ts'
 
 type Init = OrdererInit<MemberName, unknown>
 
@@ -51,7 +52,7 @@ export function checkOptions(init: Init): void {
   for (const [name, least] of Object.entries(TIMEOUTS)) {
     const ms: unknown = Object(init.timeouts)[name] ?? least
     if (name !== 'callMs' || ms !== Infinity)
-      integerArgument(ms, `timeouts.${name}`, least, 2 ** 40)
+      integerArgument(ms, `timeouts.${name}`, least, name === 'keyMs' ? KEEP_MS_MAX : 2 ** 40)
   }
   checkSnapshots(init)
 }

@@ -189,6 +189,8 @@ class Member implements OrdererMember<MemberName, unknown> {
     this.#requireRun()
     // Only a bundle names the author of a value.
     if (options.key === undefined) this.#parts.transport.usesBundles = true
+    // Only the store tells which keys are used, and which releases the others run.
+    else if (!this.#isReady) await this.#started()
     return call(this.#parts, bytes, options)
   }
 
@@ -306,6 +308,7 @@ class Member implements OrdererMember<MemberName, unknown> {
     if (goal === 'none' && !isKnown)
       throw new ValueRefusedError('this key has never been a member, and has no vote')
     this.#requireRun()
+    if (!this.#isReady) await this.#started()
     return this.#parts.changes.vote({ key, goal }, options)
   }
 
@@ -314,9 +317,13 @@ class Member implements OrdererMember<MemberName, unknown> {
       throw new ValueRefusedError('this member does not run', this.#failure)
   }
 
-  /** A start may still be delivering the stored log. */
+  /** Waits for a start that is still delivering the stored log. Its failure is reported to its own caller. */
+  async #started(): Promise<void> {
+    await this.#run?.started.catch(() => {})
+  }
+
   async #whenReadable(): Promise<void> {
-    if (!this.#isReady) await this.#run?.started.catch(() => {})
+    if (!this.#isReady) await this.#started()
     if (!this.#isReady) throw new ReadFailedError('this member does not run', this.#failure)
   }
 
@@ -340,9 +347,9 @@ class Member implements OrdererMember<MemberName, unknown> {
   /** Why this member has no vote, and will get none. */
   #whyNoVote(): string | undefined {
     const { self } = this.#context
-    const { history, log } = this.#parts
+    const { history, log, catchUp } = this.#parts
     if (history.isRemoved(self)) return 'this member has been removed'
-    const isLearner = !log.state.members.has(self) && goalOf(log.state, self) === 'learner'
+    const isLearner = !catchUp.isVoter(self) && goalOf(log.state, self) === 'learner'
     return isLearner ? 'this member is a learner, and can only read' : undefined
   }
 

@@ -10,10 +10,22 @@ const RESULT_BYTES_MAX = 1 << 16
 /** Ends the walk through a result that contains itself. */
 const DEPTH_MAX = 32
 
-const Kind = { absent: 0, json: 1, number: 2, bigint: 3, bytes: 4, array: 5, object: 6 } as const
+const Kind = {
+  absent: 0,
+  json: 1,
+  number: 2,
+  bigint: 3,
+  bytes: 4,
+  array: 5,
+  object: 6,
+  buffer: 7,
+} as const
 
 const item = (kind: number, content: Uint8Array): Uint8Array =>
   encodeList([encodeInteger(kind), content])
+
+/** A Buffer of Node.js stays one, because its `toString` differs. */
+const isBuffer = (bytes: Uint8Array): boolean => Object(globalThis).Buffer?.isBuffer(bytes) === true
 
 /** Empty for a result that cannot be kept: it is too long, or is not made of plain data. */
 export function encodeResult(result: unknown): Uint8Array {
@@ -28,7 +40,7 @@ export function encodeResult(result: unknown): Uint8Array {
       return leaf(Kind.json, utf8(JSON.stringify(value)))
     if (typeof value === 'number') return leaf(Kind.number, utf8(String(value)))
     if (typeof value === 'bigint') return leaf(Kind.bigint, utf8(String(value)))
-    if (value instanceof Uint8Array) return leaf(Kind.bytes, value)
+    if (value instanceof Uint8Array) return leaf(isBuffer(value) ? Kind.buffer : Kind.bytes, value)
     const isPlain = [Object.prototype, Array.prototype, null].includes(Object.getPrototypeOf(value))
     if (!isPlain || depth === DEPTH_MAX || (room -= 4) < 0) throw new TypeError('no plain data')
     const isArray = Array.isArray(value)
@@ -52,6 +64,7 @@ function decode(pair: RlpList): unknown {
   if (kind === Kind.number) return Number(fromUtf8(pair.bytes(1)))
   if (kind === Kind.bigint) return BigInt(fromUtf8(pair.bytes(1)))
   if (kind === Kind.bytes) return new Uint8Array(pair.bytes(1))
+  if (kind === Kind.buffer) return Object(globalThis).Buffer.from(pair.bytes(1))
   const list = pair.list(1)
   const values = list.items.map((_, i) => decode(list.list(i)))
   if (kind === Kind.array) return values

@@ -90,6 +90,7 @@ describe('the result of a repeated call', () => {
     2n ** 80n,
     '余额 \ud800',
     [true, [Uint8Array.of(1)]],
+    Object(globalThis).Buffer.from('text'),
     JSON.parse('{ "__proto__": { "a": [] }, "b": {} }'),
   ]
   const LOST = [
@@ -111,7 +112,7 @@ describe('the result of a repeated call', () => {
     for (const [i, result] of all.entries()) {
       expect(await ledgers.call(0, `${i}`, `${i}`)).toBe(result)
       const lost = expect.objectContaining(code('RESULT_LOST'))
-      expect(await ledgers.call(0, `${i}`, `${i}`)).toEqual(i < KEPT.length ? result : lost)
+      expect(await ledgers.call(0, `${i}`, `${i}`)).toStrictEqual(i < KEPT.length ? result : lost)
     }
   })
 })

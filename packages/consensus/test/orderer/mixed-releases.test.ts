@@ -10,7 +10,8 @@ import {
   hasEarlierRelease,
 } from '../../../e2e/test/alliance/earlier-release.ts'
 import type { createOrderer } from '../../src/index.ts'
-import { Group } from './group.ts'
+import { Group, keyOf } from './group.ts'
+import { Ledgers } from './ledger.ts'
 
 const RELEASE = '5c35eb74'
 
@@ -56,6 +57,63 @@ describe.runIf(hasEarlierRelease)(
       await group.pass(5000)
       expect(group.counts()).toEqual([0, 1, 2, 3, 4].map(() => group.log.length))
       expect([group.violations, group.failures]).toEqual([[], []])
+    })
+
+    it.each(['pbft', 'raft'] as const)(
+      'with %s, read at once, and use keys after the last upgrade',
+      async (protocol) => {
+        const old = new Set([0, 1, 2, 3])
+        const ledgers = new Ledgers({
+          protocol,
+          size: 5,
+          create: (machine) => (old.has(machine) ? earlier : undefined),
+        })
+        const { group } = ledgers
+        const refusal = {
+          code: 'CONSENSUS_VALUE_REFUSED',
+          message: expect.stringContaining('member 3 may run an earlier release'),
+        }
+        for (let i = 0; i < 7; i++) await group.outcome(ledgers.at(3).order(Uint8Array.of(65)))
+        for (const machine of [0, 1, 2]) {
+          group.cluster.crash(machine)
+          old.delete(machine)
+          group.cluster.start(machine)
+          expect(await ledgers.call(machine, 'b')).toBe(8 + machine)
+          expect(await ledgers.read(0)).toHaveLength(8 + machine)
+          expect(await ledgers.call(machine, 'c', 'key')).toMatchObject(refusal)
+        }
+        // A member that is down may still be old, also for one that has not heard it since its own start.
+        for (const machine of [3, 0]) group.cluster.crash(machine)
+        group.cluster.start(0)
+        expect(await ledgers.call(0, 'c', 'key')).toMatchObject(refusal)
+        expect(await group.vote(0, 'addLearner', 4)).toMatchObject(refusal)
+        old.clear()
+        group.cluster.start(3)
+        expect([await ledgers.call(3, 'c', 'key'), await ledgers.call(0, 'c', 'key')]).toEqual([
+          11, 11,
+        ])
+        expect(group.failures).toEqual([])
+      },
+    )
+
+    it('let a Raft member leave older ones, and refuse two absent newcomers at once', async () => {
+      for (const leaver of [0, 1, 2]) {
+        const group = new Group({
+          protocol: 'raft',
+          create: (machine) => (machine === leaver ? undefined : earlier),
+        })
+        const { orderer } = group.machine(leaver)
+        await group.order(leaver, 1)
+        const adding = [4, 5, 6, 7].map((member) => orderer.addMember(keyOf(member)))
+        const results = await group.outcome(Promise.allSettled(adding))
+        expect(results).toContainEqual(expect.objectContaining({ status: 'rejected' }))
+        for (const member of [4, 5, 6]) await group.vote(leaver, 'removeMember', member)
+        group.cluster.crash(3)
+        await group.pass(3000)
+        const left = orderer.removeMember(keyOf(leaver)).finally(() => group.cluster.crash(leaver))
+        expect(await group.outcome(left)).toMatchObject({ isDone: true })
+        await group.order((leaver + 1) % 3, 1)
+      }
     })
   },
 )
