@@ -11,6 +11,8 @@ export interface RaftHost extends Omit<PbftHost, 'keys'> {
    * Default false: the node first waits for the blocks of the others.
    */
   readonly abandonsLostVotes?: boolean
+  /** This node has learnt of a new leader, which may be itself. */
+  readonly onLeader?: () => void
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */
