@@ -123,6 +123,8 @@ class Site {
 
   async search(): Promise<readonly string[]> {
     const copy = mkdtempSync(join(this.alliance.folder, 'copy-'))
+    // A damaged key that a repair has set aside must not stop the copy.
+    writeFileSync(join(this.folder, 'keys/old.pem.former'), 'bcos-ts-encrypted-1:cut')
     for (const part of ['keys', 'accounts', 'cert', 'gmcert', 'sdk', 'node0/conf'])
       if (statSync(join(this.folder, part), { throwIfNoEntry: false }) !== undefined)
         await this.type(`encrypt alliance/${part} --plain-copy ${copy}/${part}`)

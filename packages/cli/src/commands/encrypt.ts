@@ -47,7 +47,8 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
     .action(async (folder: string, { keyManager, renew = false, plainCopy }: EncryptOptions) => {
       if (plainCopy !== undefined) {
         if (renew) throw new UsageError('--plain-copy', 'it cannot be combined with --renew')
-        await writePlainCopy(folder, plainCopy)
+        for (const file of await writePlainCopy(folder, plainCopy))
+          terminal.say(`The copy lacks ${file}, a damaged file that a repair has set aside.`)
         return terminal.print(`${plainCopy} is readable. Protect it, and delete it after use.`)
       }
       if (!renew) return encrypt(terminal, nodeFolderOf(folder), keyManager)
