@@ -1,7 +1,7 @@
 import { concatBytes } from '@bcos-ts/common'
 import { copyOfArgument, isThenable } from '@bcos-ts/common/internal'
 import { HostFailedError, InvalidOrdererError } from '../errors.ts'
-import type { MemberName, OrdererInit, OrdererSnapshots } from './init.ts'
+import type { MemberName, OrdererOptions, FormattedSnapshots } from './init.ts'
 import type { KeptCalls } from './kept-calls.ts'
 
 /** What `save` has returned, followed by the kept calls. */
@@ -12,7 +12,7 @@ export interface SavedState {
 
 export interface ApplicationInit {
   readonly kept: KeptCalls
-  readonly init: OrdererInit<MemberName, unknown>
+  readonly init: OrdererOptions<MemberName, unknown>
   /** The number of the last batch. */
   readonly head: () => number
   /** A promise of `deliver` was rejected. */
@@ -56,7 +56,8 @@ export class Application {
     this.#requireFormat(format)
     const own = await this.#call('saving a snapshot', async (snapshots) => {
       // A function of a program without formats may have an optional parameter with another meaning.
-      const saved = snapshots.formats === undefined ? snapshots.save() : snapshots.save(format)
+      const saved: Uint8Array | Promise<Uint8Array> =
+        snapshots.formats === undefined ? Object(snapshots).save() : snapshots.save(format)
       return copyOfArgument(await saved, 'the result of save')
     })
     const calls = this.#init.kept.encode()
@@ -83,7 +84,7 @@ export class Application {
   }
 
   /** Throws unless the application can load a snapshot. */
-  requireSnapshots(): OrdererSnapshots {
+  requireSnapshots(): FormattedSnapshots {
     const { snapshots } = this.#init.init
     if (snapshots !== undefined) return snapshots
     throw new InvalidOrdererError(
@@ -91,7 +92,7 @@ export class Application {
     )
   }
 
-  async #call<T>(action: string, call: (snapshots: OrdererSnapshots) => Promise<T>): Promise<T> {
+  async #call<T>(action: string, call: (snapshots: FormattedSnapshots) => Promise<T>): Promise<T> {
     const snapshots = this.requireSnapshots()
     if (this.#failure !== undefined) throw this.#failure
     this.isStarted = true

@@ -12,7 +12,7 @@ import type { CallOptions } from './init.ts'
 import type { KeptCall, KeptCalls } from './kept-calls.ts'
 import type { Propose } from './outbox.ts'
 import type { QuorumGuard } from './quorum-guard.ts'
-import { decodeResult } from './results.ts'
+import { decodeResult, encodeResult } from './results.ts'
 
 export interface CallsInit {
   readonly kept: KeptCalls
@@ -43,7 +43,7 @@ export async function call(
         throw new ValueRefusedError(
           'the kept idempotency keys of this member fill 256 MiB; wait, or shorten timeouts.keyMs',
         )
-      if (result !== NO_RESULT) return result
+      if (result !== NO_RESULT) return copyOf(result)
       const first = key && kept.find(key, bytes)
       if (first !== undefined) return resultOf(first)
       if (key === undefined) throw new ResultLostError('it came within a snapshot')
@@ -55,6 +55,13 @@ export async function call(
       )
     },
   )
+}
+
+/** An object of the state could change before the caller sees it, and would then differ from the result of a retry. */
+function copyOf(result: unknown): unknown {
+  if (typeof result !== 'object') return result
+  const bytes = encodeResult(result)
+  return bytes.length === 0 ? result : decodeResult(bytes)
 }
 
 function resultOf({ hasSameValue, result }: KeptCall): unknown {

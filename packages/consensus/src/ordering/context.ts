@@ -11,7 +11,7 @@ import {
 import { bytesArgument, guardedLogger, saysYes } from '@bcos-ts/common/internal'
 import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
-import type { MemberName, OrdererInit, OrdererStore } from './init.ts'
+import type { MemberName, OrdererOptions, OrdererStore } from './init.ts'
 import { Keyring } from './keyring.ts'
 import { checkedStore, checkOptions, unknownOptions } from './options.ts'
 import { type Protocol, PROTOCOLS } from './protocols.ts'
@@ -45,7 +45,7 @@ export interface Context {
 }
 
 /** Throws `CONSENSUS_INVALID_ORDERER` and `COMMON_INVALID_ARGUMENT`. */
-export function contextOf(init: OrdererInit<MemberName, unknown>): Context {
+export function contextOf(init: OrdererOptions<MemberName, unknown>): Context {
   checkOptions(init)
   const { protocol: protocolName = 'pbft' } = init
   const logger = init.logger && guardedLogger(init.logger)
@@ -89,7 +89,7 @@ function copyKey(key: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
 }
 
-function selfOf(init: OrdererInit<MemberName, unknown>, keyring: Keyring): NodeId {
+function selfOf(init: OrdererOptions<MemberName, unknown>, keyring: Keyring): NodeId {
   const { self } = init
   if (!ArrayBuffer.isView(self)) {
     const founder = typeof self === 'number' ? keyring.find(self) : undefined

@@ -5,7 +5,7 @@ import type { BuiltInEngine } from '../driver/standing.ts'
 import type { RaftHost } from '../raft/host.ts'
 import type { BatchLog, ProvenBatch } from './batch-log.ts'
 import type { Context } from './context.ts'
-import type { MemberName, OrdererInit } from './init.ts'
+import type { MemberName, OrdererOptions } from './init.ts'
 import { NO_KEYS } from './keyring.ts'
 import type { Links } from './links.ts'
 import type { ValuePool } from './value-pool.ts'
@@ -46,7 +46,7 @@ export const isAbstaining = (engine: ConsensusEngine): boolean =>
 
 /** The PBFT or Raft of a node, with the log as its chain. */
 export function createEngine(
-  init: OrdererInit<MemberName, unknown>,
+  init: OrdererOptions<MemberName, unknown>,
   parts: EngineParts,
 ): BuiltInEngine {
   const { context, log } = parts

@@ -13,11 +13,24 @@ export interface OrdererStore {
 /** The state of the application as bytes. No value is delivered while one of the two functions runs. */
 export interface OrdererSnapshots {
   /** The whole state. All members must return the same bytes after the same values, because a quorum signs them. */
-  save(format?: number): Uint8Array | Promise<Uint8Array>
+  save(): Uint8Array | Promise<Uint8Array>
+  /** Replaces the whole state by one that `save` has returned, at this member or another. */
+  load(snapshot: Uint8Array): void | Promise<void>
+  /**
+   * The number of values between two snapshots. All members need the same number.
+   * @default after about 25,000 short values, and less often for a state above 4 MiB
+   */
+  readonly every?: number
+}
+
+/** Snapshots whose format can change. */
+export interface FormattedSnapshots extends Pick<OrdererSnapshots, 'every'> {
+  /** The whole state. All members must return the same bytes after the same values, because a quorum signs them. */
+  save(format: number): Uint8Array | Promise<Uint8Array>
   /** Replaces the whole state by one that `save` has returned, at this member or another. */
   load(
     snapshot: Uint8Array,
-    about?: { readonly position: number; readonly format: number },
+    about: { readonly position: number; readonly format: number },
   ): void | Promise<void>
   /**
    * The formats that `save` can write and `load` can read, as consecutive numbers. Every log begins with format 1, and goes
@@ -25,11 +38,6 @@ export interface OrdererSnapshots {
    * @default [1], and `save` gets no argument
    */
   readonly formats?: readonly number[]
-  /**
-   * The number of values between two snapshots. All members need the same number.
-   * @default after about 25,000 short values, and less often for a state above 4 MiB
-   */
-  readonly every?: number
 }
 
 /** The times of an orderer, in milliseconds. */
@@ -50,7 +58,7 @@ export interface OrdererTimeouts {
 export type MemberName = number | Uint8Array
 
 /** One member of a group that orders values. Five functions are required. */
-export interface OrdererInit<TMember extends MemberName = number, TResult = void> {
+export interface OrdererInit<TMember extends MemberName = number> {
   /** Public keys of the founding members, in the same order everywhere. The list stays the same when the members change. */
   readonly members: readonly Uint8Array[]
   /**
@@ -79,10 +87,8 @@ export interface OrdererInit<TMember extends MemberName = number, TResult = void
   /**
    * Gets each value once, in the same order at all members, except the values that a loaded snapshot contains.
    * Positions start at 0. An exception stops this member. With `snapshots`, a promise of it is awaited.
-   * `call` resolves with its result. `author` has submitted the value. With PBFT and without `snapshots`, the values of
-   * `order` and `submit` have no author until a member has used `call` or voted.
    */
-  deliver(value: Uint8Array, position: number, author?: TMember): TResult
+  deliver(value: Uint8Array, position: number): void
   /** Whether a value may be ordered. Must depend on the value alone. An exception counts as `false`. @default every value */
   isValid?(value: Uint8Array): boolean
   /** Lets this member drop the log before a snapshot, and start from that snapshot. @default the log is kept for ever */
@@ -108,6 +114,20 @@ export interface OrdererInit<TMember extends MemberName = number, TResult = void
   readonly logger?: Logger
   /** The store or the application has failed, and this member has stopped permanently. @default an unhandled rejection */
   onFailure?(error: Error): void
+}
+
+/** The options of `createOrderer`: those of {@link OrdererInit}, with all that the functions of the program get and return. */
+export interface OrdererOptions<TMember extends MemberName = number, TResult = void> extends Omit<
+  OrdererInit<TMember>,
+  'deliver' | 'snapshots'
+> {
+  /**
+   * As {@link OrdererInit.deliver}, and `call` resolves with its result. `author` has submitted the value. With PBFT and
+   * without `snapshots`, the values of `order` and `submit` have no author until a member has used `call` or voted.
+   */
+  deliver(value: Uint8Array, position: number, author: TMember | undefined): TResult
+  /** Lets this member drop the log before a snapshot, and start from that snapshot. @default the log is kept for ever */
+  readonly snapshots?: FormattedSnapshots
 }
 
 /** A running member. `start` throws `CONSENSUS_INVALID_ORDERER` for the store of another log, and `CONSENSUS_STORE_DAMAGED`. */

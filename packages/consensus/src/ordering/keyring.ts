@@ -6,14 +6,14 @@ import { concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
 import { copyOfArgument, saysYes } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
-import type { MemberName, OrdererInit } from './init.ts'
+import type { MemberName, OrdererOptions } from './init.ts'
 
 /** The signature of the transactions that contain values. */
 export const NO_SIGNATURE: Uint8Array = new Uint8Array(65)
 /** The user's function signs, so the engine has no key. */
 export const NO_KEYS: KeyPair = { secretKey: EMPTY_BYTES, publicKey: EMPTY_BYTES }
 
-type Scheme = Pick<OrdererInit<MemberName, unknown>, 'hash' | 'sign' | 'verify'>
+type Scheme = Pick<OrdererOptions<MemberName, unknown>, 'hash' | 'sign' | 'verify'>
 
 export interface KnownMember {
   readonly id: NodeId

@@ -7,14 +7,14 @@ import { ZERO_HASH } from '@bcos-ts/protocol'
 import { InvalidOrdererError } from '../errors.ts'
 import type {
   MemberName,
-  OrdererInit,
-  OrdererSnapshots,
+  OrdererOptions,
+  FormattedSnapshots,
   OrdererStore,
   OrdererTimeouts,
 } from './init.ts'
 import { KEEP_MS_MAX } from './kept-calls.ts'
 
-type Init = OrdererInit<MemberName, unknown>
+type Init = OrdererOptions<MemberName, unknown>
 
 // oxfmt-ignore
 const OPTIONS: Readonly<Record<keyof Init, 0>> = {
@@ -22,7 +22,7 @@ const OPTIONS: Readonly<Record<keyof Init, 0>> = {
   snapshots: 0, store: 0, batchMs: 0, clock: 0, timers: 0, random: 0, logger: 0, onFailure: 0,
   timeouts: 0, backup: 0, onMembers: 0, metrics: 0,
 }
-const OF_SNAPSHOTS: Readonly<Record<keyof OrdererSnapshots, 0>> = {
+const OF_SNAPSHOTS: Readonly<Record<keyof FormattedSnapshots, 0>> = {
   save: 0,
   load: 0,
   every: 0,

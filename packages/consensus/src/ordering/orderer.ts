@@ -27,7 +27,7 @@ import type {
   MemberChangeOptions,
   MemberChangeResult,
   MemberName,
-  OrdererInit,
+  OrdererOptions,
   OrdererMember,
   OrderOptions,
 } from './init.ts'
@@ -44,13 +44,13 @@ import type { MemberStatus } from './status.ts'
  * signature scheme. Throws `CONSENSUS_INVALID_ORDERER`.
  */
 export function createOrderer<TResult = void>(
-  init: OrdererInit<Uint8Array, TResult>,
+  init: OrdererOptions<Uint8Array, TResult>,
 ): OrdererMember<Uint8Array, TResult>
 export function createOrderer<TResult = void>(
-  init: OrdererInit<number, TResult>,
+  init: OrdererOptions<number, TResult>,
 ): OrdererMember<number, TResult>
 export function createOrderer(
-  init: OrdererInit<MemberName, unknown>,
+  init: OrdererOptions<MemberName, unknown>,
 ): OrdererMember<MemberName, unknown> {
   return new Member(init, contextOf(init))
 }
@@ -64,7 +64,7 @@ interface Run {
 
 /** The methods of a member. Starts and stops its parts. */
 class Member implements OrdererMember<MemberName, unknown> {
-  readonly #init: OrdererInit<MemberName, unknown>
+  readonly #init: OrdererOptions<MemberName, unknown>
   readonly #context: Context
   readonly #parts: Parts
   readonly #router: Router
@@ -80,7 +80,7 @@ class Member implements OrdererMember<MemberName, unknown> {
   #isReadingStore = false
   #failure: Error | undefined
 
-  constructor(init: OrdererInit<MemberName, unknown>, context: Context) {
+  constructor(init: OrdererOptions<MemberName, unknown>, context: Context) {
     this.#init = init
     this.#context = context
     this.#origin = init.backup === undefined ? undefined : originOf(init.backup, context)
@@ -289,7 +289,12 @@ class Member implements OrdererMember<MemberName, unknown> {
   #obstacle(): string | undefined {
     const { guard, delivery, engine, changes } = this.#parts
     if (isAbstaining(engine)) return LOST_VOTES
-    return delivery.lacksState ? DAMAGED_SNAPSHOT : (guard.obstacle() ?? changes.obstacle())
+    if (delivery.lacksState) return DAMAGED_SNAPSHOT
+    const hasLeader = engine.standing()?.leader !== undefined
+    const ofLeader = hasLeader
+      ? undefined
+      : 'This member hears no leader: connect it to every other voter'
+    return guard.obstacle() ?? changes.obstacle() ?? ofLeader
   }
 
   async #vote(

@@ -14,7 +14,7 @@ import type { Background, Context } from './context.ts'
 import { Delivery } from './delivery.ts'
 import { createEngine } from './engine-host.ts'
 import { HistoryCheck } from './history-check.ts'
-import type { MemberName, OrdererInit } from './init.ts'
+import type { MemberName, OrdererOptions } from './init.ts'
 import { KeptCalls } from './kept-calls.ts'
 import { Links } from './links.ts'
 import type { LogState } from './log-state.ts'
@@ -69,7 +69,7 @@ export interface Parts extends Pick<Owner, 'awaited' | 'propose'> {
 
 /** The parts that hold the log and deliver it. `later` returns the parts that build on them. */
 function createLogParts(
-  init: OrdererInit<MemberName, unknown>,
+  init: OrdererOptions<MemberName, unknown>,
   context: Context,
   { attempt, awaited, propose, onFailure, onAdvanced }: Owner,
   later: () => Parts,
@@ -106,7 +106,7 @@ function createLogParts(
 }
 
 export function createParts(
-  init: OrdererInit<MemberName, unknown>,
+  init: OrdererOptions<MemberName, unknown>,
   context: Context,
   owner: Owner,
 ): Parts {

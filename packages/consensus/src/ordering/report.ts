@@ -9,7 +9,7 @@ import type { Standing } from '../driver/standing.ts'
 import type { BatchLog } from './batch-log.ts'
 import type { Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
-import type { MemberName, OrdererInit } from './init.ts'
+import type { MemberName, OrdererOptions } from './init.ts'
 import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
 import { learnersOf, tallyVotes } from './member-votes.ts'
@@ -38,7 +38,7 @@ const GAUGES: Readonly<
 }
 
 export interface ReportInit {
-  readonly init: OrdererInit<MemberName, unknown>
+  readonly init: OrdererOptions<MemberName, unknown>
   readonly context: Context
   readonly log: BatchLog
   readonly history: MemberHistory

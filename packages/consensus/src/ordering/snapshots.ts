@@ -7,7 +7,7 @@ import { Checkpoints } from './checkpoints.ts'
 import type { Background, Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
 import type { Request } from './heartbeat.ts'
-import type { OrdererSnapshots } from './init.ts'
+import type { FormattedSnapshots } from './init.ts'
 import type { Links } from './links.ts'
 import { CHANGE_PREFIX, type MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
@@ -27,7 +27,7 @@ export const DAMAGED_SNAPSHOT =
 
 export interface SnapshotsInit {
   readonly context: Context
-  readonly options: OrdererSnapshots | undefined
+  readonly options: FormattedSnapshots | undefined
   readonly application: Application
   readonly delivery: Delivery
   readonly log: BatchLog

@@ -1,6 +1,6 @@
 import { type Clock, SteadyClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
-import type { OrdererInit } from './init.ts'
+import type { OrdererOptions } from './init.ts'
 
 const SILENCE_MS = SILENT_BEATS_MAX * HEARTBEAT_MS
 
@@ -15,7 +15,7 @@ export interface Timeouts {
 }
 
 /** The protocol gets a slower or faster clock, so its timeouts keep the proportions with which it is tested. */
-export function timeOf(init: Pick<OrdererInit, 'clock' | 'timers' | 'timeouts'>): {
+export function timeOf(init: Pick<OrdererOptions, 'clock' | 'timers' | 'timeouts'>): {
   readonly clock: Clock
   readonly timers: Timers
   readonly timeouts: Timeouts

@@ -3,7 +3,7 @@ import { catchRejection } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
 import { originOfRequest, SILENT_BEATS_MAX } from './heartbeat.ts'
-import type { MemberName, OrdererInit } from './init.ts'
+import type { MemberName, OrdererOptions } from './init.ts'
 import {
   decodeMessage,
   encodeMessage,
@@ -26,12 +26,12 @@ interface Sender {
 export class Transport {
   /** Set when this member, its log or another member needs bundles. It is never cleared. */
   usesBundles: boolean
-  readonly #init: OrdererInit<MemberName, unknown>
+  readonly #init: OrdererOptions<MemberName, unknown>
   readonly #context: Context
   readonly #senders = new Map<NodeId, Sender>()
   #beat = 0
 
-  constructor(init: OrdererInit<MemberName, unknown>, context: Context) {
+  constructor(init: OrdererOptions<MemberName, unknown>, context: Context) {
     this.#init = init
     this.#context = context
     this.usesBundles = init.snapshots !== undefined || init.protocol === 'raft'

@@ -2,7 +2,7 @@ import { fromUtf8, utf8 } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import { KeptCalls } from '../../src/ordering/kept-calls.ts'
 import { Keyring } from '../../src/ordering/keyring.ts'
-import { type Init, keyOf, memberOf } from './group.ts'
+import { type Init, keyOf, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const code = (name: string) => ({ code: `CONSENSUS_${name}` })
@@ -10,7 +10,7 @@ const code = (name: string) => ({ code: `CONSENSUS_${name}` })
 describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
   it('has the result of deliver, which learns the author', async () => {
     const authors: number[] = []
-    const change = ({ deliver }: Init, machine: number): Partial<Init> => ({
+    const change = ({ deliver }: Init, machine: number): Partial<Options> => ({
       deliver(value, position, author) {
         if (machine === 0) authors.push(memberOf(author!))
         return deliver(value, position)
@@ -39,7 +39,7 @@ describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
   })
 
   it('keeps its key for keyMs by the clock of its author, whatever the other clocks say', async () => {
-    const change = ({ clock }: Init, machine: number): Partial<Init> => ({
+    const change = ({ clock }: Init, machine: number): Partial<Options> => ({
       timeouts: { keyMs: 10_000 },
       ...(machine === 1 && { clock: { nowMs: () => clock!.nowMs() + 1e10 } }),
     })
@@ -55,7 +55,7 @@ describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
 
   it('of a member that gets it within a snapshot has its result only with a key', async () => {
     let isDeaf = false
-    const change = ({ send }: Init): Partial<Init> => ({
+    const change = ({ send }: Init): Partial<Options> => ({
       send: (to, message) => (isDeaf && memberOf(to) === 3 ? undefined : send(to, message)),
     })
     const ledgers = new Ledgers({ protocol, change, seed: 2 })
@@ -105,12 +105,15 @@ describe('the result of a repeated call', () => {
   it.each([false, true])('equals the first, or is refused; async: %s', async (isAsync) => {
     const all = [...KEPT, ...LOST]
     const resultOf = (value: Uint8Array): unknown => all[Number(fromUtf8(value))]
-    const change = (): Partial<Init> => ({
+    const change = (): Partial<Options> => ({
       deliver: (value) => (isAsync ? Promise.resolve(resultOf(value)) : resultOf(value)),
     })
     const ledgers = new Ledgers({ founders: 1, isPlain: true, change })
     for (const [i, result] of all.entries()) {
-      expect(await ledgers.call(0, `${i}`, `${i}`)).toBe(result)
+      const first = await ledgers.call(0, `${i}`, `${i}`)
+      expect(first).toStrictEqual(result)
+      // A later change of the state must not reach the caller.
+      if (i < KEPT.length && Object(result) === result) expect(first).not.toBe(result)
       const lost = expect.objectContaining(code('RESULT_LOST'))
       expect(await ledgers.call(0, `${i}`, `${i}`)).toStrictEqual(i < KEPT.length ? result : lost)
     }

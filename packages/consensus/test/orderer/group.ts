@@ -18,7 +18,12 @@ import {
   SimulatedCluster,
   type Site,
 } from '@bcos-ts/testing/simulator'
-import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
+import {
+  createOrderer,
+  type OrdererInit,
+  type OrdererOptions,
+  type OrdererStore,
+} from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 
 export { typeOf } from '../../src/ordering/messages.ts'
@@ -36,6 +41,8 @@ export const OLD_HEARTBEAT: Uint8Array = Uint8Array.of(OrdererMessage.request, 0
 export type Init = {
   readonly [TName in keyof OrdererInit<Uint8Array>]: OrdererInit<Uint8Array>[TName]
 }
+/** The same with the further arguments of `deliver`, `save` and `load`. */
+export type Options = OrdererOptions<Uint8Array, unknown>
 export type Disk = Map<string, Uint8Array>
 
 export interface GroupOptions {
@@ -57,7 +64,7 @@ export interface GroupOptions {
   readonly site?: Site
   /** Another release for some machines. */
   readonly create?: (machine: number) => typeof createOrderer | undefined
-  readonly change?: (init: Init, machine: number) => Partial<Init>
+  readonly change?: (init: Init, machine: number) => Partial<Options>
 }
 
 /** The simulated disk gives each write its time, and ends none after a crash. */

@@ -225,7 +225,6 @@ describe('the members with pbft', () => {
       ...init,
       timers,
       self: 0,
-      deliver: () => {},
       send: (to: number, message) =>
         timers.after(1, () => to === 1 && joiner.receive(message, keyOf(0))),
     })

@@ -1,7 +1,7 @@
 import { createMetrics, fromUtf8, utf8 } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import type { ListedMember } from '../../src/index.ts'
-import { type GroupOptions, type Init, keyOf, memberOf } from './group.ts'
+import { type GroupOptions, type Init, keyOf, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const DONE = { isDone: true, missingVotes: 0 }
@@ -78,7 +78,7 @@ describe.each(['pbft', 'raft'] as const)('with %s', (protocol) => {
 
   it('a newcomer gets no vote while it loads its snapshot', async () => {
     let endLoad: (() => void) | undefined
-    const change = ({ snapshots }: Init, machine: number): Partial<Init> => {
+    const change = ({ snapshots }: Init, machine: number): Partial<Options> => {
       const load = async (bytes: Uint8Array): Promise<void> => {
         await new Promise<void>((resolve) => void (endLoad = resolve))
         return snapshots!.load(bytes)
@@ -177,7 +177,7 @@ describe.each(['pbft', 'raft'] as const)('with %s', (protocol) => {
           .join(),
       )
     const slow = async (): Promise<void> => new Promise(() => {})
-    const change = (_: Init, machine: number): Partial<Init> =>
+    const change = (_: Init, machine: number): Partial<Options> =>
       [{ metrics, onMembers }, { deliver: slow }][machine] ?? {}
     const ledgers = start({ size: 5, change, every: 100 })
     const { group } = ledgers
@@ -203,13 +203,13 @@ describe.each(['pbft', 'raft'] as const)('with %s', (protocol) => {
 
   it('the format of snapshots changes when all voters have it, and no earlier program returns', async () => {
     const programs: (readonly number[] | undefined)[] = []
-    const change = ({ snapshots }: Init, machine: number): Partial<Init> => {
+    const change = ({ snapshots }: Init, machine: number): Partial<Options> => {
       const formats = programs[machine]
       if (formats === undefined) return {}
-      const save = async (format?: number) =>
-        utf8('!'.repeat(format! - 1) + fromUtf8(await snapshots!.save()))
-      const load: NonNullable<Init['snapshots']>['load'] = (bytes, about) =>
-        snapshots!.load(bytes.subarray(about!.format - 1))
+      const save = async (format: number) =>
+        utf8('!'.repeat(format - 1) + fromUtf8(await snapshots!.save()))
+      const load: NonNullable<Options['snapshots']>['load'] = (bytes, about) =>
+        snapshots!.load(bytes.subarray(about.format - 1))
       return { snapshots: { every: 2, formats, save, load } }
     }
     const ledgers = start({ change, every: 2 })

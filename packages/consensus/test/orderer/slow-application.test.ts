@@ -89,7 +89,7 @@ describe('a slow application', () => {
     const group = new Group({
       change: (init) => ({
         deliver(...value): unknown {
-          const promise = Promise.resolve(slowDeliver(init, 100).deliver!(...value))
+          const promise = Promise.resolve(slowDeliver(init, 100).deliver!(value[0], value[1]))
           // oxlint-disable-next-line unicorn/no-thenable
           return { then: promise.then.bind(promise) }
         },

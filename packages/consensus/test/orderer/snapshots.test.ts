@@ -254,7 +254,7 @@ describe('a program with snapshots', () => {
             timers!.after(random!.bytes(1)[0]! % 20, () => resolve(Promise.resolve(run()))),
           )
         return {
-          deliver: (...value): unknown => later(() => deliver(...value)),
+          deliver: (value, position): unknown => later(() => deliver(value, position)),
           snapshots: {
             every: 5,
             save: () => later(() => snapshots!.save()),
