@@ -5,7 +5,7 @@
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type BenchChain, runningChain } from '@bcos-ts/bench'
@@ -15,7 +15,6 @@ import { nodeEnvironment } from '@bcos-ts/provision/process-options'
 import { useOf } from '../../../bench/src/processes.ts'
 import { ask } from '../others/load.ts'
 
-const COMMAND = join(import.meta.dirname, '..', '..', '..', 'cli', 'bin', 'bcos-ts.js')
 const PORTS = { p2p: 30_300, channel: 20_200, rpc: 8545 }
 const START_MS = 120_000
 
@@ -32,6 +31,24 @@ export interface Traffic {
   readonly sent: number
 }
 
+/** A node's program. */
+export interface Program {
+  readonly name: string
+  readonly command: readonly [string, ...string[]]
+  readonly env: NodeJS.ProcessEnv
+}
+
+/** The node of a built checkout of bcos-ts. */
+export function checkoutProgram(name: string, root: string): Program {
+  const script = join(root, 'packages', 'cli', 'bin', 'bcos-ts.js')
+  return { name, command: [process.execPath, script, 'start'], env: nodeEnvironment(process.env) }
+}
+
+const hostOf = (index: number): string => `10.78.0.${index + 1}`
+
+const termsOf = ({ roundTripMs, loss, bitsPerSecond }: Links): string[] =>
+  [roundTripMs / 2, loss, bitsPerSecond].map(String)
+
 const ip = (words: string): void => void execFileSync('ip', words.split(' '))
 
 export class DistantChain {
@@ -39,39 +56,77 @@ export class DistantChain {
   readonly #spaces: string[] = []
   readonly #nodes: ChildProcess[] = []
   readonly #urls: string[] = []
+  readonly #program: Program
   #links: ChildProcess | undefined
 
-  /** `program` is a C++ node, which runs instead of bcos-ts. Call {@link stop} also after a failure. */
-  async start(count: number, links: Links, program: string | undefined): Promise<void> {
+  constructor(program: Program) {
+    this.#program = program
+  }
+
+  get urls(): readonly string[] {
+    return this.#urls
+  }
+
+  /** Call {@link stop} also after a failure. */
+  async start(count: number, links: Links): Promise<void> {
     await this.#connect(count, links)
-    const hosts = this.#spaces.map((_, index) => `10.78.0.${index + 1}`)
     const plan = await buildChain({
-      hosts: parseHostList(hosts.map((host) => `${host}:1`).join(',')),
+      hosts: parseHostList(this.#spaces.map((_, index) => `${hostOf(index)}:1`).join(',')),
       isRpcOpen: true,
       ports: PORTS,
-      command: [process.execPath, COMMAND],
+      command: [...this.#program.command],
       nowMs: systemClock.nowMs(),
     })
     await writeChain(plan, join(this.#folder, 'nodes'))
-    const command = program === undefined ? [process.execPath, COMMAND, 'start'] : [program]
-    for (const [index, space] of this.#spaces.entries()) {
-      const node = spawn('ip', ['netns', 'exec', space, ...command, '-c', 'config.ini'], {
-        cwd: join(this.#folder, 'nodes', hosts[index]!, 'node0'),
-        env: program === undefined ? nodeEnvironment(process.env) : process.env,
-        stdio: ['ignore', 'ignore', 'inherit'],
-      })
-      this.#nodes.push(node)
+    // Two C++ nodes that dial each other at once lose both connections. So a node lists only the nodes before it, and
+    // starts after them.
+    for (const [index, url] of this.#urls.entries()) {
+      const file = join(this.#folderOf(index), 'config.ini')
+      const listed = readFileSync(file, 'utf8').replaceAll(
+        /^ *node\.(\d+)=.*\n/gm,
+        (line, peer: string) => (Number(peer) < index ? line : ''),
+      )
+      writeFileSync(file, listed)
+      this.startNode(index)
+      await this.#untilPeers(url, 0)
     }
-    for (const url of this.#urls) {
-      await until(`${url} sees all nodes`, START_MS, async () => {
-        if (this.#nodes.some(({ exitCode }) => exitCode !== null)) throw new Error('a node ended')
-        const peers = await ask<unknown[]>(url, 'getPeers', [1]).catch(() => [])
-        return peers.length === count - 1
-      })
-    }
+    for (const url of this.#urls) await this.#untilPeers(url, count - 1)
   }
 
-  async #connect(count: number, { roundTripMs, loss, bitsPerSecond }: Links): Promise<void> {
+  startNode(index: number): void {
+    const { command, env } = this.#program
+    const words = ['netns', 'exec', this.#spaces[index]!, ...command, '-c', 'config.ini']
+    this.#nodes[index] = spawn('ip', words, {
+      cwd: this.#folderOf(index),
+      env,
+      stdio: ['ignore', 'ignore', 'inherit'],
+    })
+  }
+
+  /** Kills the last node. It dials all others when it starts again. */
+  async killLast(): Promise<void> {
+    await endProcess(this.#nodes.pop(), 'SIGKILL')
+  }
+
+  changeLinks(links: Links): void {
+    this.#links!.stdin!.write(`${termsOf(links).join(' ')}\n`)
+  }
+
+  #folderOf(index: number): string {
+    return join(this.#folder, 'nodes', hostOf(index), 'node0')
+  }
+
+  async #untilPeers(url: string, count: number): Promise<void> {
+    await until(`${url} sees ${count} nodes`, START_MS, async () => {
+      if (this.#nodes.some(({ exitCode, signalCode }) => (exitCode ?? signalCode) !== null))
+        throw new Error('a node ended')
+      const peers = await ask<unknown[]>(url, 'getGroupPeers', [1]).catch(() => undefined)
+      if (peers === undefined) return false
+      return (await ask<unknown[]>(url, 'getPeers', [1])).length >= count
+    })
+  }
+
+  async #connect(count: number, terms: Links): Promise<void> {
     ip('link add name near type bridge')
     ip('addr add 10.79.0.254/24 dev near')
     ip('link set near up')
@@ -86,9 +141,8 @@ export class DistantChain {
       ip(`-n ${space} link set lo up`)
       this.#urls.push(`http://10.79.0.${number}:${PORTS.rpc}`)
     }
-    const terms = [roundTripMs / 2, loss, bitsPerSecond].map(String)
     const script = join(import.meta.dirname, 'links.py')
-    const links = spawn('python3', [script, ...terms, ...this.#spaces], {
+    const links = spawn('python3', [script, ...termsOf(terms), ...this.#spaces], {
       stdio: ['pipe', 'pipe', 'inherit'],
     })
     this.#links = links
@@ -96,10 +150,10 @@ export class DistantChain {
     if (links.stdout.read() === null) throw new Error('the links cannot be made')
   }
 
-  /** The chain as the benchmark sees it. */
+  /** The running nodes as the benchmark sees them. */
   async open(): Promise<BenchChain> {
     const use = () => this.#nodes.flatMap(({ pid }) => useOf(pid!) ?? [])
-    return { ...(await runningChain(this.#urls, 1)), use }
+    return { ...(await runningChain(this.#urls.slice(0, this.#nodes.length), 1)), use }
   }
 
   /** Bytes on the slow link of each node so far, with the headers of IP, TCP and TLS, and with repeated packets. */

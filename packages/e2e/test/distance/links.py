@@ -2,6 +2,7 @@
 
 Arguments: delay in one direction in ms, share of lost packets, bits per second, and the namespaces. Namespace i,
 counted from 1, gets the device `far` with the address 10.78.0.i. Prints a line when ready, and ends with its input.
+A line of input with three numbers replaces the delay, the loss and the rate.
 """
 import fcntl
 import heapq
@@ -18,7 +19,12 @@ TUN_WITHOUT_HEADER = 0x1001
 # A link drops packets that would wait longer, in seconds.
 QUEUE_MAX = 0.1
 
-delay, loss, rate = float(sys.argv[1]) / 1000, float(sys.argv[2]), float(sys.argv[3])
+
+def terms_of(words):
+    return float(words[0]) / 1000, float(words[1]), float(words[2])
+
+
+delay, loss, rate = terms_of(sys.argv[1:4])
 
 
 def open_device(number, space):
@@ -83,7 +89,10 @@ print('ready', flush=True)
 while True:
     due = [queue[0][0] for queue in (travelling, arriving) if queue]
     for source, _ in poll.poll(max(0, min(due) - time.monotonic()) if due else -1):
-        if source == sys.stdin.fileno():
+        if source != sys.stdin.fileno():
+            take_packets(source, time.monotonic())
+        elif words := os.read(source, 4096).split():
+            delay, loss, rate = terms_of(words[-3:])
+        else:
             sys.exit()
-        take_packets(source, time.monotonic())
     deliver_packets(time.monotonic())
