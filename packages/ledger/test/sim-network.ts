@@ -5,6 +5,12 @@ import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 /** What becomes of a message on its way: another one, or none. */
 export type Tamper = (message: P2pMessage, from: NodeId, to: NodeId) => P2pMessage | undefined
 
+/** Links with a rate, in place of the fixed latency. */
+export interface Wires {
+  carry(sent: { from: NodeId; to: NodeId; message: P2pMessage }, arrive: () => void): void
+  isArriving(from: NodeId, to: NodeId): boolean
+}
+
 type Handler = (message: P2pMessage, from: NodeId) => void
 
 /** Time and chance of a test: virtual, or that of the machine. */
@@ -17,6 +23,7 @@ export class SimHub {
   readonly world: Surroundings
   readonly latencyMs: number
   tamper: Tamper = (message) => message
+  wires: Wires | undefined
   /** Long runs do without the log. */
   isLogging = true
   /** Messages that were delivered, the latest last. */
@@ -60,11 +67,13 @@ export class SimHub {
     if (!this.areLinked(from, to)) return
     const arriving = this.tamper(message, from, to)
     if (arriving === undefined) return
-    this.world.after(this.latencyMs, () => {
+    const arrive = (): void => {
       if (!this.areLinked(from, to)) return
       if (this.isLogging) this.log.push({ from, to, message: arriving })
       this.#nodes.get(to)?.deliver(arriving, from)
-    })
+    }
+    if (this.wires === undefined) this.world.after(this.latencyMs, arrive)
+    else this.wires.carry({ from, to, message: arriving }, arrive)
   }
 
   #notify(isConcerned: (id: NodeId) => boolean, gone?: NodeId): void {
@@ -99,6 +108,10 @@ export class SimNetwork implements P2pNetwork {
 
   isConnected(nodeId: NodeId): boolean {
     return this.#hub.areLinked(this.self, nodeId)
+  }
+
+  isReceiving(nodeId: NodeId): boolean {
+    return this.#hub.wires?.isArriving(nodeId, this.self) === true
   }
 
   register(protocolId: number, handler: Handler): () => void {

@@ -8,8 +8,12 @@ import type { Links } from './links.ts'
 import type { MemberHistory } from './member-history.ts'
 import { OrdererMessage } from './messages.ts'
 
-/** One range is stored while the next one arrives. */
+/** A late answer is dropped while this number of ranges wait for the store. */
 const RANGES_MAX = 2
+/** A source that answers is kept for this number of heartbeats, because a change of the source leaves the link idle. */
+const TURN_BEATS = 10
+/** In place of a first batch, this number requests the *sequel*: the range after the last one that the source has sent. */
+export const SEQUEL = 0
 
 export interface BatchDownloadInit {
   readonly log: BatchLog
@@ -33,9 +37,14 @@ interface Asked {
   readonly first: number
   readonly atBeat: number
   readonly isLost: () => boolean
+  /** Whether the range after this one is requested too. */
+  hasSequel: boolean
 }
 
-/** Fetches the batches that the engine has missed, one range at a time, from the member that answers fastest. */
+/**
+ * Fetches the batches that the engine has missed, from the member that answers fastest. It requests two ranges at a
+ * time, so that the link does not wait for a round trip.
+ */
 export class BatchDownload {
   readonly #init: BatchDownloadInit
   /** The last batch that each member claims to have. */
@@ -46,6 +55,8 @@ export class BatchDownload {
   #ranges = 0
   #asked: Asked | undefined
   #beat = 0
+  /** The last source, and the heartbeat at which a better one may replace it. */
+  #turn: { readonly source: NodeId; readonly untilBeat: number } | undefined
   /** The highest of the heads at the last heartbeat. The engine has had time to reach it. */
   #dueBatch = 0
   /** Whether the last range has brought a batch, and no member has been level since. */
@@ -56,9 +67,11 @@ export class BatchDownload {
   }
 
   noteHead(id: NodeId, head: number): void {
+    // The engine does not get the batches that were committed before this member started.
+    const hasMissed = !this.#heads.has(id) && head > this.#init.log.next
     this.#heads.set(id, head)
     if (head < this.#init.log.next) this.#isCatchingUp = false
-    const isDue = this.#isCatchingUp || !this.#init.isVoter()
+    const isDue = hasMissed || this.#isCatchingUp || !this.#init.isVoter()
     if (isDue && this.#ranges === 0) this.#ask(this.#init.log.next)
   }
 
@@ -84,6 +97,8 @@ export class BatchDownload {
     if (asked?.source === from) {
       const isAnswer = records.every((one, i) => decodeList(one).number(0) === asked.first + i)
       this.#rate(from, isAnswer ? records.length / (1 + this.#beat - asked.atBeat) : 0)
+      if (asked.hasSequel && this.#speedOf(from) > 0)
+        this.#await(from, asked.first + records.length)
     } else if (this.#ranges >= RANGES_MAX) {
       return
     }
@@ -105,7 +120,8 @@ export class BatchDownload {
       if (batch === undefined) return this.#rate(from, 0)
       if (log.lacksProofFor(batch)) return undefined
       this.#isCatchingUp = true
-      if (isFirst) this.#ask(log.next + records.length - index)
+      if (isFirst && this.#ranges === 1)
+        this.#askAhead(log.next + records.length - index, records.length)
       isFirst = false
       await log.append(batch)
       onBatch()
@@ -130,21 +146,52 @@ export class BatchDownload {
   #reviewSource(): void {
     if (this.#asked === undefined) return
     const { source, isLost } = this.#asked
-    const best = this.#bestSource(this.#init.log.next) ?? source
+    const best = this.#sources(this.#init.log.next)[0] ?? source
     if (isLost() || (this.#speedOf(source) === 0 && this.#speedOf(best) > 0)) this.#rate(source, 0)
+  }
+
+  /** Requests the range from `first`, and its sequel if more batches remain than the last range had. */
+  #askAhead(first: number, lastCount: number): void {
+    const { links, isHeld } = this.#init
+    this.#ask(first)
+    const asked = this.#asked
+    if (asked === undefined || asked.hasSequel || isHeld()) return
+    const { source } = asked
+    if (links.isEarlierRelease(source) || this.#speedOf(source) === 0) return
+    if (this.#nextSource(asked.first + lastCount) !== source) return
+    asked.hasSequel = true
+    this.#requestRange(source, SEQUEL)
   }
 
   #ask(first: number): void {
     const { links, isHeld, requestBatch } = this.#init
-    const source = this.#asked === undefined && !isHeld() ? this.#bestSource(first) : undefined
+    const source = this.#asked === undefined && !isHeld() ? this.#nextSource(first) : undefined
     if (source === undefined) return
-    this.#asked = { source, first, atBeat: this.#beat, isLost: links.watchAnswer(source) }
+    if (source !== this.#turn?.source) this.#turn = { source, untilBeat: this.#beat + TURN_BEATS }
+    this.#await(source, first)
     if (links.isEarlierRelease(source)) requestBatch(source, first)
-    else links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
+    else this.#requestRange(source, first)
   }
 
-  /** Among equals, the one that was asked longest ago. */
-  #bestSource(first: number): NodeId | undefined {
+  #await(source: NodeId, first: number): void {
+    const isLost = this.#init.links.watchAnswer(source)
+    this.#asked = { source, first, atBeat: this.#beat, isLost, hasSequel: false }
+  }
+
+  #requestRange(source: NodeId, first: number): void {
+    this.#init.links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
+  }
+
+  /** The last source during its turn, if it answers with whole ranges. Otherwise the best one. */
+  #nextSource(first: number): NodeId | undefined {
+    const sources = this.#sources(first)
+    const { source = '', untilBeat = 0 } = this.#turn ?? {}
+    const hasTurn = this.#beat < untilBeat && sources.includes(source) && this.#speedOf(source) > 0
+    return hasTurn && !this.#init.links.isEarlierRelease(source) ? source : sources[0]
+  }
+
+  /** The members that have this batch, the fastest first. Among equals, the one that was asked longest ago leads. */
+  #sources(first: number): NodeId[] {
     const { links, historyCheck } = this.#init
     const turns = [...this.#speeds.keys()]
     return links
@@ -152,7 +199,7 @@ export class BatchDownload {
       .filter((id) => (this.#heads.get(id) ?? 0) >= first && !historyCheck.differs(id))
       .toSorted(
         (a, b) => this.#speedOf(b) - this.#speedOf(a) || turns.indexOf(a) - turns.indexOf(b),
-      )[0]
+      )
   }
 
   /** Every member gets a first chance. */

@@ -1,5 +1,5 @@
 import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
-import type { BatchDownload } from './batch-download.ts'
+import { type BatchDownload, SEQUEL } from './batch-download.ts'
 import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import type { Background, Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
@@ -43,6 +43,8 @@ export class CatchUp {
   readonly #init: CatchUpInit
   /** The last batch sent to each member of an earlier release, and the heartbeat from which it may be resent. */
   readonly #served = new Map<NodeId, { readonly batch: number; readonly untilBeat: number }>()
+  /** The batch after the last range that each member has got. */
+  readonly #sequels = new Map<NodeId, number>()
   #beat = 0
 
   constructor(init: CatchUpInit) {
@@ -156,17 +158,21 @@ export class CatchUp {
     })
   }
 
-  /** Answers a range request, `[first batch]`, with `[record, …]`. */
+  /** Answers a range request, `[first batch]` or `[SEQUEL]`, with `[record, …]`. */
   onRangeRequest(payload: Uint8Array, from: NodeId): void {
     const { log, links } = this.#init
-    if (!links.hasRoomFor(from)) return
+    const asked = decodeList(payload, 1).number(0)
+    const first = asked === SEQUEL ? this.#sequels.get(from) : asked
+    this.#sequels.delete(from)
+    if (first === undefined || !links.hasRoomFor(from)) return
     const records: Uint8Array[] = []
-    for (let next = decodeList(payload, 1).number(0), bytes = 0; next <= log.head; next++) {
+    for (let next = first, bytes = 0; next <= log.head; next++) {
       const record = bytes < RANGE_BYTES_MAX ? log.record(next) : undefined
       if (record === undefined) break
       bytes += record.length
       if (records.length === 0 || bytes <= RANGE_BYTES_MAX) records.push(record)
     }
+    this.#sequels.set(from, first + records.length)
     links.post([from], OrdererMessage.range, encodeList(records))
   }
 

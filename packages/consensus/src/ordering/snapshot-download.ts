@@ -8,16 +8,19 @@ import { type Certificate, isPartOf, partOf } from './snapshot.ts'
 const HELP_AFTER_BEATS = 6
 /** The number of heartbeats without a new part after which a download may be stalled. */
 const STALL_BEATS = 12
+/** A member that has answered within this number of heartbeats gets a second request, which hides the round trip. */
+const QUICK_BEATS = 2
 
 interface Asked {
+  readonly id: NodeId
   readonly index: number
   readonly atBeat: number
   readonly isLost: () => boolean
 }
 
 /**
- * Fetches the parts of a verified snapshot from all connected members. Each member has at most one pending request, so a
- * slow, silent or dishonest member causes little delay, and no link is flooded.
+ * Fetches the parts of a verified snapshot from all connected members. Each member has one pending request, or two while it
+ * answers quickly. So a slow, silent or dishonest member causes little delay, and no link is flooded.
  */
 export class SnapshotDownload {
   readonly certificate: Certificate
@@ -25,7 +28,7 @@ export class SnapshotDownload {
   readonly #context: Context
   readonly #links: Links
   readonly #missing: Set<number>
-  readonly #asked = new Map<NodeId, Asked>()
+  #asked: Asked[] = []
   /** The members whose last request for a part failed, in the order of their failures. */
   readonly #failed = new Set<NodeId>()
   #beat = 0
@@ -45,20 +48,20 @@ export class SnapshotDownload {
 
   get isStalled(): boolean {
     if (this.#missing.size === 0 || this.#beat - this.#progressAtBeat < STALL_BEATS) return false
-    return [...this.#asked.keys()].every((id) => this.#failed.has(id))
+    return this.#asked.every(({ id }) => this.#failed.has(id))
   }
 
   onHeartbeat(): void {
     const failed = this.#failed
     this.#beat++
-    for (const [id, { isLost }] of this.#asked) {
-      if (!isLost()) continue
-      this.#asked.delete(id)
+    for (const lost of this.#asked.filter(({ isLost }) => isLost())) {
+      const { id } = lost
+      this.#asked = this.#asked.filter((one) => one !== lost)
       failed.delete(id)
       failed.add(id)
     }
     for (const id of [...this.#links.connected().filter((one) => !failed.has(one)), ...failed]) {
-      if (this.#links.isConnected(id)) this.#ask(id)
+      if (this.#links.isConnected(id)) this.#ask(id, 1)
     }
   }
 
@@ -73,28 +76,39 @@ export class SnapshotDownload {
     this.#missing.delete(index)
     this.#progressAtBeat = this.#beat
     this.#failed.delete(from)
-    if (this.#asked.get(from)?.index === index) this.#asked.delete(from)
-    this.#ask(from)
+    const answered = this.#asked.find((one) => one.id === from && one.index === index)
+    this.#asked = this.#asked.filter((one) => one !== answered)
+    this.#ask(from, 1)
+    if (answered !== undefined && this.#beat - answered.atBeat <= QUICK_BEATS) this.#ask(from, 2)
   }
 
-  #ask(id: NodeId): void {
-    const index = this.#asked.has(id) ? undefined : this.#nextPart()
+  /** Requests a part, unless the member has `most` pending requests. Only an idle member helps another. */
+  #ask(id: NodeId, most: number): void {
+    const pending = this.#asked.filter((one) => one.id === id).length
+    if (pending >= most) return
+    const index = this.#unaskedPart() ?? (pending === 0 ? this.#overduePart() : undefined)
     if (index === undefined) return
-    this.#asked.set(id, { index, atBeat: this.#beat, isLost: this.#links.watchAnswer(id) })
+    this.#asked.push({ id, index, atBeat: this.#beat, isLost: this.#links.watchAnswer(id) })
     const request = encodeList([this.certificate.header.number, index].map(encodeInteger))
     this.#links.post([id], OrdererMessage.partRequest, request)
   }
 
-  /** A missing part with no pending request, or else one whose only request has been pending for `HELP_AFTER_BEATS`. */
-  #nextPart(): number | undefined {
-    const asked = [...this.#asked.values()]
-    const pendingFor = (index: number): number => asked.filter((one) => one.index === index).length
-    for (const index of this.#missing) if (pendingFor(index) === 0) return index
-    return asked.find(
+  #unaskedPart(): number | undefined {
+    for (const index of this.#missing) if (this.#pendingFor(index) === 0) return index
+    return undefined
+  }
+
+  /** A missing part whose only request has been pending for `HELP_AFTER_BEATS`. */
+  #overduePart(): number | undefined {
+    return this.#asked.find(
       ({ index, atBeat }) =>
         this.#missing.has(index) &&
-        pendingFor(index) === 1 &&
+        this.#pendingFor(index) === 1 &&
         this.#beat - atBeat >= HELP_AFTER_BEATS,
     )?.index
+  }
+
+  #pendingFor(index: number): number {
+    return this.#asked.filter((one) => one.index === index).length
   }
 }

@@ -16,14 +16,18 @@ function siteOf(bytesPerMs: number): Site {
   }
 }
 
-/** Member 3 starts after the others have ordered these values. Returns its time to catch up, and the bytes that it got. */
-async function catchUp(options: GroupOptions, count: number, bytes: number) {
+/**
+ * Member 3 starts after the others have ordered these values, and cannot reach those that are `away`. Returns its time
+ * to catch up, and the bytes that it got.
+ */
+async function catchUp(options: GroupOptions, count: number, bytes: number, away: number[] = []) {
   const group = new Group({ every: 1000, site: siteOf(BYTES_PER_MS_AT_10_MBIT), ...options })
   const { world, network } = group.cluster
   group.cluster.crash(LATE)
   for (let i = 0; i < count; i++)
     await group.outcome(group.machine(0).orderer.order(new Uint8Array(bytes)))
   await group.pass(4000)
+  for (const member of away) network.unlink(member, LATE)
   let got = 0
   network.watch(({ to, message }) => void (got += to === LATE ? message.length : 0))
   const startMs = world.nowMs()
@@ -35,9 +39,28 @@ async function catchUp(options: GroupOptions, count: number, bytes: number) {
 
 describe.each(['pbft', 'raft'] as const)('a member that lags with %s', (protocol) => {
   it('uses most of a narrow and distant link, and gets each batch once', async () => {
-    const { ms, got } = await catchUp({ protocol }, 40, 200_000)
-    expect(ms).toBeLessThan(1500 + 8e6 / BYTES_PER_MS_AT_10_MBIT / 0.8)
-    expect(got).toBeLessThan(8.3e6)
+    const { ms, got } = await catchUp({ protocol }, 20, 600_000)
+    expect(12e6 / BYTES_PER_MS_AT_10_MBIT / ms).toBeGreaterThan(0.9)
+    expect(got).toBeLessThan(12.3e6)
+  })
+
+  it('uses most of that link for a snapshot from a single member', async () => {
+    const { ms, got } = await catchUp({ protocol, every: 5, padding: 12e6 }, 5, 10, [1, 2])
+    expect(12e6 / BYTES_PER_MS_AT_10_MBIT / ms).toBeGreaterThan(0.9)
+    expect(got).toBeLessThan(12.3e6)
+  })
+
+  it('gets each batch once although its disk is slower than the link', async () => {
+    const site = siteOf(125_000)
+    const disks = site.disks.with(LATE, { latencyMs: { min: 300, max: 400 } })
+    const { got } = await catchUp({ protocol, site: { ...site, disks } }, 12, 400_000)
+    expect(got).toBeLessThan(5e6)
+  })
+
+  it('leaves a member with a slow link', async () => {
+    const site = { ...siteOf(1250), bytesPerMs: [250, 250, 12_500, 12_500] }
+    const { ms } = await catchUp({ protocol, site }, 20, 600_000)
+    expect(ms).toBeLessThan(20_000)
   })
 
   it('gets each part of a snapshot about once on a very narrow link', async () => {

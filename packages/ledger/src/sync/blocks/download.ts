@@ -2,58 +2,79 @@
  * Selects blocks and peers for requests, and processes the answers (protocol/synchronisation §5, §7, §10).
  * @module
  */
-import type { NodeId } from '@bcos-ts/protocol'
 import { type Moment, shuffled } from '../group-view.ts'
 import { withClaim } from './claims.ts'
+import { blocksFor, paceOf, readySources } from './pace.ts'
 import {
   type BlockCandidate,
   type BlockSyncEffect,
+  type BlockSyncEvent,
   type BlockSyncState,
   type BlockSyncTransition,
   LAPSED_MAX,
   QUEUE_BLOCKS_MAX,
   type Shard,
-  SHARD_BLOCKS_MAX,
   SHARDS_MAX,
+  shardsOf,
 } from './state.ts'
-import { avoid, credibleBlock, type Source } from './trust.ts'
+import { avoid, credibleBlock, type Source, withPeer } from './trust.ts'
 
 /** Time limit of a request. */
 const ANSWER_MS = 6400
 const ANSWER_BLOCK_MS = 200
 /** The limit doubles after each unanswered request, up to this: a large block takes minutes on a slow link. */
 const BACKOFF_MAX = 16
-/** Target size of an answer. */
-const SHARD_BYTES = 8_388_608
+/** Between two packets of an answer no message is arriving. So after a packet, a peer has at least this time for the next. */
+const NEXT_PACKET_MS = 500
+/** Maximum expected size of an answer. */
+const SHARD_BYTES = 4_194_304
+/** Maximum number of peers that send blocks at the same time. */
+const SOURCES_MAX = 4
 /** Weight of the latest block in the average size. */
 const AVERAGE_WEIGHT = 0.1
 
 /** Blocks received from a peer. Requested ones are queued, others ignored. */
 export function receive(
   state: BlockSyncState,
-  from: NodeId,
-  blocks: readonly BlockCandidate[],
+  { from, blocks, moment }: Extract<BlockSyncEvent, { type: 'blocks' }>,
 ): BlockSyncState {
-  const asked = [...state.shards, ...state.lapsed].filter(({ peer }) => peer === from)
+  const asked = shardsOf([...state.shards, ...state.lapsed], from)
   const queue = new Map(state.queue)
   let { queueBytes, averageBytes, claims } = state
-  const answered = new Set<number>()
+  const answered = new Map<number, number>()
   for (const candidate of blocks) {
     const { number, bytes } = candidate
     if (!isAsked(asked, number)) continue
     averageBytes = averaged(averageBytes, bytes.length)
-    answered.add(number)
+    answered.set(number, bytes.length)
     claims = withClaim(state.head, claims, candidate)
     if (!hasRoom(state, queue, { number, bytes: queueBytes + bytes.length })) continue
     queue.set(number, candidate)
     queueBytes += bytes.length
   }
   if (answered.size === 0) return state
-  const shards = state.shards.map((shard) =>
-    shard.peer === from ? { ...shard, isAnswered: true } : shard,
-  )
-  const received = { queue, queueBytes, averageBytes, claims, shards, unanswered: 0 }
-  return completeShards({ ...state, ...received }, answered)
+  // A repeated block earns no time.
+  const untilMs = queue.size > state.queue.size ? moment.nowMs + NEXT_PACKET_MS : 0
+  const received = { ...state, queue, queueBytes, averageBytes, claims, unanswered: 0 }
+  let { peers } = state
+  const shards = state.shards.flatMap((before) => {
+    if (before.peer !== from) return [before]
+    const bytes = before.bytes + bytesFor(before, answered)
+    const shard = { ...before, bytes, deadlineMs: Math.max(before.deadlineMs, untilMs) }
+    if (bytes === 0 || lacks(received, shard, answered)) return [shard]
+    peers = withPeer(state, from, { pace: paceOf(shard, moment) })
+    return []
+  })
+  return { ...received, shards, peers }
+}
+
+/** The sizes of the blocks in a packet, by their numbers. */
+type Answered = ReadonlyMap<number, number>
+
+function bytesFor({ first, last }: Shard, answered: Answered): number {
+  let bytes = 0
+  for (let number = first; number <= last; number++) bytes += answered.get(number) ?? 0
+  return bytes
 }
 
 /** The next block is always accepted, because progress depends on it. */
@@ -73,24 +94,10 @@ function averaged(average: number, bytes: number): number {
   return average === 0 ? bytes : average + (bytes - average) * AVERAGE_WEIGHT
 }
 
-/** A request is complete when all its blocks have arrived. The next one may be larger. */
-function completeShards(state: BlockSyncState, answered: ReadonlySet<number>): BlockSyncState {
-  const shards = state.shards.filter((shard) => !shard.isAnswered || lacks(state, shard, answered))
-  if (shards.length === state.shards.length) return state
-  const shardBlocks = Math.min(SHARD_BLOCKS_MAX, state.shardBlocks * 2)
-  return { ...state, shards, shardBlocks }
-}
-
-const NOTHING: ReadonlySet<number> = new Set()
-
 /** Whether a block of the request is missing. */
-function lacks(
-  state: BlockSyncState,
-  { first, last }: Shard,
-  answered: ReadonlySet<number> = NOTHING,
-): boolean {
+function lacks(state: BlockSyncState, { first, last }: Shard, answered?: Answered): boolean {
   for (let number = first; number <= last; number++) {
-    if (isMissing(state, number) && !answered.has(number)) return true
+    if (isMissing(state, number) && answered?.has(number) !== true) return true
   }
   return false
 }
@@ -103,13 +110,18 @@ function isMissing({ head, queue, applying }: BlockSyncState, number: number): b
   return number > head.number && number !== applying?.candidate.number && !queue.has(number)
 }
 
-export function deadline(
-  { unanswered }: BlockSyncState,
-  { first, last }: Pick<Shard, 'first' | 'last'>,
+/** A request with its time limit. It does not expire before an earlier one to the same peer, whose answer comes first. */
+export function newShard(
+  { unanswered, shards }: BlockSyncState,
+  { peer, first, last }: Pick<Shard, 'peer' | 'first' | 'last'>,
   { nowMs }: Moment,
-): number {
+): Shard {
   const backoff = Math.min(2 ** unanswered, BACKOFF_MAX)
-  return nowMs + backoff * (ANSWER_MS + ANSWER_BLOCK_MS * (last - first + 1))
+  const deadlineMs = Math.max(
+    nowMs + backoff * (ANSWER_MS + ANSWER_BLOCK_MS * (last - first + 1)),
+    ...shardsOf(shards, peer).map((earlier) => earlier.deadlineMs),
+  )
+  return { peer, first, last, askedAtMs: nowMs, deadlineMs, bytes: 0 }
 }
 
 /** Cancels requests after their time limit, unless their answer is arriving. Smaller ones follow, to other peers first. */
@@ -119,52 +131,56 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
   const effects: BlockSyncEffect[] = []
   // A peer that claims blocks which do not exist must not lengthen the wait for real ones.
   const isReal = over.some(({ first }) => first <= credibleBlock(state, nowMs).number)
-  let next: BlockSyncState = {
-    ...state,
-    shards: state.shards.filter((shard) => !over.includes(shard)),
-    lapsed: [...state.lapsed, ...over].slice(-LAPSED_MAX),
-    unanswered: state.unanswered + (isReal ? 1 : 0),
-    shardBlocks: Math.max(1, Math.floor(state.shardBlocks / 2)),
-  }
+  let next: BlockSyncState = { ...state, unanswered: state.unanswered + (isReal ? 1 : 0) }
   for (const shard of over) {
     const { peer, first, last } = shard
     // Consensus may have delivered the blocks, but a peer that claims them must send them too.
-    if (shard.isAnswered && !lacks(state, shard)) continue
+    if (!next.shards.includes(shard) || (shard.bytes > 0 && !lacks(state, shard))) continue
     const reason = `incomplete answer to a request for blocks ${first} to ${last}`
     const avoided = avoid(next, { peer, isLie: false, reason, nowMs })
     next = avoided.state
     effects.push(...avoided.effects)
   }
-  return { state: next, effects }
+  const shards = next.shards.filter((shard) => !over.includes(shard))
+  const ended = state.shards.filter((shard) => !shards.includes(shard))
+  const lapsed = [...state.lapsed, ...ended].slice(-LAPSED_MAX)
+  return { state: { ...next, shards, lapsed }, effects }
 }
 
-/** Requests missing blocks up to `target`, one range per idle peer. */
+/**
+ * Requests missing blocks up to `target`. A peer gets one range in a step, because it would answer two that arrive
+ * together with one packet.
+ */
 export function request(
   state: BlockSyncState,
   found: readonly Source[],
   { target, moment }: { readonly target: number; readonly moment: Moment },
 ): BlockSyncTransition {
-  const busy = new Set(state.shards.map(({ peer }) => peer))
-  const idle = shuffled(found, moment.dice)
-    .filter(({ peer }) => !busy.has(peer))
-    .toSorted((a, b) => a.offences - b.offences)
+  const loadOf = ({ peer }: Source): number => shardsOf(state.shards, peer).length
+  const ready = shuffled(readySources(found, state.shards), moment.dice).toSorted(
+    (a, b) => a.offences - b.offences || loadOf(a) - loadOf(b),
+  )
   const last = Math.min(target, state.head.number + QUEUE_BLOCKS_MAX)
   const shards = [...state.shards]
+  const busy = new Set(shards.map(({ peer }) => peer))
   const effects: BlockSyncEffect[] = []
   let from = nextMissing(state, shards, { from: state.head.number + 1, last })
-  while (from !== undefined && shards.length < SHARDS_MAX && idle.length > 0) {
+  while (from !== undefined && shards.length < SHARDS_MAX) {
     const start = from
-    const place = idle.findIndex(({ latest }) => latest.number >= start)
-    const [source] = place < 0 ? [] : idle.splice(place, 1)
-    const size = shardSize(state, shards, start)
-    if (source === undefined || size === 0) break
+    const place = ready.findIndex(
+      ({ peer, latest }) => latest.number >= start && (busy.has(peer) || busy.size < SOURCES_MAX),
+    )
+    const [source] = place < 0 ? [] : ready.splice(place, 1)
+    if (source === undefined) break
+    const size = Math.min(blocksFor(source), fittingBlocks(state, shards, start))
+    if (size === 0) break
     const end = runEnd(state, shards, {
       from: start,
       last: Math.min(start + size - 1, last, source.latest.number),
     })
-    const range = { first: start, last: end }
     const { peer } = source
-    shards.push({ peer, ...range, deadlineMs: deadline(state, range, moment), isAnswered: false })
+    busy.add(peer)
+    shards.push(newShard(state, { peer, first: start, last: end }, moment))
     effects.push({ type: 'requestBlocks', to: peer, from: start, count: end - start + 1 })
     from = nextMissing(state, shards, { from: end + 1, last })
   }
@@ -194,14 +210,13 @@ function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }:
   return end
 }
 
-/** Number of blocks for a request that starts at `start`; zero without free memory. */
-function shardSize(state: BlockSyncState, shards: readonly Shard[], start: number): number {
-  const { averageBytes, shardBlocks, options, queueBytes, head } = state
-  if (averageBytes === 0) return shardBlocks
+/** Number of blocks that memory allows for a request that starts at `start`. */
+function fittingBlocks(state: BlockSyncState, shards: readonly Shard[], start: number): number {
+  const { averageBytes, options, queueBytes, head } = state
+  if (averageBytes === 0) return Number.POSITIVE_INFINITY
   let underWay = 0
   for (const { first, last } of shards) underWay += (last - first + 1) * averageBytes
   const free = Math.floor((options.queueBytesMax - queueBytes - underWay) / averageBytes)
-  const fitting = Math.min(shardBlocks, Math.floor(SHARD_BYTES / averageBytes), free)
   const least = start === head.number + 1 || free > 0 ? 1 : 0
-  return Math.max(least, fitting)
+  return Math.max(least, Math.min(Math.floor(SHARD_BYTES / averageBytes), free))
 }

@@ -6,7 +6,7 @@
  */
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { Moment } from '../group-view.ts'
-import { deadline } from './download.ts'
+import { newShard } from './download.ts'
 import {
   type BlockSyncEffect,
   type BlockSyncState,
@@ -89,8 +89,7 @@ export function requestOther(state: BlockSyncState, moment: Moment): BlockSyncTr
   const source = sources(state, moment.nowMs).find(({ peer }) => !halt.heard.has(peer))
   if (source === undefined) return { state, effects: [] }
   const { peer } = source
-  const range = { first: number, last: number }
-  const shard = { peer, ...range, deadlineMs: deadline(state, range, moment), isAnswered: false }
+  const shard = newShard(state, { peer, first: number, last: number }, moment)
   return {
     state: { ...state, shards: [shard] },
     effects: [{ type: 'requestBlocks', to: peer, from: number, count: 1 }],

@@ -7,11 +7,9 @@ import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 
-/** Maximum number of blocks in a request, and in the first request (protocol/synchronisation §5). */
-export const SHARD_BLOCKS_MAX = 32
-const SHARD_BLOCKS_FIRST = 8
-/** Maximum number of simultaneous requests, one per peer. */
-export const SHARDS_MAX = 4
+/** Maximum number of simultaneous requests, and of those to one peer (protocol/synchronisation §5). */
+export const SHARDS_MAX = 8
+export const PEER_SHARDS_MAX = 2
 /** Maximum distance of requested blocks from the head of the chain. */
 export const QUEUE_BLOCKS_MAX = 256
 /** Number of expired requests whose late answers are still accepted. */
@@ -63,6 +61,17 @@ export interface PeerState {
   readonly arrivedWith: number | undefined
   /** A block of this peer was committed since this node fell behind. */
   readonly isProven: boolean
+  /** Absent until the peer has completed a request of the current download, and after an offence. */
+  readonly pace?: Pace | undefined
+}
+
+/** How fast a peer has completed its last request. See `pace.ts`. */
+export interface Pace {
+  readonly bytesPerMs: number
+  /** Whether the request took much longer than planned. */
+  readonly isSlow: boolean
+  /** Number of blocks for the next request. */
+  readonly blocks: number
 }
 
 /** Reason and end of a peer's exclusion. Kept after it disconnects. */
@@ -79,9 +88,10 @@ export interface Shard {
   readonly peer: NodeId
   readonly first: number
   readonly last: number
+  readonly askedAtMs: number
   readonly deadlineMs: number
-  /** Whether some of the blocks have arrived. */
-  readonly isAnswered: boolean
+  /** Size of the blocks that have arrived; 0 without an answer. */
+  readonly bytes: number
 }
 
 /** A received block. Only the number and the hash of its header have been decoded. */
@@ -154,8 +164,6 @@ export interface BlockSyncState {
   readonly unanswered: number
   readonly queue: ReadonlyMap<number, BlockCandidate>
   readonly queueBytes: number
-  /** Number of blocks for the next request. */
-  readonly shardBlocks: number
   /** Average size of recent blocks; 0 before the first. */
   readonly averageBytes: number
   readonly applying: Applying | undefined
@@ -309,7 +317,6 @@ export function startBlockSync({
     unanswered: 0,
     queue: new Map(),
     queueBytes: 0,
-    shardBlocks: SHARD_BLOCKS_FIRST,
     averageBytes: 0,
     applying: undefined,
     claims: new Map(),
@@ -345,7 +352,12 @@ export function assertBlockSync(state: BlockSyncState): void {
   )
   assert(removed.size <= OUTSIDERS_MAX, 'removal notices are bounded')
   assert(shards.length <= SHARDS_MAX && lapsed.length <= LAPSED_MAX, 'requests are bounded')
-  const asked = new Set(shards.map(({ peer }) => peer))
-  assert(asked.size === shards.length, 'a peer is asked for one range at a time')
-  for (const peer of asked) assert(peers.has(peer), 'requests go to peers only')
+  for (const { peer } of shards) {
+    assert(peers.has(peer), 'requests go to peers only')
+    assert(shardsOf(shards, peer).length <= PEER_SHARDS_MAX, 'requests to a peer are bounded')
+  }
+}
+
+export function shardsOf(shards: readonly Shard[], peer: NodeId): readonly Shard[] {
+  return shards.filter((shard) => shard.peer === peer)
 }

@@ -16,23 +16,23 @@ import {
 import { type BlockSyncEffect } from './state.ts'
 
 describe('requests', () => {
-  it('are for eight blocks at first, of up to four peers', () => {
+  it('are for two blocks at first, of up to four peers', () => {
     const machine = new Machine()
     const all: Request[] = []
     for (const peer of PEERS) all.push(...requests(machine.claim(peer, 100)))
     expect(all.map(({ from, count }) => [from, count])).toEqual([
-      [1, 8],
-      [9, 8],
-      [17, 8],
-      [25, 8],
+      [1, 2],
+      [3, 2],
+      [5, 2],
+      [7, 2],
     ])
     expect(new Set(all.map(({ to }) => to)).size).toBe(4)
   })
 
   it('ask nobody for more than it has', () => {
     const machine = new Machine()
-    expect(requests(machine.claim('b', 3))).toMatchObject([{ to: 'b', from: 1, count: 3 }])
-    expect(requests(machine.claim('c', 9))).toMatchObject([{ to: 'c', from: 4, count: 6 }])
+    expect(requests(machine.claim('b', 1))).toMatchObject([{ to: 'b', from: 1, count: 1 }])
+    expect(requests(machine.claim('c', 2))).toMatchObject([{ to: 'c', from: 2, count: 1 }])
   })
 
   it('grow with each full answer up to 32, and shrink when one does not come', () => {
@@ -43,19 +43,50 @@ describe('requests', () => {
       sizes.push(request.count)
       request = only(requests(machine.answer(request)))
     }
-    expect(sizes).toEqual([8, 16, 32, 32])
+    expect(sizes).toEqual([2, 8, 32, 32])
     machine.pass(30_000)
     const again = only(requests(machine.pass(30_000)))
-    expect(again.count).toBe(16)
+    expect(again.count).toBe(1)
+  })
+
+  it('are two at a time to a peer that answers, which is excluded once when both expire', () => {
+    const machine = new Machine()
+    machine.answer(only(requests(machine.claim('b', 1000))))
+    const second = only(requests(machine.pass(200)))
+    expect(second).toMatchObject({ to: 'b', from: 11, count: 8 })
+    expect(requests(machine.pass(200))).toEqual([])
+    expect(reports(machine.pass(8000), 'avoided')).toHaveLength(1)
+    machine.answer(second)
+    expect(machine.state.queue.has(18)).toBe(true)
+  })
+
+  it('do not expire between two packets of an answer, unless these repeat a block', () => {
+    const machine = new Machine()
+    const request = only(requests(machine.claim('b', 2)))
+    machine.nowMs += 10_000
+    const send = () => machine.answer({ ...request, from: 2, count: 1 })
+    expect(reports([...send(), ...machine.pass(400), ...send()], 'avoided')).toEqual([])
+    expect(reports(machine.pass(100), 'avoided')).toHaveLength(1)
+  })
+
+  it('go to a much slower peer only when the fast one is gone', () => {
+    const machine = new Machine()
+    const slow = only(requests(machine.claim('b', 1000)))
+    machine.answer(only(requests(machine.claim('c', 1000))))
+    machine.pass(5000)
+    expect(requests([...machine.answer(slow), ...machine.pass(200)])).toEqual([])
+    const view = { ...machine.state.view, connected: new Set(['b']) }
+    expect(requests(machine.feed({ type: 'view', view }))).toMatchObject([{ to: 'b', from: 5 }])
   })
 
   it('are smaller for large blocks, and wait while the queue is full', () => {
     const machine = new Machine({ queueBytesMax: 10_000_000 })
     const first = only(requests(machine.claim('b', 1000)))
-    // Of eight blocks of two megabytes, five fit; the first of them is added at once.
+    // Five blocks of two megabytes fit into the queue. The first block has left it at once.
     const second = only(requests(machine.answer(first, 2_000_000)))
-    expect(second).toMatchObject({ from: 6, count: 1 })
-    expect(requests(machine.answer(second, 2_000_000))).toEqual([])
+    expect(second).toMatchObject({ from: 3, count: 2 })
+    const third = only(requests(machine.answer(second, 2_000_000)))
+    expect(requests(machine.answer(third, 2_000_000))).toEqual([])
     expect(machine.state.queueBytes).toBe(10_000_000)
     expect(requests(machine.applied('b'))).toMatchObject([{ from: 7, count: 1 }])
   })
@@ -80,8 +111,8 @@ describe('requests', () => {
   it('are made again, of another peer, when no answer comes in time', () => {
     const machine = new Machine()
     const first = only(requests(machine.claim('b', 20)))
-    machine.claim('c', 8)
-    expect(requests(machine.pass(7900))).toEqual([])
+    machine.claim('c', 2)
+    expect(requests(machine.pass(6700))).toEqual([])
     const effects = machine.pass(200)
     const [again] = requests(effects)
     expect([first.to, again?.to]).toEqual(['b', 'c'])
@@ -142,14 +173,14 @@ describe('requests', () => {
 describe('blocks', () => {
   it('are added one after the other, in order', () => {
     const machine = new Machine()
-    machine.claim('b', 16)
-    machine.claim('c', 16)
+    machine.claim('b', 4)
+    machine.claim('c', 4)
     const [one, two] = machine.state.shards
     if (one === undefined || two === undefined) throw new Error('two requests are under way')
     const early = machine.feed({
       type: 'blocks',
       from: two.peer,
-      blocks: stretch(9, 16).map((number) => block(number, two.peer)),
+      blocks: stretch(3, 4).map((number) => block(number, two.peer)),
     })
     expect(early.filter(({ type }) => type === 'apply')).toEqual([])
     const begun = machine.feed({ type: 'blocks', from: one.peer, blocks: [block(1, one.peer)] })
@@ -158,15 +189,15 @@ describe('blocks', () => {
     const more = machine.feed({
       type: 'blocks',
       from: one.peer,
-      blocks: stretch(2, 8).map((number) => block(number, one.peer)),
+      blocks: [block(2, one.peer)],
     })
     expect(more.filter(({ type }) => type === 'apply')).toEqual([])
-    for (const number of stretch(2, 16)) {
+    for (const number of stretch(2, 4)) {
       const applies = machine.applied(one.peer).filter(({ type }) => type === 'apply')
       expect(applies).toMatchObject([{ candidate: { number } }])
     }
     const end = machine.applied(two.peer)
-    expect(reports(end, 'finished')).toEqual([{ type: 'finished', head: point(16) }])
+    expect(reports(end, 'finished')).toEqual([{ type: 'finished', head: point(4) }])
     expect(machine.state.isDownloading).toBe(false)
   })
 
@@ -227,7 +258,7 @@ describe('blocks', () => {
 
   it('that consensus adds meanwhile leave the queue', () => {
     const machine = new Machine()
-    machine.answer(only(requests(machine.claim('b', 8))))
+    machine.answer(only(requests(machine.answer(only(requests(machine.claim('b', 8)))))))
     const effects = machine.commit(3)
     expect([...machine.state.queue.keys()]).toEqual([4, 5, 6, 7, 8])
     expect(effects.filter(({ type }) => type === 'apply')).toEqual([])
@@ -238,7 +269,7 @@ describe('blocks', () => {
   it('that fail here are tried again after pauses that double', () => {
     const machine = new Machine()
     const pauses: number[] = []
-    machine.answer(only(requests(machine.claim('b', 3))))
+    machine.answer(only(requests(machine.claim('b', 2))))
     for (let i = 0; i < 8; i++) {
       const effects = machine.applied('b', { type: 'failed', reason: 'disk full' })
       const [report] = reports(effects, 'obstacle')

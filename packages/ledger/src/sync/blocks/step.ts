@@ -60,7 +60,7 @@ function react(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransitio
     case 'status':
       return onStatus(state, event.from, event.status)
     case 'blocks':
-      return stay(receive(state, event.from, event.blocks))
+      return stay(receive(state, event))
     case 'malformed':
       return onMalformed(state, event)
     case 'proof':
@@ -123,6 +123,7 @@ function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): Bloc
     latest,
     arrivedWith: known?.arrivedWith ?? status.number,
     isProven: known?.isProven ?? false,
+    pace: known?.pace,
   })
   return stay(noteClaim({ ...state, removed, peers }, from, latest))
 }
@@ -162,7 +163,7 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     queue,
     queueBytes,
     // A peer that has not answered yet must still prove its claim.
-    shards: state.shards.filter(({ last, isAnswered }) => last > head.number || !isAnswered),
+    shards: state.shards.filter(({ last, bytes }) => last > head.number || bytes === 0),
     lapsed: state.lapsed.filter(({ last }) => last > head.number),
     obstacle:
       state.obstacle !== undefined && state.obstacle.number > head.number
@@ -318,7 +319,7 @@ function finish(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
   const effects: BlockSyncEffect[] = [reported({ type: 'finished', head: state.head })]
   const peers = new Map<NodeId, PeerState>()
   for (const [peer, known] of state.peers) {
-    peers.set(peer, { ...known, isProven: false })
+    peers.set(peer, { ...known, isProven: false, pace: undefined })
     const { number, hash } = known.latest
     const isOther = number === state.head.number && hash !== state.head.hash
     if (!isOther || isAvoided(state, peer, nowMs)) continue

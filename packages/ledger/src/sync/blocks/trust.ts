@@ -10,6 +10,7 @@ import type {
   BlockSyncTransition,
   ChainPoint,
   Distrust,
+  Pace,
   PeerState,
 } from './state.ts'
 
@@ -48,7 +49,7 @@ export function avoid(state: BlockSyncState, offence: Offence): BlockSyncTransit
     state: {
       ...kept,
       distrust,
-      peers: withPeer(kept, peer, { isProven: false }),
+      peers: withPeer(kept, peer, { isProven: false, pace: undefined }),
       shards: kept.shards.filter(isOthers),
       lapsed: isLie ? kept.lapsed.filter(isOthers) : kept.lapsed,
     },
@@ -86,7 +87,7 @@ function withDistrust(
   return next
 }
 
-function withPeer(
+export function withPeer(
   { peers }: BlockSyncState,
   peer: NodeId,
   change: Partial<PeerState>,
@@ -115,6 +116,7 @@ export interface Source {
   readonly peer: NodeId
   readonly latest: ChainPoint
   readonly isProven: boolean
+  readonly pace: Pace | undefined
   /** Sort key; the lowest value is best. */
   readonly offences: number
 }
@@ -122,10 +124,10 @@ export interface Source {
 /** Peers with more blocks than this node that are not excluded. */
 export function sources(state: BlockSyncState, nowMs: number): readonly Source[] {
   const found: Source[] = []
-  for (const [peer, { latest, isProven }] of state.peers) {
+  for (const [peer, { latest, isProven, pace }] of state.peers) {
     if (latest.number <= state.head.number || isAvoided(state, peer, nowMs)) continue
     const { silences, lies } = state.distrust.get(peer) ?? NONE
-    found.push({ peer, latest, isProven, offences: silences + lies })
+    found.push({ peer, latest, isProven, pace, offences: silences + lies })
   }
   return found
 }

@@ -7,7 +7,7 @@
  */
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { Moment } from '../group-view.ts'
-import { deadline } from './download.ts'
+import { newShard } from './download.ts'
 import {
   type Applying,
   type BlockCandidate,
@@ -148,8 +148,7 @@ export function requestOpinions(
   for (const { peer, latest } of found) {
     if (shards.length >= SHARDS_MAX) break
     if (latest.number <= number || claims.has(peer) || busy.has(peer)) continue
-    const range = { first: number, last: number }
-    shards.push({ peer, ...range, deadlineMs: deadline(state, range, moment), isAnswered: false })
+    shards.push(newShard(state, { peer, first: number, last: number }, moment))
     effects.push({ type: 'requestBlocks', to: peer, from: number, count: 1 })
   }
   return { state: effects.length === 0 ? state : { ...state, shards }, effects }

@@ -1,0 +1,43 @@
+/**
+ * Sizes the requests for blocks by the speed of each peer (protocol/synchronisation §5). Short requests let blocks
+ * arrive nearly in their order, so that the node executes while it downloads. A second request hides the round trip.
+ * @module
+ */
+import type { Moment } from '../group-view.ts'
+import { type Pace, PEER_SHARDS_MAX, type Shard, shardsOf } from './state.ts'
+import type { Source } from './trust.ts'
+
+/** Planned time from a request to its last block. A peer that needs twice as long is slow. */
+const PLANNED_MS = 1500
+/** The first request is short, because the size of the blocks is unknown. */
+const BLOCKS_FIRST = 2
+const BLOCKS_MAX = 32
+const GROWTH_MAX = 4
+/** Requests do not shrink below this size, because a long round trip alone can exceed the planned time. */
+const BYTES_MIN = 262_144
+/** A slow peer gets no request while another one is this many times faster. */
+const OUTPACED = 8
+
+/** The pace that a peer has shown with a request that is complete now. */
+export function paceOf({ first, last, askedAtMs, bytes }: Shard, { nowMs }: Moment): Pace {
+  const tookMs = Math.max(1, nowMs - askedAtMs)
+  const growth = Math.min(Math.max(PLANNED_MS / tookMs, BYTES_MIN / bytes), GROWTH_MAX)
+  const blocks = Math.min(Math.max(1, Math.floor((last - first + 1) * growth)), BLOCKS_MAX)
+  return { bytesPerMs: bytes / tookMs, isSlow: tookMs > 2 * PLANNED_MS, blocks }
+}
+
+/** Number of blocks for the next request to a peer. */
+export function blocksFor({ pace, offences }: Source): number {
+  return pace?.blocks ?? (offences > 0 ? 1 : BLOCKS_FIRST)
+}
+
+/** The sources that may get a further request. Only one that has answered in time gets two at once. */
+export function readySources(found: readonly Source[], shards: readonly Shard[]): Source[] {
+  const fastest = Math.max(...found.map(({ pace }) => pace?.bytesPerMs ?? 0))
+  return found.filter(({ peer, pace }) => {
+    const pending = shardsOf(shards, peer).length
+    if (pace === undefined) return pending === 0
+    if (!pace.isSlow) return pending < PEER_SHARDS_MAX
+    return pending === 0 && OUTPACED * pace.bytesPerMs >= fastest
+  })
+}
