@@ -49,6 +49,21 @@ describe('the header of a proposal', () => {
   })
 })
 
+it('a proposal gets no vote if the limit of transactions was lowered after it was decoded', async () => {
+  let value = '2'
+  const systemConfig = (key: string) =>
+    key === 'tx_count_limit' ? { value, enableNumber: 0 } : undefined
+  const puppets = new Puppets({
+    self: 3,
+    alterHost: (host) => ({ ...host, chain: { ...host.chain, systemConfig } }),
+  })
+  await puppets.start()
+  value = '1'
+  const two = [puppets.transaction(), puppets.transaction()]
+  expect(await offer(puppets, puppets.proposal(0, two))).toBe(false)
+  expect(await offer(puppets, puppets.proposal(1, two.slice(1)), 1)).toBe(true)
+})
+
 describe('a group makes progress', () => {
   it('when the time of its chain is ahead, in steps of one millisecond', async () => {
     const puppets = await group()

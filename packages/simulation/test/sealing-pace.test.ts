@@ -1,80 +1,93 @@
-import { type PbftOptions, PbftPacketType } from '@bcos-ts/consensus'
+import { PbftPacketType } from '@bcos-ts/consensus'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
-import { createSimulatedSuite, HEALTHY_LINKS, SimulatedCluster } from '@bcos-ts/testing/simulator'
+import { injectFaults, MIXED_FAULTS } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { identitiesOf } from '../src/model/identity.ts'
-import type { ModelMessage } from '../src/model/message.ts'
-import { ModelNode } from '../src/model/node.ts'
-import { modelTransaction } from '../src/model/transaction.ts'
+import { PacedGroup, type PacedGroupInit } from './paced-group.ts'
 
-const SIZE = 4
-const ONE_MS = { min: 1, max: 1 }
-
-/** Four shipping nodes without faults, a millisecond apart. */
-async function startGroup(options: Partial<PbftOptions>) {
-  const suite = createSimulatedSuite()
-  const identities = identitiesOf(SIZE, suite)
-  const sealers = identities.map(({ nodeId }) => nodeId)
-  const cluster = new SimulatedCluster<ModelMessage, ModelNode>({
-    seed: 1,
-    size: SIZE,
-    disks: sealers.map(() => ({ latencyMs: ONE_MS })),
-    createNode: (environment) =>
-      new ModelNode({
-        environment,
-        identities,
-        suite,
-        options,
-        membering: () => ({ sealers }),
-        companion: 'shipping',
-        onCommitted: () => {},
-        onFailure: (error) => expect.unreachable(error.message),
-      }),
-  })
-  const { world, network } = cluster
-  network.setFaults({ ...HEALTHY_LINKS, delayMs: ONE_MS })
-  const pass = (ms: number) => world.run(world.nowMs() + ms)
-  cluster.startAll()
-  await pass(2500)
-  let nonce = 0
-  const submit = (index: number) => {
-    const transaction = modelTransaction(++nonce, suite)
-    const node = cluster.node(index)!
-    node.submit(transaction)
-    return () => !node.companion.isWaiting(transaction)
-  }
-  /** Median time to the receipt for a client that sends one transaction after the other. */
-  const latencyMs = async (): Promise<number> => {
-    const times: number[] = []
-    while (times.length < 9) {
-      const fromMs = world.nowMs()
-      await world.runUntil(submit(0), fromMs + 5000)
-      times.push(world.nowMs() - fromMs)
-    }
-    return times.toSorted((a, b) => a - b)[4]!
-  }
-  return { network, pass, submit, latencyMs, height: () => cluster.node(0)!.chain.height() }
+async function startGroup(init: PacedGroupInit = {}): Promise<PacedGroup> {
+  const group = new PacedGroup(init)
+  await group.pass(2500)
+  return group
 }
 
-describe('the time between blocks', () => {
-  it('is short in a quiet group, unless the operator has set it', async () => {
-    expect(await (await startGroup({ isPaceAutomatic: true })).latencyMs()).toBeLessThan(50)
-    expect(await (await startGroup({})).latencyMs()).toBeGreaterThan(500)
+describe('the time to a receipt', () => {
+  it('is short in a quiet group, unless the operator has set a wait', async () => {
+    expect(await (await startGroup()).sequentialRate(9)).toBeGreaterThan(20)
+    expect(await (await startGroup({ options: {} })).sequentialRate(9)).toBeLessThan(2.5)
   })
 
-  it('is the whole time at 100 transactions a second, and no proposal overtakes them', async () => {
-    const group = await startGroup({ isPaceAutomatic: true })
+  it('is that of five blocks a second under load, and no proposal overtakes its transactions', async () => {
+    const group = await startGroup()
     let requests = 0
-    group.network.watch(({ message }) => {
+    group.cluster.network.watch(({ message }) => {
       const isPbft =
         message.kind === 'p2p' && message.protocolId === protocolIdOf(1, P2pModule.pbft)
       if (isPbft && message.packetType === PbftPacketType.requestTransactions) requests++
     })
-    for (let sent = 0; sent < 300; sent++) {
-      group.submit(sent % SIZE)
-      await group.pass(10)
-    }
-    expect(group.height()).toBeLessThanOrEqual(7)
+    const ms = await group.steadyLatencyMs(200)
+    expect(ms).toBeLessThan(140)
+    expect(group.blocks.length).toBeLessThanOrEqual(22)
     expect(requests).toBe(0)
+  })
+
+  it('is gossip, half a block and three messages in a distant group', async () => {
+    const ms = await (await startGroup({ roundTripMs: 100 })).steadyLatencyMs(300)
+    expect(ms).toBeLessThan(350)
+  })
+
+  it('hardly grows while one of four sealers is stopped', async () => {
+    const group = await startGroup()
+    const healthy = await group.sequentialRate(20)
+    group.cluster.crash(2)
+    await group.pass(5000)
+    const rate = await group.sequentialRate(20)
+    expect(rate / healthy).toBeGreaterThan(0.85)
+  })
+})
+
+describe('full blocks in a distant group', () => {
+  const FULL = 100
+  const load = (group: PacedGroup, count: number): void => {
+    const machines = group.cluster.up()
+    for (let i = 0; machines.length > 0 && i < count; i++)
+      group.submit(machines[i % machines.length]!)
+  }
+
+  it('take two messages each, and three with a configured wait', async () => {
+    const periodMs = async (init: PacedGroupInit): Promise<number> => {
+      const group = await startGroup({ ...init, roundTripMs: 100, limitAfter: () => FULL })
+      load(group, 16 * FULL)
+      await group.pass(4000)
+      return (group.blocks[13]!.atMs - group.blocks[3]!.atMs) / 10
+    }
+    const [early, late] = [await periodMs({}), await periodMs({ options: {} })]
+    expect(early).toBeLessThan(115)
+    expect(late).toBeGreaterThan(150)
+  })
+
+  it('keep a limit that their parent has lowered', async () => {
+    const limitAfter = (height: number): number => (height < 5 ? 2 * FULL : FULL)
+    const group = await startGroup({ roundTripMs: 100, limitAfter })
+    load(group, 16 * FULL)
+    await group.pass(8000)
+    const counts = group.blocks.map(({ block }) => block.transactions.length)
+    expect(counts.filter((count, height) => count > limitAfter(height))).toEqual([])
+    expect(counts.reduce((sum, count) => sum + count)).toBe(16 * FULL)
+  })
+
+  it.each([1, 2, 3])('have each transaction once under faults, seed %i', async (seed) => {
+    const group = await startGroup({ seed, roundTripMs: 100, limitAfter: () => FULL })
+    const profile = { ...MIXED_FAULTS, everyMs: 700 }
+    injectFaults(group.cluster, { untilMs: 10_000, profile, prng: group.cluster.prng.fork() })
+    for (let second = 0; second < 8; second++) {
+      load(group, 6 * FULL)
+      await group.pass(1000)
+    }
+    await group.pass(60_000)
+    const hashes = group.blocks.flatMap(({ block }) =>
+      block.transactions.map((one) => one.hashText),
+    )
+    expect([group.faults, new Set(hashes).size]).toEqual([[], hashes.length])
+    expect(await group.sequentialRate(1)).toBeGreaterThan(0.5)
   })
 })

@@ -21,16 +21,21 @@ export interface ChainSource {
   readonly chain: Pick<BlockStore, 'head' | 'headHash' | 'membership' | 'systemConfig'>
 }
 
+function settingOf(chain: ChainSource['chain'], key: string, fallback: number): number {
+  const value = Number(chain.systemConfig(key)?.value)
+  return Number.isInteger(value) && value > 0 ? value : fallback
+}
+
+export const txCountLimitOf = (chain: ChainSource['chain']): number =>
+  settingOf(chain, 'tx_count_limit', TX_COUNT_LIMIT_DEFAULT)
+
 export function viewChain({ chain, self }: ChainSource): ChainView {
-  const read = (key: string, fallback: number): number => {
-    const value = Number(chain.systemConfig(key)?.value)
-    return Number.isInteger(value) && value > 0 ? value : fallback
-  }
   return {
     head: { number: chain.head().number, hash: toHex(chain.headHash()) },
     committee: committeeOf(chain.membership(), self),
-    consensusTimeoutMs: 1000 * read('consensus_timeout', CONSENSUS_TIMEOUT_SECONDS_DEFAULT),
-    txCountLimit: read('tx_count_limit', TX_COUNT_LIMIT_DEFAULT),
+    consensusTimeoutMs:
+      1000 * settingOf(chain, 'consensus_timeout', CONSENSUS_TIMEOUT_SECONDS_DEFAULT),
+    txCountLimit: txCountLimitOf(chain),
   }
 }
 

@@ -472,7 +472,7 @@ export class PbftDriver implements BuiltInEngine {
     const { txCountLimit, head } = viewChain(this.#host)
     running.txCountLimit = txCountLimit
     running.viewRequests.dropBelow(head.number)
-    running.sealer.onTxCountLimit(txCountLimit)
+    running.sealer.onHeight(head.number, txCountLimit)
     running.executions.clear()
     running.check.clear()
     running.transactions.clear()

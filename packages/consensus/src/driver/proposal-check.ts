@@ -7,6 +7,7 @@ import type { BlockHeader, HashText } from '@bcos-ts/protocol'
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftState } from '../pbft/state.ts'
 import type { Refusal } from '../sealer/work-limit.ts'
+import { txCountLimitOf } from './chain-view.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
 import type { CompleteHost } from './host.ts'
@@ -39,6 +40,7 @@ export class ProposalCheck {
     const [first] = transactions
     const own = first !== undefined && rotation?.isOfSealer?.(first) === true ? first : undefined
     const reason =
+      refusesCount(transactions.length, host.chain) ??
       refusesHeader(header, host.chain.head(), host.blockClock.nowMs()) ??
       host.pool.checkProposal(transactions, own)
     return reason === undefined
@@ -62,6 +64,15 @@ export class ProposalCheck {
     const leaders = [...this.#repeated.values()].filter((one) => one === hash)
     return leaders.length > Math.max(1, committee.maxFaulty)
   }
+}
+
+/** A proposal that came before its parent was decoded under the limit before that parent. No node could download such a block. */
+function refusesCount(
+  count: number,
+  chain: ProposalCheckInit['host']['chain'],
+): string | undefined {
+  const limit = txCountLimitOf(chain)
+  return count > limit ? `it has ${count} transactions, above the limit of ${limit}` : undefined
 }
 
 function refusesHeader(

@@ -3,10 +3,10 @@
  * @module
  */
 import type { Logger } from '@bcos-ts/common'
-import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
-import { isTurnToSeal } from '../pbft/round.ts'
+import { isFirstTurn, isTurnToSeal, isTurnToSealEarly } from '../pbft/round.ts'
 import type { PbftState } from '../pbft/state.ts'
 import {
   afterCommit,
@@ -20,6 +20,7 @@ import {
 import { Pace, pacedCount } from '../sealer/pace.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
+import { transactionsAfter } from './early-block.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
 import type { CompleteHost, PbftOptions } from './host.ts'
@@ -29,7 +30,7 @@ type SealingNeeds = Pick<CompleteHost, 'chain' | 'pool' | 'blockClock' | 'clock'
   readonly suite: CryptoSuite
   readonly logger: Logger
   readonly rotation: CommitteeRotation | undefined
-  readonly executions: Pick<Executions, 'attempt'>
+  readonly executions: Pick<Executions, 'attempt' | 'take'>
 }
 
 /** A block, or the time of the next check; `Infinity` when this node does not lead. */
@@ -54,6 +55,8 @@ export class Sealer {
   #awaited = 0
   #isAfterFullBlock = false
   #triesUntilMs = -Infinity
+  /** The last proposal after which this node has tried to seal early. */
+  #earlyAfter: HashText | undefined
 
   constructor(needs: SealingNeeds, options: PbftOptions, txCountLimit: number) {
     this.#needs = needs
@@ -80,7 +83,8 @@ export class Sealer {
     this.#triesUntilMs = this.#needs.clock.nowMs() + TRIAL_PERIOD_MS
   }
 
-  onTxCountLimit(limit: number): void {
+  onHeight(height: number, limit: number): void {
+    this.#pace?.onHeight(height, this.#needs.clock.nowMs())
     this.#size = withLimit(this.#size, limit)
   }
 
@@ -90,6 +94,7 @@ export class Sealer {
   }
 
   trySeal(state: PbftState): Sealing {
+    if (isTurnToSealEarly(state)) return this.#trySealEarly(state)
     if (!isTurnToSeal(state)) return NEVER
     const decision = this.#decide(state, this.#needs.pool.size())
     if (decision.type === 'wait') return decision
@@ -106,6 +111,31 @@ export class Sealer {
     const first = isRotating && rotation !== undefined ? [rotation.transaction()] : []
     const proposal = this.#withinWorkLimit(state, [...first, ...waiting])
     if (proposal === undefined) return { type: 'wait', untilMs: this.#needs.clock.nowMs() }
+    return this.#sealed(state, proposal)
+  }
+
+  /** A rotation of rPBFT could change the leader, and a configured wait asks for the rhythm of 2.x. */
+  #trySealEarly(state: PbftState): Sealing {
+    const { executions, pool, rotation, clock } = this.#needs
+    const { proposal } = state.round!
+    const isAllowed =
+      this.#pace !== undefined &&
+      rotation === undefined &&
+      this.#options.isPrepareByHashes &&
+      clock.nowMs() >= this.#triesUntilMs
+    if (!isAllowed || proposal.block === undefined || proposal.hash === this.#earlyAfter)
+      return NEVER
+    this.#earlyAfter = proposal.hash
+    const parent = executions.take({ ...proposal, block: proposal.block })
+    const transactions = parent && transactionsAfter(parent, pool, nextBlockSize(this.#size))
+    if (parent === undefined || transactions === undefined) return NEVER
+    return this.#sealed(
+      state,
+      this.#seal(state, transactions, { header: parent.block.header, hash: parent.hash }),
+    )
+  }
+
+  #sealed(state: PbftState, proposal: CompleteProposal): Sealing {
     this.#needs.logger.info('++++++++++++++++ Generating seal on', {
       blkNum: proposal.header.number,
       tx: proposal.transactionHashes.length,
@@ -149,7 +179,7 @@ export class Sealer {
       nowMs,
       lastConsensusMs,
       paced: isCommitteeNew ? undefined : paced,
-      view: state.view,
+      view: isFirstTurn(state) ? 0 : state.view,
       pending,
       isAfterFullBlock: this.#isAfterFullBlock && !isCommitteeNew,
       // New members that have not processed the last block yet would miss an immediate proposal.
@@ -158,13 +188,17 @@ export class Sealer {
     })
   }
 
-  #seal(state: PbftState, transactions: readonly Transaction[]): CompleteProposal {
-    const { chain, blockClock, suite, rules } = this.#needs
+  #seal(
+    state: PbftState,
+    transactions: readonly Transaction[],
+    parent = { header: this.#needs.chain.head(), hash: this.#needs.chain.headHash() },
+  ): CompleteProposal {
+    const { blockClock, suite, rules } = this.#needs
     const { committee } = state
     const block = proposalBlock(
       {
-        parent: chain.head(),
-        parentHash: chain.headHash(),
+        parent: parent.header,
+        parentHash: parent.hash,
         transactions,
         committee,
         nowMs: blockClock.nowMs(),

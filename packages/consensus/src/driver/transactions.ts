@@ -82,12 +82,12 @@ export function answerRequest(
  * so without an answer that sealer would wait for synchronisation, and the group with it if it leads next.
  */
 function requestedBlock(
-  { round, lock }: PbftState,
+  { round, lock, early }: PbftState,
   { height, hash }: TransactionsRequest,
   chain: Chain,
 ): Block | undefined {
   if (height === chain.head().number) return chain.block(height)
-  const held = [round?.proposal, lock?.proposal]
+  const held = [round?.proposal, lock?.proposal, early]
   return held.find((one) => one?.hash === hash && one.block !== undefined)?.block
 }
 

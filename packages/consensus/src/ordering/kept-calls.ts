@@ -8,13 +8,12 @@ import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/pro
 import type { Extension } from './bundle.ts'
 import type { Keyring } from './keyring.ts'
 import { encodeResult } from './results.ts'
+import { KEEP_MS_MAX } from './timeouts.ts'
 
 /** The limit for the calls of one member. Further calls are refused, because no key may be forgotten early. */
 const AUTHOR_BYTES_MAX: number = 256 << 20
 /** The memory that a call needs beside its key and its record. */
 const CALL_BYTES = 160
-/** No key is kept for longer, so those of a removed cheater expire too. */
-export const KEEP_MS_MAX: number = 31 * 24 * 3_600_000
 const TIME_BYTES = 6
 const TIME_MAX = 2 ** (8 * TIME_BYTES) - 1
 const HASH_BYTES = 16

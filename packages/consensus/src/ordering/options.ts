@@ -12,7 +12,7 @@ import type {
   OrdererStore,
   OrdererTimeouts,
 } from './init.ts'
-import { KEEP_MS_MAX } from './kept-calls.ts'
+import { KEEP_MS_MAX } from './timeouts.ts'
 
 type Init = OrdererOptions<MemberName, unknown>
 

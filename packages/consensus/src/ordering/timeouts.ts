@@ -2,6 +2,8 @@ import { type Clock, SteadyClock, systemClock, systemTimers, type Timers } from 
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { OrdererOptions } from './init.ts'
 
+/** No idempotency key is kept for longer, so those of a removed cheater expire too. */
+export const KEEP_MS_MAX: number = 31 * 24 * 3_600_000
 const SILENCE_MS = SILENT_BEATS_MAX * HEARTBEAT_MS
 
 /** The times that a program has chosen, and its own clock and timers. */

@@ -2,6 +2,8 @@
  * The course of one proposal: prepare, execute, sign, lock, commit (protocol/pbft §5).
  * @module
  */
+import { toHex } from '@bcos-ts/common'
+import { leaderOf } from '../committee.ts'
 import { judgePrepare } from './checks.ts'
 import { type Draft, update } from './draft.ts'
 import { lockOf, persistVotes } from './lock.ts'
@@ -134,6 +136,17 @@ export function isTurnToSeal(state: PbftState): boolean {
   return state.lock === undefined && isTurnToPropose(state)
 }
 
+/**
+ * Whether only absent leaders have had a turn at this height, as far as this node knows. No sealer then has a lock, so the
+ * leader need not wait for its proof. If this node is wrong, that costs a view.
+ */
+export function isFirstTurn({ committee, head, view, links, voted }: PbftState): boolean {
+  if (view >= committee.working.length || (view > 0 && voted !== undefined)) return false
+  for (let earlier = 0; earlier < view; earlier++)
+    if (links.get(leaderOf(committee, earlier, head.number))?.isUp !== false) return false
+  return true
+}
+
 /** Whether other sealers wait for a new block of this node. */
 export function isAwaitedLeader(state: PbftState): boolean {
   return state.committee.quorum > 1 && isTurnToSeal(state)
@@ -151,10 +164,34 @@ function isTurnToPropose(state: PbftState): boolean {
 export function onProposed(draft: Draft, event: ProposedEvent): void {
   const { state } = draft
   const { proposal, view } = event
+  if (proposal.header.number > consensusHeight(state)) return proposeEarly(draft, proposal)
   const isCurrent = view === state.view && proposal.header.number === consensusHeight(state)
   if (!isCurrent || !isTurnToSeal(state)) return
   propose(draft, proposal, false)
   if (isEmpty(proposal)) passTurn(draft)
+}
+
+/** Whether this node has voted on the present block, and leads the first view after it. */
+export function isTurnToSealEarly({ committee, head, round, early }: PbftState): boolean {
+  const isNext = leaderOf(committee, 0, head.number + 1) === committee.self
+  return isNext && committee.quorum > 1 && round?.stage === 'executed' && early === undefined
+}
+
+/** Safety needs no rule for this: the others judge the proposal when they have its parent, as they do with any other. */
+function proposeEarly(draft: Draft, proposal: CompleteProposal): void {
+  const { state } = draft
+  const { number: height, parentHash } = proposal.header
+  if (!isTurnToSealEarly(state) || toHex(parentHash) !== state.round?.execution?.hash) return
+  update(draft, { early: proposal })
+  draft.effects.push({ type: 'propose', height, view: 0, proposal, isAgain: false, to: undefined })
+}
+
+/** Begins the round of the early proposal at a new height, if its parent is the committed block. */
+export function takeUpEarly(draft: Draft, proposal: CompleteProposal | undefined): void {
+  const { head, committee } = draft.state
+  if (proposal === undefined || toHex(proposal.header.parentHash) !== head.hash) return
+  startRound(draft, { view: 0, index: committee.self, proposal })
+  execute(draft, proposal)
 }
 
 /** A leader with a lock proposes the locked block and no other (protocol/pbft §4). Returns `true` when it did. */

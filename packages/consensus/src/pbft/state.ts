@@ -110,6 +110,8 @@ export interface PbftState {
   readonly viewChanges: ReadonlyMap<number, ViewChange>
   /** Prepares that cannot be checked yet. */
   readonly future: readonly Prepare[]
+  /** The proposal that this node has sent for the next height, before it had the parent. */
+  readonly early?: CompleteProposal | undefined
   /** View of each sealer's last message. */
   readonly peerViews: ReadonlyMap<number, number>
   /** Time of each sealer's last message, forwarded ones included, to half a second. */
@@ -162,7 +164,7 @@ export interface LockProofEvent extends Timed {
   readonly from: number
 }
 
-/** This node has sealed a block. */
+/** This node has sealed a block. It is an early one if it follows the block that is being decided. */
 export interface ProposedEvent extends Timed {
   readonly type: 'proposed'
   readonly view: number

@@ -18,6 +18,7 @@ import {
   reproposeLock,
   requestTransactions,
   retryFuture,
+  takeUpEarly,
 } from './round.ts'
 import {
   consensusHeight,
@@ -167,6 +168,7 @@ function onHead(draft: Draft, event: HeadEvent): void {
     round: undefined,
     lock: undefined,
     voted: undefined,
+    early: undefined,
     // When the list of sealers changes, an index refers to another sealer. Everything counted by index is discarded.
     votes: isSame ? votesAbove(state, head.number) : new Map(),
     viewChanges: new Map(isSame ? changes : []),
@@ -176,6 +178,7 @@ function onHead(draft: Draft, event: HeadEvent): void {
     links: isSame ? state.links : new Map(),
     toldAtMs: new Map(),
   })
+  if (isSame) takeUpEarly(draft, state.early)
 }
 
 /** Applies every rule that the current state allows. */

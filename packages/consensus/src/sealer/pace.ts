@@ -33,21 +33,31 @@ export interface PacedTimes {
 
 /** Uses only the clock and the pool of this node, so no member can shorten the wait by what it claims. */
 export class Pace {
-  #height = 0
+  #height = -1
   /** When the next block is due at the sustained rate. */
   #dueMs = -Infinity
+  /** The same without a burst. A busy group keeps to this time, so its blocks are evenly spaced. */
+  #busyDueMs = -Infinity
   /** When this node first saw transactions for the next block. */
   #pendingSinceMs: number | undefined
 
-  timesFor({ nowMs, height, lastConsensusMs, pending }: PaceView): PacedTimes {
-    if (height !== this.#height) this.#pendingSinceMs = undefined
-    this.#pendingSinceMs = pending === 0 ? undefined : (this.#pendingSinceMs ?? nowMs)
-    const dueMs = this.#dueMs + SUSTAINED_MS * (height - this.#height)
-    const aheadMs = Math.min(Math.max(dueMs - lastConsensusMs, -BURST_MS), SUSTAINED_MS)
+  /** Notes a block. Leaders that take turns must note every block, or their times drift apart. */
+  onHeight(height: number, atMs: number): void {
+    if (height === this.#height) return
+    const stepMs = SUSTAINED_MS * (height - this.#height)
+    const latestMs = atMs + SUSTAINED_MS
+    this.#dueMs = Math.min(Math.max(this.#dueMs + stepMs, atMs - BURST_MS), latestMs)
+    this.#busyDueMs = Math.min(Math.max(this.#busyDueMs + stepMs, atMs), latestMs)
     this.#height = height
-    this.#dueMs = lastConsensusMs + aheadMs
+    this.#pendingSinceMs = undefined
+  }
+
+  timesFor({ nowMs, height, lastConsensusMs, pending }: PaceView): PacedTimes {
+    this.onHeight(height, lastConsensusMs)
+    this.#pendingSinceMs = pending === 0 ? undefined : (this.#pendingSinceMs ?? nowMs)
+    const fillMs = Math.min(TRANSACTION_MS * pending, this.#busyDueMs - lastConsensusMs)
     return {
-      waitMs: Math.max(aheadMs, TRANSACTION_MS * pending),
+      waitMs: Math.max(0, this.#dueMs - lastConsensusMs, fillMs),
       notBeforeMs: (this.#pendingSinceMs ?? -Infinity) + BATCH_MS,
     }
   }

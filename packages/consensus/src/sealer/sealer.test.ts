@@ -149,15 +149,17 @@ function blockTimes(pace: Pace, first: { height: number; atMs: number }, count: 
 }
 
 describe('the automatic pace', () => {
-  it('waits longer with each pending transaction, and half a second from twenty on', () => {
+  it('waits longer with each pending transaction, until a fifth of a second after the last block was due', () => {
+    const pace = new Pace()
+    pace.onHeight(6, 0)
     const waitMs = (pending: number) =>
-      new Pace().timesFor({ nowMs: 0, height: 7, lastConsensusMs: 0, pending }).waitMs
-    expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 500])
+      pace.timesFor({ nowMs: 30, height: 7, lastConsensusMs: 30, pending }).waitMs
+    expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 170])
   })
 
   it('lets a client that sends without pause cause five blocks a second, after a burst', () => {
     const times = blockTimes(new Pace(), { height: 0, atMs: 0 }, 1500)
-    expect(times[300]).toBe(300 * 25)
+    expect(times[300]).toBeLessThanOrEqual(300 * 25)
     expect(times[500]).toBeGreaterThan(39_000)
     expect(times[1500]! - times[1000]!).toBe(100_000)
   })
@@ -181,6 +183,6 @@ describe('the automatic pace', () => {
     ).toBe(200)
     expect(
       pace.timesFor({ nowMs: 0, height: 100_001, lastConsensusMs: 2000, pending: 1 }).waitMs,
-    ).toBe(25)
+    ).toBe(0)
   })
 })
