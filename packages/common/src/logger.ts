@@ -52,25 +52,26 @@ class SinkLogger implements Logger {
     return this.#sink.isOn(level, this.#badges)
   }
 
+  // The methods return the result of the sink, so that `guardedLogger` can catch the rejection of an async `write`.
   log(level: LogLevel, message: string, fields: LogFields = NO_FIELDS): void {
     if (!this.isOn(level)) return
-    this.#sink.write({ level, badges: this.#badges, message, fields })
+    return this.#sink.write({ level, badges: this.#badges, message, fields })
   }
 
   trace(message: string, fields?: LogFields): void {
-    this.log('trace', message, fields)
+    return this.log('trace', message, fields)
   }
   debug(message: string, fields?: LogFields): void {
-    this.log('debug', message, fields)
+    return this.log('debug', message, fields)
   }
   info(message: string, fields?: LogFields): void {
-    this.log('info', message, fields)
+    return this.log('info', message, fields)
   }
   warn(message: string, fields?: LogFields): void {
-    this.log('warn', message, fields)
+    return this.log('warn', message, fields)
   }
   error(message: string, fields?: LogFields): void {
-    this.log('error', message, fields)
+    return this.log('error', message, fields)
   }
 
   child(...badges: readonly string[]): Logger {
