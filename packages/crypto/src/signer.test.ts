@@ -2,9 +2,10 @@ import { bigIntToBytes, bytesToBigInt, fromHex } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import { describeSigner } from './compliance.ts'
 import { signatureToDer } from './der/signature.ts'
+import { CryptoError } from './errors.ts'
 import { guomiSuite } from './guomi.ts'
 import { SECP256K1_ORDER } from './secp256k1.ts'
-import { ecdsaSignatureOf, signerOf, signWith } from './signer.ts'
+import { ecdsaSignatureOf, nodeKeysOf, signerOf, signWith } from './signer.ts'
 import { standardSuite } from './standard.ts'
 
 const SECRET = fromHex('33'.repeat(32))
@@ -29,6 +30,31 @@ describe.each([standardSuite, guomiSuite])('a signer for a $name chain', (suite)
     }
     const signature = await signWith(signerOf(keys, suite), digest, suite)
     expect(suite.recover(signature, digest)).toEqual(publicKey)
+  })
+
+  it('costs a node only its vote, whatever it throws or returns', () => {
+    const digest = suite.hash(SECRET)
+    const vote = (signNow: () => unknown) => {
+      const node = nodeKeysOf(Object({ publicKey: keys.publicKey, signNow }), suite)
+      return node.suite.sign(digest, node.keys)
+    }
+    for (const signNow of [
+      () => undefined,
+      () => 'abcd',
+      () => fromHex('no digits'),
+      () => new Uint8Array(suite.signatureBytes),
+      () => suite.sign(digest, suite.keyPair(fromHex('44'.repeat(32)))),
+    ]) {
+      expect(() => vote(signNow)).toThrow(expect.objectContaining({ code: 'CRYPTO_KEY_MODULE' }))
+    }
+    const wrongPin = new CryptoError('CRYPTO_WRONG_PIN', 'the PIN is wrong', { details: {} })
+    expect(() =>
+      vote(() => {
+        throw wrongPin
+      }),
+    ).toThrow(wrongPin)
+    const signature = vote(() => suite.sign(digest, keys))
+    expect(suite.recover(signature, digest)).toEqual(keys.publicKey)
   })
 })
 

@@ -50,7 +50,16 @@ export async function signWith(
   suite: CryptoSuite,
 ): Promise<Uint8Array> {
   digest = new Uint8Array(digestArgument(digest))
-  const signature = bytesArgument(await signer.sign(digest), 'the result of the signer')
+  return checkedSignature(await signer.sign(digest), digest, signer, suite)
+}
+
+function checkedSignature(
+  result: Uint8Array,
+  digest: Uint8Array,
+  signer: Signer | BlockingSigner,
+  suite: CryptoSuite,
+): Uint8Array {
+  const signature = bytesArgument(result, 'the result of the signer')
   if (!suite.isWellFormed(signature) || !suite.verify(signature, digest, signer.publicKey)) {
     throw new ForeignSignatureError()
   }
@@ -77,20 +86,24 @@ export function nodeKeysOf(
   }
   const sign: CryptoSuite['sign'] = (digest, by) =>
     equalBytes(by.publicKey, publicKey)
-      ? signNow(signer, digestArgument(digest))
+      ? signNow(signer, digestArgument(digest), suite)
       : suite.sign(digest, by)
   return { suite: { ...suite, sign }, keys }
 }
 
-/** Any failure becomes `CRYPTO_KEY_MODULE`, as that of a token does. A node then tries again for its next vote. */
-function signNow(signer: BlockingSigner, digest: Uint8Array): Uint8Array {
+/**
+ * A failure or a wrong signature becomes `CRYPTO_KEY_MODULE`, as the failure of a token does. A node then tries again for
+ * its next vote. `CRYPTO_WRONG_PIN` keeps its code, because further attempts would lock the token.
+ */
+function signNow(signer: BlockingSigner, digest: Uint8Array, suite: CryptoSuite): Uint8Array {
   try {
     const signature = signer.signNow(digest)
-    if (!isThenable(signature)) return signature
+    if (!isThenable(signature)) return checkedSignature(signature, digest, signer, suite)
     catchRejection(signature, () => {})
     throw new TypeError('signNow must return the signature at once, and no promise')
   } catch (cause) {
-    if (isBcosError(cause)) throw cause
+    if (isBcosError(cause, 'CRYPTO_KEY_MODULE') || isBcosError(cause, 'CRYPTO_WRONG_PIN'))
+      throw cause
     const reason = messageOf(cause)
     const details = { module: 'signer', reason }
     throw new CryptoError('CRYPTO_KEY_MODULE', `the signer has failed: ${reason}`, {
