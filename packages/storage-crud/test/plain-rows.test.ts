@@ -160,3 +160,20 @@ it('hashes the bytes that the README defines, also after the commit', async () =
   await block.commit()
   expect(bytesToText(fromHex(block.hash()))).toBe(wanted)
 })
+
+it('refuses a commit inside a step, and undoes that step', async () => {
+  const { begin, block, stock } = await shop()
+  const committing = () => {
+    stock.remove('north')
+    return block.commit()
+  }
+  expect(() => block.step(committing)).toThrow('must not commit')
+  await block.commit()
+  expect(begin().table(STOCK).select('north')).toHaveLength(2)
+})
+
+it('leaves no unhandled rejection after it has refused a step that returns a promise', async () => {
+  const { block } = await shop()
+  expect(() => block.step(() => Promise.reject(new Error('sold out')))).toThrow('synchronous')
+  await new Promise(setImmediate)
+})

@@ -3,7 +3,7 @@
  * @module
  */
 import { assert, toHex } from '@bcos-ts/common'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { catchRejection, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { type BlockTables, openBlockTables } from './block-tables.ts'
@@ -51,14 +51,28 @@ export function beginBlock(init: PlainBlockInit): PlainBlock {
   const { storage, hash } = init
   const tables = openBlockTables({ storage, hash })
   const number = tables.parentNumber + 1
+  const commit = async (): Promise<void> => storage.commit(tables.finish(number))
+  let openSteps = 0
   return {
     number,
     table: (definition) => new ObjectTable(openOrCreate(tables, definition)),
-    step: (run) => runStep(tables, run),
+    step(run) {
+      openSteps += 1
+      try {
+        return runStep(tables, run)
+      } finally {
+        openSteps -= 1
+      }
+    },
     savepoint: () => tables.savepoint(),
     rollback: (savepoint) => tables.rollback(savepoint),
     hash: () => toHex(tables.changeHash()),
-    commit: async () => storage.commit(tables.finish(number)),
+    commit() {
+      // A rejection would not fail the step, which cannot await it.
+      if (openSteps > 0)
+        throw new InvalidArgumentError('a step', 'must not commit its block; commit after the step')
+      return commit()
+    },
   }
 }
 
@@ -68,8 +82,9 @@ function runStep<T>(tables: BlockTables, run: () => T): T {
   const savepoint = tables.savepoint()
   try {
     const result = run()
-    if (result instanceof Promise) throw notSynchronous()
-    return result
+    if (!(result instanceof Promise)) return result
+    catchRejection(result, () => {})
+    throw notSynchronous()
   } catch (error) {
     tables.rollback(savepoint)
     throw error
