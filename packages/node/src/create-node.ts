@@ -11,6 +11,7 @@ import {
   systemRandom,
   systemTimers,
   type Timers,
+  toHex,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, SignatureBatches } from '@bcos-ts/crypto'
 import {
@@ -182,6 +183,10 @@ export function createNode(given: NodeOptions): BcosNode {
     entrance: (groupId) => rpc.entrance(groupId),
     start: () => {
       init.keys.token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
+      if (network.self !== toHex(init.keys.publicKey))
+        logger.error(
+          'The others refuse the votes of this node: transport.self.nodeId is not the public key of keys',
+        )
       return startAll(order)
     },
     stop: () => stopAll(order),
