@@ -246,7 +246,7 @@ function download(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const found = sources(state, moment.nowMs)
   const known = highest(found, state.head)
   const hasWork = state.applying !== undefined || state.queue.has(state.head.number + 1)
-  if (known.number <= state.head.number && !hasWork) return finish(state, moment)
+  if (known.number <= state.head.number && !hasWork) return finish(state)
   const behindSinceMs = state.behindSinceMs ?? moment.nowMs
   const behind: BlockSyncState = { ...state, behindSinceMs }
   if (!behind.isDownloading && !isTimeToAsk(behind, known, moment)) return stay(behind)
@@ -312,7 +312,7 @@ function applyNext(state: BlockSyncState, moment: Moment): BlockSyncTransition {
 }
 
 /** No available peer has more blocks. */
-function finish(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
+function finish(state: BlockSyncState): BlockSyncTransition {
   if (!state.isDownloading) {
     return stay(state.behindSinceMs === undefined ? state : { ...state, behindSinceMs: undefined })
   }
@@ -321,8 +321,8 @@ function finish(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
   for (const [peer, known] of state.peers) {
     peers.set(peer, { ...known, isProven: false, pace: undefined })
     const { number, hash } = known.latest
-    const isOther = number === state.head.number && hash !== state.head.hash
-    if (!isOther || isAvoided(state, peer, nowMs)) continue
+    // An excluded peer counts too, because the blocks of another chain get it excluded.
+    if (number !== state.head.number || hash === state.head.hash) continue
     effects.push(reported({ type: 'otherHead', peer, own: state.head, theirs: hash }))
   }
   return {
