@@ -6,11 +6,11 @@ import { History } from './history.ts'
 import type { Entry, Input } from './messages.ts'
 
 const CLIENTS = 8
-/** Clients share so many keys, and move on to new ones. That keeps the history of each key short. */
+/** Clients share this number of keys, and move on to new ones. That keeps the history of each key short. */
 const KEYS_IN_USE = 3
 const OPERATIONS_FOR_NEW_KEYS = 300
 /** A client then asks another member too. It still takes the earlier answer, so a slow machine only adds retries. */
-const PATIENCE_MS = 400
+const RETRY_AFTER_MS = 400
 const PAUSE_MS = 15
 const KINDS = ['get', 'get', 'get', 'put', 'cas', 'append', 'append'] as const
 
@@ -123,8 +123,8 @@ export class Clients {
       if (tries > 0) this.counts.retries++
       await new Promise<void>((resolve) => {
         outcome.wake = resolve
-        // The patience grows, so that retries cannot swamp a slow machine.
-        setTimeout(resolve, PATIENCE_MS + 20 * tries)
+        // The delay grows, so that retries cannot swamp a slow machine.
+        setTimeout(resolve, RETRY_AFTER_MS + 20 * tries)
         void attempt(random.pick(members)).then(succeed, this.#cluster.noteError).then(resolve)
       })
     }
