@@ -43,6 +43,7 @@ it.each(['osaka', '2.x'] as const)(
         const suites = { suite: standardSuite, standard: standardSuite }
         const { world } = assembleParts({ hardfork, ...suites, chainId: 1337n, curves: undefined })
         const tables = completeTables(await emptyTables())
+        tables.skipConditionChecks()
         tables.create(ETHEREUM_ACCOUNTS, undefined)
         tables.endTransaction()
         const older = tableAccountState(standardSuite.hash)(tables)
