@@ -2,6 +2,8 @@
  * For the sibling packages. This entry promises nothing to other programs.
  * @module
  */
+export { Backoff } from './backoff.ts'
+export { groupBy } from './group-by.ts'
 export { createThrottle } from './throttle.ts'
 export {
   bytesArgument,

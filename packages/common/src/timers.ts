@@ -30,7 +30,24 @@ export function every(timers: Timers, periodMs: number, run: () => void): () => 
   }
 }
 
-/** Resolves after `delayMs` of these timers, which may be simulated. */
-export function sleep(timers: Timers, delayMs: number): Promise<void> {
-  return new Promise((resolve) => void timers.after(delayMs, resolve))
+/** The members of an `AbortSignal` that {@link sleep} uses. */
+interface SleepSignal {
+  readonly aborted: boolean
+  addEventListener(type: 'abort', listener: () => void): void
+  removeEventListener(type: 'abort', listener: () => void): void
+}
+
+/** Resolves after `delayMs` of these timers, which may be simulated. An aborted `signal` resolves it at once. */
+export function sleep(timers: Timers, delayMs: number, signal?: SleepSignal): Promise<void> {
+  if (signal === undefined) return new Promise((resolve) => void timers.after(delayMs, resolve))
+  if (signal.aborted) return Promise.resolve()
+  return new Promise((resolve) => {
+    const end = (): void => {
+      cancel()
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+    const cancel = timers.after(delayMs, end)
+    signal.addEventListener('abort', end)
+  })
 }

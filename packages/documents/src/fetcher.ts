@@ -9,6 +9,7 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import type { Address, GroupMember, HashText, NodeId } from '@bcos-ts/protocol'
 import type { DocumentRecord } from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
@@ -16,8 +17,8 @@ import { Download, sourcesOf } from './download.ts'
 import type { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
 
-/** The pause before a peer is asked for the same document again doubles from `first` up to `last`. */
-const PAUSE_MS = { first: 250, last: 16_000 }
+/** The pause before a peer is asked for the same document again. */
+const BACKOFF = { firstMs: 250, maxMs: 16_000 }
 /** Further peers are asked only for a download that has had no piece for this long, so that pieces seldom arrive twice. */
 const STALLED_MS = 2000
 /** A sender that needs this long to supply nothing is taken to withhold its waiting documents too. */
@@ -29,7 +30,7 @@ export interface Wanted {
   record: DocumentRecord
   readonly download: Download
   /** When each peer may be asked again, and the pause after that attempt. */
-  readonly retries: Map<NodeId, { readonly dueMs: number; readonly pauseMs: number }>
+  readonly retries: Map<NodeId, { readonly dueMs: number; readonly backoff: Backoff }>
   /** The time since which the sender, or without it the first other source, has failed to supply the document. */
   failingSinceMs?: number
   /** The last failure of the disk of this node. */
@@ -97,7 +98,7 @@ export class Fetcher {
         const queue = `${wanted.record.sender} ${source.nodeId}`
         const plannedMs = wanted.retries.get(source.nodeId)?.dueMs ?? 0
         // A longer pause began before the clock was set back.
-        const dueMs = plannedMs > nowMs + PAUSE_MS.last ? 0 : plannedMs
+        const dueMs = plannedMs > nowMs + BACKOFF.maxMs ? 0 : plannedMs
         if (!this.#running.has(queue) && dueMs < (next.get(queue)?.dueMs ?? nowMs + 1))
           next.set(queue, { wanted, source, isFirstSource: rank === 0, dueMs })
       }
@@ -123,9 +124,8 @@ export class Fetcher {
         logger.warn('A document cannot be stored', { id: record.id, reason: messageOf(error) })
       wanted.fault = messageOf(error)
     }
-    const { pauseMs = PAUSE_MS.first } = retries.get(source.nodeId) ?? {}
-    const dueMs = clock.nowMs() + pauseMs
-    retries.set(source.nodeId, { dueMs, pauseMs: Math.min(2 * pauseMs, PAUSE_MS.last) })
+    const backoff = retries.get(source.nodeId)?.backoff ?? new Backoff(BACKOFF)
+    retries.set(source.nodeId, { dueMs: clock.nowMs() + backoff.next(), backoff })
     this.#running.delete(queue)
     // Two attempts can end with the same last piece.
     const isNews = isStored && this.wanted.get(record.id) === wanted

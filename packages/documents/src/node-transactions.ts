@@ -4,13 +4,14 @@
  * @module
  */
 import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { type Address, type HashText, signTransaction } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import type { DocumentsInit } from './init.ts'
 
-/** The pause before the same transaction is sent again doubles from `first` up to `last`. */
-const PAUSE_MS = { first: 5000, last: 600_000 }
+/** The pause before the same transaction is sent again. */
+const BACKOFF = { firstMs: 5000, maxMs: 600_000 }
 const BLOCKS_VALID = 100
 
 export class NodeTransactions {
@@ -19,7 +20,12 @@ export class NodeTransactions {
   readonly #secret: Uint8Array
   readonly #last = new Map<
     HashText,
-    { readonly text: string; readonly atMs: number; readonly pauseMs: number }
+    {
+      readonly text: string
+      readonly atMs: number
+      readonly pauseMs: number
+      readonly backoff: Backoff
+    }
   >()
 
   constructor(init: DocumentsInit) {
@@ -31,13 +37,10 @@ export class NodeTransactions {
   send(name: 'acknowledge' | 'complain' | 'expire', id: HashText, wrongFrom?: Address): void {
     const { chain, pool, suite, keys, clock, chainId, groupId } = this.#init
     const [text, atMs, last] = [`${name} ${wrongFrom}`, clock.nowMs(), this.#last.get(id)]
-    const pauseMs = last?.text === text ? last.pauseMs : 0
-    if (Math.abs(atMs - (last?.atMs ?? 0)) < pauseMs) return
-    this.#last.set(id, {
-      text,
-      atMs,
-      pauseMs: Math.min(2 * pauseMs || PAUSE_MS.first, PAUSE_MS.last),
-    })
+    const isRepeated = last?.text === text
+    if (isRepeated && Math.abs(atMs - last.atMs) < last.pauseMs) return
+    const backoff = isRepeated ? last.backoff : new Backoff(BACKOFF)
+    this.#last.set(id, { text, atMs, pauseMs: backoff.next(), backoff })
     const [types, more] =
       name === 'complain'
         ? ['bytes32,address', (wrongFrom ?? '').padStart(64, '0')]

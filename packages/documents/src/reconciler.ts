@@ -11,6 +11,7 @@
  * @module
  */
 import { assert, messageOf } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import {
   type DocumentCheck,
@@ -25,8 +26,8 @@ import { NodeTransactions } from './node-transactions.ts'
 
 /** One call of `follow` reads at most this many records, because each may need a round trip to a database server. */
 const RECORDS_PER_CALL = 16
-/** The pause between two attempts at a task doubles from `first` up to `last`. */
-const PAUSE_MS = { first: 250, last: 16_000 }
+/** The pause between two attempts at a task. */
+const BACKOFF = { firstMs: 250, maxMs: 16_000 }
 /** A recipient reports content as missing after it has asked for this long. */
 const REPORT_MISSING_AFTER_MS = 30_000
 /** A task that is due later than this waits outside the list that each pass searches. */
@@ -37,7 +38,7 @@ interface Task {
   readonly sender: Address
   /** The time of the next attempt. It is `Infinity` while an attempt runs. */
   dueMs: number
-  pauseMs: number
+  backoff: Backoff
   /** The first party that has supplied other bytes. */
   wrongFrom?: Address | undefined
   /** Whether this task has read the stored file back, and found it intact. */
@@ -201,7 +202,7 @@ export class DocumentReconciler {
   #plan(record: DocumentRecord | undefined, dueMs = 0): void {
     if (record === undefined || this.#postpone(record.id, dueMs)) return
     const task = this.#tasks.get(record.id) ?? { sender: record.sender }
-    this.#tasks.set(record.id, Object.assign(task, { dueMs, pauseMs: PAUSE_MS.first }))
+    this.#tasks.set(record.id, Object.assign(task, { dueMs, backoff: new Backoff(BACKOFF) }))
   }
 
   /** Returns `false` for a time that is soon. */
@@ -249,9 +250,9 @@ export class DocumentReconciler {
         logger.warn('A document cannot be stored', { id, reason: messageOf(error) })
       task.fault = messageOf(error)
     }
+    const pauseMs = task.backoff.next()
     // A new block may have made the task due again while it ran.
-    task.dueMs = Math.min(task.dueMs, dueMs ?? clock.nowMs() + task.pauseMs)
-    task.pauseMs = Math.min(2 * task.pauseMs, PAUSE_MS.last)
+    task.dueMs = Math.min(task.dueMs, dueMs ?? clock.nowMs() + pauseMs)
     if (dueMs !== undefined) this.#transactions.forget(id)
     if (this.#postpone(id, task.dueMs)) this.#tasks.delete(id)
     this.#running.delete(task.sender)

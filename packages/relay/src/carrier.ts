@@ -9,6 +9,7 @@ import {
   messageOf,
   type Metrics,
   recorderOf,
+  sleep,
   type Timers,
 } from '@bcos-ts/common'
 import { isBroken, type Verdict, verdictOf } from './channel-problems.ts'
@@ -102,7 +103,7 @@ export class Carrier {
         // Another try would repeat the effects of the delivery.
         if (isBcosError(error, 'RELAY_DELIVERY_UNDONE')) return
       }
-      if (pauseMs >= 0) await pause(timers, pauseMs, signal)
+      if (pauseMs >= 0) await sleep(timers, pauseMs, signal)
     }
   }
 
@@ -231,20 +232,4 @@ export function gaugeOf(
 ): (value: number) => void {
   const pairs = Object.entries(labels).map(([key, value]) => `${key}=${JSON.stringify(value)}`)
   return recorderOf(metrics, { name, type: 'gauge', labels, keys: [`${name}{${pairs.join()}}`] })
-}
-
-export function pause(timers: Timers, ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) {
-      resolve()
-      return
-    }
-    const end = (): void => {
-      cancel()
-      signal.removeEventListener('abort', end)
-      resolve()
-    }
-    const cancel = timers.after(ms, end)
-    signal.addEventListener('abort', end)
-  })
 }

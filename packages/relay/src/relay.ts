@@ -5,12 +5,13 @@ import {
   type Metrics,
   noMetrics,
   silentLogger,
+  sleep,
   systemClock,
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
 import { integerArgument } from '@bcos-ts/common/internal'
-import { Carrier, gaugeOf, pause, type RelayParts, REST_MS } from './carrier.ts'
+import { Carrier, gaugeOf, type RelayParts, REST_MS } from './carrier.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { asProblem } from './channel-problems.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
@@ -71,7 +72,7 @@ export class Relay {
     const known = this.#ports.map((port): ChainChannels => ({ port, ends: undefined }))
     const reads = this.#ports.map((port) => this.#read(port, known))
     // A carrier that does not find its other chain rests, so the chains get a moment to answer together.
-    const together = Promise.race([Promise.all(reads), pause(this.#parts.timers, POLL_MS, signal)])
+    const together = Promise.race([Promise.all(reads), sleep(this.#parts.timers, POLL_MS, signal)])
     await Promise.all([
       ...this.#chains.map((chain) => this.#warn(chain, signal)),
       ...reads.map(async (read) => {
@@ -109,7 +110,7 @@ export class Relay {
         const end = { port, channel, isWatched: this.#isWatched(port, channel) }
         carriers.set(channel, new Carrier(end, known, this.#parts).run(signal))
       }
-      await pause(timers, REST_MS, signal)
+      await sleep(timers, REST_MS, signal)
       if (!signal.aborted) found = await this.#read(port, known)
     }
     await Promise.all(carriers.values())
@@ -138,7 +139,7 @@ export class Relay {
         return
       } catch {
         // `#watch` reports a chain that cannot be read.
-        await pause(timers, REST_MS, signal)
+        await sleep(timers, REST_MS, signal)
       }
     }
   }

@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { every, type Logger, messageOf, type Startable, systemTimers } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import type { AnyCall, Greeting, RunningService } from './call.ts'
@@ -13,9 +14,8 @@ import { Service } from './service.ts'
 import { Upkeep } from './upkeep.ts'
 
 const LOOK_MS = 500
-/** The pause after a failure doubles from the first of these times to the second. */
-const PAUSE_MS_MIN = 1000
-const PAUSE_MS_MAX = 16_000
+/** The pause after a failure. */
+const BACKOFF = { firstMs: 1000, maxMs: 16_000 }
 
 /** Where the service of an agent reports. */
 export interface AgentServiceParts {
@@ -44,7 +44,7 @@ export class AgentService implements Startable {
   #looking: Promise<void> | undefined
   #cancel: (() => void) | undefined
   #problem: string | undefined
-  #pauseMs = PAUSE_MS_MIN
+  readonly #backoff = new Backoff(BACKOFF)
   #retryMs = -Infinity
 
   constructor(init: ServiceInit, parts: AgentServiceParts) {
@@ -83,9 +83,8 @@ export class AgentService implements Startable {
     } catch (error) {
       this.#report(messageOf(error))
       // A failure long after the last pause begins with a short pause again.
-      if (clock.nowMs() > this.#retryMs + PAUSE_MS_MAX) this.#pauseMs = PAUSE_MS_MIN
-      this.#retryMs = clock.nowMs() + this.#pauseMs
-      this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS_MAX)
+      if (clock.nowMs() > this.#retryMs + BACKOFF.maxMs) this.#backoff.reset()
+      this.#retryMs = clock.nowMs() + this.#backoff.next()
       if (session.service !== undefined) await this.#close()
     }
   }

@@ -12,6 +12,7 @@ import {
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import type { HashText } from '@bcos-ts/protocol'
 import { OtlpClient, type Outcome } from './otlp-client.ts'
 import { type Attribute, type Span, spansOf, text } from './spans.ts'
@@ -62,7 +63,7 @@ export class TraceExporter implements Startable {
   #waiting: Span[] = []
   #sending: Promise<void> | undefined
   #last: Outcome = { type: 'accepted' }
-  #backoffMs = PERIOD_MS
+  readonly #backoff = new Backoff({ firstMs: PERIOD_MS, maxMs: BACKOFF_MAX_MS })
   #isDropping = false
   #isStarted = false
   #cancelTimer = (): void => {}
@@ -155,7 +156,7 @@ export class TraceExporter implements Startable {
       if (outcome.type !== 'accepted') this.#countFailure(1)
       this.#note(outcome)
       if (outcome.type === 'later') return this.#pause(outcome.retryAfterMs)
-      this.#backoffMs = PERIOD_MS
+      this.#backoff.reset()
       this.#waiting = this.#waiting.slice(spans.length)
     }
     return PERIOD_MS
@@ -166,8 +167,7 @@ export class TraceExporter implements Startable {
     if (retryAfterMs !== undefined) {
       return Math.min(Math.max(retryAfterMs, PERIOD_MS), RETRY_AFTER_MAX_MS)
     }
-    const pauseMs = this.#backoffMs
-    this.#backoffMs = Math.min(2 * pauseMs, BACKOFF_MAX_MS)
+    const pauseMs = this.#backoff.next()
     return pauseMs + randomBelow(this.#random, pauseMs / 2)
   }
 

@@ -1,4 +1,5 @@
 import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { type AgreedGroup, nodesOf } from '../log/agreed-group.ts'
 import { towardsAssignments } from '../log/assignments.ts'
@@ -10,8 +11,8 @@ import { Seats } from './seats.ts'
 
 /** For a step that one member can take for all, each member waits this much longer than the one before it, so that usually only one acts. */
 const STAGGER_MS = 4000
-/** The pause after an attempt doubles from the first to the last. */
-const PAUSE_MS = { first: 4000, last: 300_000 }
+/** The pause after each attempt of a step. */
+const BACKOFF = { firstMs: 4000, maxMs: 300_000 }
 
 export interface RoleReconcilerInit {
   readonly self: string
@@ -25,7 +26,7 @@ export interface RoleReconcilerInit {
 interface Attempts {
   readonly step: Step
   nextMs: number
-  pauseMs: number
+  readonly backoff: Backoff
   isRunning: boolean
   refusal: string | undefined
 }
@@ -59,7 +60,8 @@ export class RoleReconciler {
     const entries = steps.map((step): [string, Attempts] => {
       const key = JSON.stringify(step)
       const nextMs = nowMs + STAGGER_MS * turnOf(step, { agreed, steps, self })
-      const first = { step, nextMs, pauseMs: PAUSE_MS.first, isRunning: false, refusal: undefined }
+      const backoff = new Backoff(BACKOFF)
+      const first = { step, nextMs, backoff, isRunning: false, refusal: undefined }
       return [key, this.#open.get(key) ?? first]
     })
     this.#open = new Map(entries)
@@ -80,6 +82,7 @@ export class RoleReconciler {
       step: step.kind,
       ...('role' in step && { role: step.role, nodeID: step.nodeId.slice(0, 8) }),
     }
+    const pauseMs = attempts.backoff.next()
     try {
       await send(host, group, step)
       attempts.refusal = undefined
@@ -87,15 +90,10 @@ export class RoleReconciler {
       onChange()
     } catch (error) {
       attempts.refusal = messageOf(error)
-      logger.warn('Step not done', {
-        ...fields,
-        reason: attempts.refusal,
-        pauseMs: attempts.pauseMs,
-      })
+      logger.warn('Step not done', { ...fields, reason: attempts.refusal, pauseMs })
     }
     attempts.isRunning = false
-    attempts.nextMs = clock.nowMs() + attempts.pauseMs
-    attempts.pauseMs = Math.min(2 * attempts.pauseMs, PAUSE_MS.last)
+    attempts.nextMs = clock.nowMs() + pauseMs
   }
 
   /** Withdraws the votes of this member that the log no longer wants, or another member could complete them. A vote for the present role does that. */

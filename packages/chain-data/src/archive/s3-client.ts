@@ -13,6 +13,7 @@ import {
   textOfFile,
   type Timers,
 } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { AwsV4Signer } from 'aws4fetch'
@@ -26,8 +27,7 @@ const TIMEOUT_MS = 30_000
 const READER_TIMEOUTS_MAX = 2
 /** The pauses add up to 3 s at most for a reader, whose client waits, and to 85 s for a writer. */
 const ATTEMPTS = { reader: 6, writer: 12 } as const
-const PAUSE_FIRST_MS = 100
-const PAUSE_MAX_MS = 20_000
+const BACKOFF = { firstMs: 100, maxMs: 20_000 }
 const TEMPORARY_STATUSES: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504])
 /** These also come with other statuses, such as 200 and 400. */
 const TEMPORARY_CODES: ReadonlySet<string> = new Set([
@@ -108,6 +108,7 @@ export class S3Client {
 
   /** Throws `STORAGE_ARCHIVE`. */
   async send(request: S3Request): Promise<S3Answer> {
+    const backoff = new Backoff(BACKOFF)
     for (let attempt = 1, timeouts = 0; ; attempt++) {
       const outcome = await this.#attempt(request)
       if ('bytes' in outcome) return outcome
@@ -120,9 +121,9 @@ export class S3Client {
         const count = attempt === 1 ? '' : `, after ${attempt} attempts`
         throw new PlaceError(this.#address.place, `${reason}${count}`, refusal, cause)
       }
-      const half = Math.min(PAUSE_FIRST_MS * 2 ** (attempt - 1), PAUSE_MAX_MS) / 2
+      const half = backoff.next() / 2
       const pauseMs = half + randomBelow(systemRandom, half)
-      await sleep(this.#parts.timers, Math.max(pauseMs, Math.min(retryAfterMs, PAUSE_MAX_MS)))
+      await sleep(this.#parts.timers, Math.max(pauseMs, Math.min(retryAfterMs, BACKOFF.maxMs)))
     }
   }
 

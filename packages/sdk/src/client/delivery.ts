@@ -7,6 +7,7 @@ import {
   type Timers,
   to0x,
 } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
 import type { SubmitMethod } from '../transport.ts'
@@ -109,7 +110,9 @@ export class Delivery<T> {
   async #deliver(waiter: Waiter): Promise<T> {
     const { clock, timers, pace } = this.#parts
     let failure: unknown
-    for (let pauseMs = POLL_FIRST_MS; ; pauseMs = Math.min(2 * pauseMs, POLL_MS)) {
+    const backoff = new Backoff({ firstMs: POLL_FIRST_MS, maxMs: POLL_MS })
+    for (;;) {
+      const pauseMs = backoff.next()
       try {
         const result = await this.#round(failure !== undefined, this.#isWatched(waiter))
         if (result !== undefined) return result

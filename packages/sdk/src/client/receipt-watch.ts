@@ -1,4 +1,5 @@
 import { sleep, type Timers } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import type { GroupQueries } from './group-queries.ts'
 import { hash0x } from './hex.ts'
 import type { Pace } from './paced-transport.ts'
@@ -41,7 +42,7 @@ export class ReceiptWatch {
   #sleeping = 0
   /** The blocks up to this one have been reported. */
   #height: number | undefined
-  #pauseMs = POLL_FIRST_MS
+  readonly #backoff = new Backoff({ firstMs: POLL_FIRST_MS, maxMs: POLL_MS })
   #isRunning = false
 
   constructor(parts: ReceiptWatchParts) {
@@ -51,7 +52,7 @@ export class ReceiptWatch {
   add(hash: string): Waiter {
     const entry: Entry = { hash: hash0x(hash).toLowerCase(), isInBlock: false, isDue: false }
     this.#entries.add(entry)
-    this.#pauseMs = POLL_FIRST_MS
+    this.#backoff.reset()
     return {
       isShared: () => this.#entries.size > 1 && !entry.isInBlock,
       sleep: (ms) => this.#sleep(entry, ms),
@@ -85,9 +86,8 @@ export class ReceiptWatch {
         // Each transaction meets the failure in its own request, and knows what it means.
         this.#report(undefined)
       }
-      const pauseMs = pace.isLimited ? LIMITED_MS : this.#pauseMs
-      this.#pauseMs = Math.min(2 * this.#pauseMs, POLL_MS)
-      await sleep(timers, pauseMs)
+      const pauseMs = this.#backoff.next()
+      await sleep(timers, pace.isLimited ? LIMITED_MS : pauseMs)
     }
     this.#isRunning = false
   }

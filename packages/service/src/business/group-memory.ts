@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, LruMap } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { type Backoff, SerialQueue } from '@bcos-ts/common/internal'
 import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
 import type { ChainPosition, IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
@@ -133,7 +133,7 @@ export class NewAssets {
   /** The last refused opening of an account, by the id of the asset. */
   readonly refusals: Map<
     string,
-    { readonly pauseMs: number; readonly atMs: number; readonly text: string }
+    { readonly backoff: Backoff; readonly dueMs: number; readonly text: string }
   > = new Map()
 }
 

@@ -3,6 +3,7 @@
  * @module
  */
 import { fromHex, messageOf } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
@@ -16,9 +17,8 @@ import { textsIn } from './texts-in.ts'
 
 /** Each hidden asset costs every member a transaction, so each creator has a share. A public one costs only a line in a list. */
 const SHARES = { hidden: 20, public: 200 }
-/** A refused opening can cost a transaction, so its pause doubles from the first of these times to the second. */
-const PAUSE_MS_MIN = 2000
-const PAUSE_MS_MAX = 600_000
+/** A refused opening can cost a transaction, so the pause after each refusal grows. */
+const BACKOFF = { firstMs: 2000, maxMs: 600_000 }
 
 /** The first assets of each member. Any contract can log the event, so it counts only for an asset of its own signer. */
 export async function createdAssets(group: Group): Promise<readonly AssetRef[]> {
@@ -85,8 +85,8 @@ async function openIn(
 ): Promise<void> {
   const { refusals } = group.newAssets
   for (const { id } of waiting) {
-    const { pauseMs = PAUSE_MS_MIN / 2, atMs = -Infinity } = refusals.get(id) ?? {}
-    if (group.clock.nowMs() < atMs + pauseMs) continue
+    const { backoff = new Backoff(BACKOFF), dueMs = -Infinity } = refusals.get(id) ?? {}
+    if (group.clock.nowMs() < dueMs) continue
     try {
       // An account that the console has opened can be paid, also if the service lacks its viewing key.
       if ((await readAccount(group.hidden, id, account.address).catch(unlessRefused)) === undefined)
@@ -96,8 +96,8 @@ async function openIn(
     } catch (error) {
       unlessOutage(error)
       refusals.set(id, {
-        pauseMs: Math.min(2 * pauseMs, PAUSE_MS_MAX),
-        atMs: group.clock.nowMs(),
+        backoff,
+        dueMs: group.clock.nowMs() + backoff.next(),
         text: `${id}: ${messageOf(error)}`,
       })
     }

@@ -2,6 +2,7 @@
  * Tidies hidden accounts: it releases their expired offers, collects their income, and declines the offers that they cannot accept any more.
  * @module
  */
+import { Backoff } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet, releaseHiddenOffer } from '@bcos-ts/privacy'
 import {
   offerStateAt,
@@ -18,9 +19,9 @@ import { hiddenAssetsOf } from './asset-claims.ts'
 import type { Group } from './group.ts'
 import { madeOffers, receivedOffers } from './open-offers.ts'
 
-/** A refusal can cost a transaction, so the pause after one doubles up to the second of these times. */
 const PERIOD_MS = 60_000
-const PAUSE_MS_MAX = 86_400_000
+/** A refusal can cost a transaction, so the pause after each refusal grows. */
+const BACKOFF = { firstMs: 2 * PERIOD_MS, maxMs: 86_400_000 }
 /** The clock of a leader can be behind that of this member. */
 const CLOCK_MARGIN_MS = 30_000
 const DECLINED_AT_ONCE = 50
@@ -34,7 +35,7 @@ interface HeldAsset {
 
 export class Tidying {
   readonly #group: Group
-  readonly #refusals = new Map<string, { readonly atMs: number; readonly pauseMs: number }>()
+  readonly #refusals = new Map<string, { readonly dueMs: number; readonly backoff: Backoff }>()
   #lastMs: number
 
   constructor(group: Group) {
@@ -53,11 +54,11 @@ export class Tidying {
     for (const [name, account] of await group.accounts()) {
       for (const asset of await hiddenAssetsOf(group, account.address)) {
         const key = `${account.address} ${asset}`
-        const { atMs = -Infinity, pauseMs = PERIOD_MS } = this.#refusals.get(key) ?? {}
-        if (nowMs < atMs + pauseMs) continue
+        const { dueMs = -Infinity, backoff = new Backoff(BACKOFF) } = this.#refusals.get(key) ?? {}
+        if (nowMs < dueMs) continue
         this.#refusals.delete(key)
         await this.#tidy({ name, account, asset }, isOnlySigner).catch((error: unknown) => {
-          this.#refusals.set(key, { atMs: nowMs, pauseMs: Math.min(2 * pauseMs, PAUSE_MS_MAX) })
+          this.#refusals.set(key, { dueMs: nowMs + backoff.next(), backoff })
           errors.push(error)
         })
       }

@@ -7,6 +7,7 @@
  * @module
  */
 import { sleep, type Timers } from '@bcos-ts/common'
+import { groupBy } from '@bcos-ts/common/internal'
 import type { BatchState, ListBatch, ListRow, RowStatus } from '../api/list-types.ts'
 import type { Problem } from '../api/types.ts'
 import type { InvoicePayment } from '../business/action.ts'
@@ -16,7 +17,6 @@ import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { type BatchRecord, type BatchStore, isUnfinished, type StoredRow } from './batch-store.ts'
-import { groupsBy } from './groups.ts'
 import { resultOf } from './plan.ts'
 
 /** One chain of hidden payments is sent while the next is proved. A cancellation does not recall this many rows. */
@@ -74,7 +74,7 @@ export class Batch {
   /** The rows that have this folded number in their column of invoices, and have not begun. */
   waitingRows(folded: string): readonly InvoicePayment[] {
     const { rows, record } = this
-    this.#indexesByInvoice ??= groupsBy([...rows.keys()], (at) =>
+    this.#indexesByInvoice ??= groupBy([...rows.keys()], (at) =>
       foldedNumber(rows[at]?.order?.list.invoice ?? ''),
     )
     const indexes = this.#indexesByInvoice.get(folded) ?? []

@@ -2,10 +2,10 @@
  * How a file relates to one list: which rows are paid, which payments it lacks, and which waiting rows it would replace.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import type { ListDoubt } from '../api/list-types.ts'
 import { type BatchRecord, isUnfinished, outcomeOf } from './batch-store.ts'
 import type { Entry } from './entries.ts'
-import { groupsBy } from './groups.ts'
 import type { EarlierList } from './history.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import { type Pairing, pairingOf } from './pairs.ts'
@@ -89,8 +89,8 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
 }
 
 function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
-  const byMoney = groupsBy(entries, ({ money }) => money)
-  const bySubject = groupsBy(entries, ({ subject }) => subject)
+  const byMoney = groupBy(entries, ({ money }) => money)
+  const bySubject = groupBy(entries, ({ subject }) => subject)
   bySubject.delete('')
   return rows.flatMap((row) => {
     const [entry] = bySubject.get(row.subject) ?? byMoney.get(row.money) ?? []

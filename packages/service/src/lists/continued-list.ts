@@ -2,10 +2,10 @@
  * What stops a file that continues a list.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import type { ListStop } from '../api/list-types.ts'
 import type { Comparison, Doubt } from './comparison.ts'
 import { type Entry, isFormer, RECENT_MS } from './entries.ts'
-import { groupsBy } from './groups.ts'
 import type { History } from './history.ts'
 import { isLasting } from './keys.ts'
 import { type ListedFile, type Row, shortDigest } from './listed-file.ts'
@@ -51,11 +51,11 @@ function changesOf(file: ListedFile, list: Comparison): readonly Doubt[] {
 
 /** The open rows that may be a changed form of a missing payment: those with its receiver or its serial number. */
 function changedRows({ missing, open }: Comparison): readonly Doubt[] {
-  const bySerial = groupsBy(missing, ({ terms }) => terms.list?.serial ?? '')
-  const bySubject = groupsBy(missing, ({ member, subject }) => subject || member)
-  const byMoney = groupsBy(missing, ({ money }) => money)
+  const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
+  const bySubject = groupBy(missing, ({ member, subject }) => subject || member)
+  const byMoney = groupBy(missing, ({ money }) => money)
   // The rows that 0.2.0 has paid on one day can be from several files, so a receiver alone says too little about them.
-  const byMember = groupsBy(
+  const byMember = groupBy(
     missing.filter((entry) => !isFormer(entry)),
     ({ member }) => member,
   )
@@ -78,7 +78,7 @@ function possibleTwins(
   /** Whether the earlier file had more such rows than this one has, and than are paid. */
   const lacksCopies = (cell: 'period' | 'details', copies: ListedFile['copies']) => {
     const nameOf = ({ debt, terms }: Entry): string => `${debt} ${terms.list?.[cell]}`
-    const paid = groupsBy(payments, nameOf)
+    const paid = groupBy(payments, nameOf)
     return (row: Row, entry: Entry, earlier = 1): boolean =>
       earlier > Math.max(copies.get(row) ?? 1, paid.get(nameOf(entry))?.length ?? 1)
   }

@@ -3,6 +3,7 @@
  * while it is used.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import { WAIT_SECONDS } from '../api/routes.ts'
 import { MAIN } from '../host.ts'
@@ -13,7 +14,6 @@ import { mapInSlices } from '../operations/slices.ts'
 import { partyName } from '../text.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
 import { type Entry, entryOf, isFormer, RECENT_MS, SAME_DAY_MS } from './entries.ts'
-import { groupsBy, groupsOf } from './groups.ts'
 import { contentIn, contentOf, isLasting, keyMaker } from './keys.ts'
 import { FORMER_LIST, hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
@@ -58,7 +58,7 @@ export class History {
     this.nowMs = parts.nowMs
     this.#parts = parts
     this.file = file
-    this.#waiting = groupsBy(parts.waiting, ({ terms }) => terms.list?.id ?? '')
+    this.#waiting = groupBy(parts.waiting, ({ terms }) => terms.list?.id ?? '')
   }
 
   static async open(parts: HistoryParts, file: ListedFile): Promise<History> {
@@ -121,7 +121,7 @@ export class History {
     const places = this.entries.flatMap(({ terms, operation }) => (operation && terms.list) ?? [])
     const weightOf = (same: Readonly<typeof places>): number =>
       same.some(({ file }) => file === name) ? places.length + same.length : same.length
-    const hinted = groupsOf(places, ({ id }) => id)
+    const hinted = [...groupBy(places, ({ id }) => id).values()]
       .toSorted((a, b) => weightOf(b) - weightOf(a))
       .slice(0, LISTS_READ_MAX)
       .map(([place]) => place)

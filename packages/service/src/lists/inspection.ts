@@ -2,13 +2,13 @@
  * What can have changed between the request of a batch and its start, or while the service was stopped.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Batch } from './batch.ts'
 import { traitsOf } from './entries.ts'
-import { groupsBy } from './groups.ts'
 import { paymentsSince } from './recent-payments.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
@@ -31,7 +31,7 @@ export async function inspect(
       'SERVICE_REFUSED',
       `an earlier release has paid a list of this account meanwhile. ${PAY_AGAIN}`,
     )
-  const singles = groupsBy(recent.singles, ({ debt }) => debt)
+  const singles = groupBy(recent.singles, ({ debt }) => debt)
   const message =
     'a single payment has paid the same amount with this receiver and reference since the list was stored'
   for (const [index, row] of singles.size === 0 ? [] : batch.rows.entries())

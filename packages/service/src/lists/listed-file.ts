@@ -3,12 +3,12 @@
  * @module
  */
 import { parse } from 'node:path'
+import { groupBy } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListRequest } from '../api/list-types.ts'
 import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
-import { groupsOf } from './groups.ts'
 import { contentOf, isLasting } from './keys.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
@@ -49,7 +49,9 @@ export const listIdOf = (name: unknown, account: string | undefined): string =>
   shortDigest([name, account])
 
 const countsOf = (rows: readonly Row[], nameOf: (row: Row) => string): ReadonlyMap<Row, number> =>
-  new Map(groupsOf(rows, nameOf).flatMap((same) => same.map((row) => [row, same.length])))
+  new Map(
+    [...groupBy(rows, nameOf).values()].flatMap((same) => same.map((row) => [row, same.length])),
+  )
 
 export async function listedFileOf(
   request: ListRequest,

@@ -5,9 +5,9 @@
  * - *Rewritten:* it differs only as a new export or a spreadsheet changes a row. That counts only with the consent of the user.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
-import { groupsBy } from './groups.ts'
 import { contentIn, contentOf, isLasting } from './keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
@@ -53,7 +53,7 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
   const formOf = (content: string, { serial, period }: Pick<Row, 'serial' | 'period'>): string =>
     `${content} ${isCounted && !isLasting(serial) ? '' : serial} ${period}`
   // Only its key is known of a row of 0.2.0, and of a payment whose viewing key is missing.
-  const byForm = groupsBy(entries.toReversed(), ({ key, terms: { list } }) =>
+  const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
     list === undefined ? contentIn(key) : formOf(contentIn(key), list),
   )
   const hasBareKeys = entries.some(({ terms }) => terms.list === undefined)
@@ -91,7 +91,7 @@ function rewrittenFinder(
   kept: ReadonlySet<unknown>,
 ) {
   const hasDetails = all.some(({ details }) => details !== undefined)
-  const byForm = groupsBy(entries.toReversed(), ({ debt, terms: { list } }) =>
+  const byForm = groupBy(entries.toReversed(), ({ debt, terms: { list } }) =>
     rewrittenForm(
       debt,
       hasDetails ? list?.details : '',

@@ -2,10 +2,10 @@
  * Finds the rows that repeat a payment outside their list.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import type { Terms } from '../api/types.ts'
 import type { Comparison, Doubt } from './comparison.ts'
 import { type Entry, isFormer, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
-import { groupsBy } from './groups.ts'
 import type { History } from './history.ts'
 import { comparable, isLasting } from './keys.ts'
 import type { Row } from './listed-file.ts'
@@ -42,7 +42,7 @@ export function repeatedPayments(
   history: History,
   { isRenumbered = () => false, misread = [] }: Options = {},
 ): readonly Doubt[] {
-  const byDebt = groupsBy(
+  const byDebt = groupBy(
     entries.toSorted((a, b) => b.timeMs - a.timeMs),
     ({ debt }) => debt,
   )

@@ -3,6 +3,7 @@
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { ReturnReason, Terms } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
@@ -26,8 +27,7 @@ import { checkReport, indexedPaymentsOf, OVERDUE_MS, type PartPayment } from './
 /** So many orders are worked on together. Those that pause do not count. */
 const ACTIVE_MAX = 200
 const AT_ONCE = 16
-const PAUSE_MS_MIN = 1000
-const PAUSE_MS_MAX = 60_000
+const BACKOFF = { firstMs: 1000, maxMs: 60_000 }
 
 /** What the service gives its links. */
 export interface ClearingParts {
@@ -62,7 +62,7 @@ interface OpenOrder {
   /** Set when the link has had no report on it since the start of the service. */
   isUnreported?: true
   problem?: string | undefined
-  pauseMs?: number
+  backoff?: Backoff
   dueMs?: number
 }
 
@@ -255,7 +255,7 @@ export class LinkClearing {
     const { operations, store } = this.#here
     const key = `close ${address}`
     const known = store.get(operations.idOf(key))
-    const hasPaused = (known?.timeMs ?? 0) + PAUSE_MS_MAX <= this.#here.group.nowMs()
+    const hasPaused = (known?.timeMs ?? 0) + BACKOFF.maxMs <= this.#here.group.nowMs()
     if (!mayTakeEffect(known) && hasPaused) {
       const limit = amountText(0n, asset)
       const terms = { account: LINK_ACCOUNT, asset: asset.name, limit, toGroup }
@@ -326,8 +326,8 @@ export class LinkClearing {
 
   #pause(order: OpenOrder, problem: string | undefined): void {
     order.problem = problem
-    order.pauseMs = Math.min(2 * (order.pauseMs ?? PAUSE_MS_MIN / 2), PAUSE_MS_MAX)
-    order.dueMs = this.#here.group.clock.nowMs() + order.pauseMs
+    order.backoff ??= new Backoff(BACKOFF)
+    order.dueMs = this.#here.group.clock.nowMs() + order.backoff.next()
   }
 
   async #take(next: NextStep, order: OpenOrder, round: Round): Promise<void> {

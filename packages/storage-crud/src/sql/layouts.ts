@@ -1,4 +1,5 @@
 import { type ByteText, LruMap, textToUtf8, utf8ToText } from '@bcos-ts/common'
+import { groupBy } from '@bcos-ts/common/internal'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type {
@@ -77,7 +78,7 @@ export class Layouts {
     await connection.assertReadable(missing.map(([name]) => this.#dialect.quote(textToUtf8(name))))
     const names = missing.map(([name]) => this.#dialect.text(name))
     const [columns = []] = await connection.run(this.#dialect.columnsOf(names))
-    const byTable = grouped(columns, ([owner]) => owner)
+    const byTable = groupBy(columns, ([owner]) => owner)
     for (const [name, table] of missing) {
       const ofTable = byTable.get(name) ?? []
       if (ofTable.length === 0) {
@@ -181,14 +182,4 @@ export function fits(value: ByteText, { holds, bytesMax, isHex }: Column): boole
   if (holds === 'bytes') return true
   if (holds === 'ascii') return isAscii(value)
   return !value.includes('\u0000') && isValidUtf8(value)
-}
-
-export function grouped<T, TKey>(items: Iterable<T>, keyOf: (item: T) => TKey): Map<TKey, T[]> {
-  const groups = new Map<TKey, T[]>()
-  for (const item of items) {
-    const group = groups.get(keyOf(item))
-    if (group === undefined) groups.set(keyOf(item), [item])
-    else group.push(item)
-  }
-  return groups
 }

@@ -3,12 +3,12 @@
  * @module
  */
 import { type ByteText, textToBytes } from '@bcos-ts/common'
+import { groupBy } from '@bcos-ts/common/internal'
 import { SYSTEM_TABLES } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { backlogRecords, type PostponedTable } from './backlog.ts'
 import type { ServerTraits, SqlConnection, TableLayout } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'
-import { grouped } from './layouts.ts'
 import { recordOfKey, recordOfTable } from './names.ts'
 import { completed, recordOfRows } from './odd-rows.ts'
 import { removeRecords, writeRecords } from './records.ts'
@@ -50,7 +50,7 @@ interface Parts {
 export async function planWrites(writes: readonly Write[], parts: Parts): Promise<WritePlan> {
   const { tables, traits, connection, blockNumber = tables.ownBlock } = parts
   const { dialect } = tables
-  const byTable = grouped(writes, ({ table }) => table)
+  const byTable = groupBy(writes, ({ table }) => table)
   const layouts = await tables.layouts.of(byTable.keys(), connection)
   const recorded = await tables.inRecords(connection, writes)
   const statements: (readonly string[])[] = []

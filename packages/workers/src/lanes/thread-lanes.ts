@@ -12,6 +12,7 @@ import {
   type Startable,
   type Timers,
 } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { type BlockingCall, plannedCores, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
 import { cellsOf } from '@bcos-ts/protocol/internal/cells'
@@ -65,9 +66,8 @@ const IDLE_MS = 60_000
 const TIMEOUT_MS = 2000
 /** The same limit as a multiple of the time of the caller's own lane. */
 const TIMEOUT_FACTOR = 5
-/** After a failure of the threads, blocks run without them for this time. It doubles with each further failure. */
-const PAUSE_MS = 10_000
-const PAUSE_MAX_MS = 600_000
+/** After a failure of the threads, blocks run without them for a pause. */
+const BACKOFF = { firstMs: 10_000, maxMs: 600_000 }
 
 class ThreadLanes implements LanePool, Startable {
   readonly size: number
@@ -78,7 +78,7 @@ class ThreadLanes implements LanePool, Startable {
   /** Memory for one job after the other. A message would copy it twice for each thread. */
   #job: Uint8Array | undefined
   #isStopped = false
-  #pauseMs = PAUSE_MS
+  readonly #backoff = new Backoff(BACKOFF)
   #pausedUntilMs = -Infinity
   /** Whether lanes were requested since the last idle check. */
   #isWanted = false
@@ -174,13 +174,13 @@ class ThreadLanes implements LanePool, Startable {
   /** A busy machine passes, but a fault would repeat with every block. */
   #pause(reason: string): void {
     const nowMs = this.#clock.nowMs()
-    if (nowMs > this.#pausedUntilMs + PAUSE_MAX_MS) this.#pauseMs = PAUSE_MS
-    this.#pausedUntilMs = nowMs + this.#pauseMs
+    if (nowMs > this.#pausedUntilMs + BACKOFF.maxMs) this.#backoff.reset()
+    const pauseMs = this.#backoff.next()
+    this.#pausedUntilMs = nowMs + pauseMs
     this.#components.logger.warn('Parallel execution is paused: its threads failed', {
       reason,
-      seconds: this.#pauseMs / 1000,
+      seconds: pauseMs / 1000,
     })
-    this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MAX_MS)
     void this.#stopThreads()
   }
 

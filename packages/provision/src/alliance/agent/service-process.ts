@@ -13,13 +13,13 @@ import {
   systemTimers,
   WorkerChannel,
 } from '@bcos-ts/common'
+import { Backoff } from '@bcos-ts/common/internal'
 import { HEAP_GROWTH, nodeEnvironment, YOUNG_ALONE } from '../../process-options.ts'
 import { removeServiceStatus, writeServiceStatus } from '../agent-status.ts'
 import { keyBackupOf } from '../keys/key-backup.ts'
 
-/** The pause before a restart doubles from the first of these times to the second. A run as long as the second resets it. */
-const PAUSE_MS_MIN = 250
-const PAUSE_MS_MAX = 60_000
+/** The pause before a restart. A process that has run for `maxMs` resets the backoff. */
+const BACKOFF = { firstMs: 250, maxMs: 60_000 }
 /** Commands wait for a restart after a pause up to this one. After a longer one, they take the service over. */
 const AWAITED_PAUSE_MS = 2000
 /** The journal survives a kill, so a service that is busy need not be waited for. */
@@ -33,7 +33,7 @@ export class ServiceProcess implements Startable {
   readonly #clock: Clock
   #running: { readonly child: ChildProcess; readonly ending: Promise<string> } | undefined
   #cancelRestart: (() => void) | undefined
-  #pauseMs = PAUSE_MS_MIN
+  readonly #backoff = new Backoff(BACKOFF)
   #isStopped = false
 
   /** With `words`, Node.js runs the service of the folder. */
@@ -92,8 +92,8 @@ export class ServiceProcess implements Startable {
   #restartLater(ending: string, ranMs: number): void {
     this.#running = undefined
     if (this.#isStopped) return
-    const pauseMs = ranMs >= PAUSE_MS_MAX ? PAUSE_MS_MIN : this.#pauseMs
-    this.#pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)
+    if (ranMs >= BACKOFF.maxMs) this.#backoff.reset()
+    const pauseMs = this.#backoff.next()
     this.#logger.warn(`The service ${ending}, and starts again in ${pauseMs / 1000} s`)
     const problem =
       pauseMs > AWAITED_PAUSE_MS ? `its process keeps failing, and ${ending}` : undefined

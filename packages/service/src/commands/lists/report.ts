@@ -2,10 +2,10 @@
  * What the user reads about the rows of a list, before and after they are paid.
  * @module
  */
+import { groupBy } from '@bcos-ts/common/internal'
 import { EXIT_FAILURE, EXIT_OK, tableOf } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../api/list-types.ts'
 import { moneyText } from '../../business/amounts.ts'
-import { groupsOf } from '../../lists/groups.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { type Desk, show, signerOf, timeText } from '../desk.ts'
@@ -89,7 +89,9 @@ function paidBeforeLines(paid: readonly ListRow[]): readonly string[] {
   const lines =
     paid.length <= SHOWN_MAX
       ? paid.map((row) => `${rowText(row)}, was paid on ${timeText(row.time ?? '')}.`)
-      : groupsOf(paid, dayOf).map((same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`)
+      : [...groupBy(paid, dayOf).values()].map(
+          (same) => `Paid on ${dayOf(same[0])}: lines ${rangesOf(same)}.`,
+        )
   return [
     ...lines,
     'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.',
@@ -135,7 +137,7 @@ export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]
     isAsked && row.status === 'notStarted' ? { ...row, status: 'awaitingApproval' } : row,
   )
   const left = rows.filter(({ status }) => status !== 'paid' && status !== 'paidBefore')
-  for (const same of groupsOf(left, resultText).slice(0, SHOWN_MAX))
+  for (const same of [...groupBy(left, resultText).values()].slice(0, SHOWN_MAX))
     terminal.say(
       safe(
         `${same.length === 1 ? rowText(same[0]) : `Lines ${rangesOf(same)}`}: ${resultText(same[0])}.`,
@@ -147,7 +149,10 @@ export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]
       `The reference has not reached the receiver of ${unread.length === 1 ? 'line' : 'lines'} ${rangesOf(unread)}, for which no key is known.`,
     )
   const counts = Object.fromEntries(
-    groupsOf(rows, ({ status }) => status).map((same) => [same[0].status, same.length]),
+    [...groupBy(rows, ({ status }) => status).values()].map((same) => [
+      same[0].status,
+      same.length,
+    ]),
   )
   const withAccount = (row: ListRow) => ({ ...row, ...signerOf(desk) })
   const hasEnded = left.every(({ status }) => status === 'noEffect' || status === 'cancelled')
