@@ -24,7 +24,7 @@ const OF_CPP_NODE = ['block/RocksDB', 'block/Scalable', 'pbftMsgBackup']
  * Call it before a new chain is created. Throws `STORAGE_UNKNOWN_DATA` when a C++ node has had a chain here that was not
  * imported, because the key of this node may have signed its blocks.
  */
-export function assertNoFormerNode(dataFolder: string): void {
+export function assertNoCppNode(dataFolder: string): void {
   if (existsSync(importNoteOf(dataFolder))) return
   const names = existsSync(binaryLogNoteOf(dataFolder))
     ? OF_CPP_NODE

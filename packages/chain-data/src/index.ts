@@ -55,7 +55,7 @@ export {
   OtherPartsError,
   TargetUnwritableError,
 } from './errors.ts'
-export { assertNoFormerNode } from './former-node.ts'
+export { assertNoCppNode as assertNoFormerNode } from './former-node.ts'
 export {
   assertStopped,
   assertStorage,
@@ -73,9 +73,12 @@ export {
   recordParts,
   withData,
 } from './group-data.ts'
-export { continueFormerNode, type ContinueInit } from './import/continue-group.ts'
+export {
+  continueCppNode as continueFormerNode,
+  type ContinueInit,
+} from './import/continue-group.ts'
 export { type PlainData, plainDataOf } from './import/former-leftovers.ts'
-export { importFormerNode, type ImportInit } from './import/import-group.ts'
+export { importCppNode as importFormerNode, type ImportInit } from './import/import-group.ts'
 export { genesisHashOf, inspectData, inspectGroup } from './inspect-data.ts'
 export { assertNotMoved } from './move/left-behind.ts'
 export { type Moved, moveGroup, type MoveInit } from './move/move-group.ts'

@@ -13,7 +13,7 @@ import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { openVotes } from './encryption/data-encryption.ts'
 import { assertVisible } from './file-owners.ts'
-import { assertNoFormerNode } from './former-node.ts'
+import { assertNoCppNode } from './former-node.ts'
 import { databaseOf, type GroupData, importedDatabaseOf, withData } from './group-data.ts'
 import { assertFormerAgrees } from './import/continue-group.ts'
 import { openFormerChain } from './import/former-chain.ts'
@@ -54,12 +54,12 @@ export async function inspectGroup(
     const isPending = !existsSync(importedDatabaseOf(dataFolder))
     const former = isPending ? openFormerChain({ ...data, genesis, suite }) : undefined
     if (former !== undefined) return Math.max(0, former.height)
-    assertNoFormerNode(dataFolder)
+    assertNoCppNode(dataFolder)
   }
   if (!existsSync(path)) return undefined
   return withData(data, (storage) => {
     if (storage.committedBlock() === undefined) {
-      assertNoFormerNode(dataFolder)
+      assertNoCppNode(dataFolder)
       return undefined
     }
     const store = openBlockStore({ storage, suite, rules: genesis.rules })

@@ -60,7 +60,7 @@ const PROGRESS_MS = 3000
  * Executes the blocks that only the C++ node of this folder has, and keeps its PBFT lock. Does nothing when that node has
  * not run since the last call. Throws `NODE_IMPORT_FAILED` when it has another chain, and `STORAGE_UNKNOWN_DATA`.
  */
-export async function continueFormerNode(init: ContinueInit): Promise<void> {
+export async function continueCppNode(init: ContinueInit): Promise<void> {
   const { dataFolder, store } = init
   const isImported = existsSync(importNoteOf(dataFolder))
   const states = isImported ? stateFolders(dataFolder) : []

@@ -48,15 +48,15 @@ const NOTE =
 
 /**
  * Copies the RocksDB of a C++ node into the storage of its group, unless that has been done, and checks the chain of
- * headers. Call it before the storage opens, and `continueFormerNode` afterwards. Throws `NODE_IMPORT_FAILED`,
+ * headers. Call it before the storage opens, and `continueCppNode` afterwards. Throws `NODE_IMPORT_FAILED`,
  * `STORAGE_UNKNOWN_DATA` and `LEDGER_OTHER_GENESIS`.
  */
-export async function importFormerNode(init: ImportInit): Promise<void> {
+export async function importCppNode(init: ImportInit): Promise<void> {
   const { dataFolder, storage = levelEngine, encryption, logger = silentLogger } = init
   await assertFormerStopped(dataFolder)
   const path = `${importedDatabaseOf(dataFolder)}.importing`
   if (sharesBlockFolder(init)) {
-    // Refuses damaged data and another genesis before anything changes. `continueFormerNode` compares the chains.
+    // Refuses damaged data and another genesis before anything changes. `continueCppNode` compares the chains.
     openFormerChain(init)
     await leaveBlockFolder(dataFolder)
     logger.info('The own database has moved from "block" to "database"', { folder: dataFolder })

@@ -4,12 +4,14 @@ import type { NodeId, SignatureBatches } from '@bcos-ts/protocol'
 import type { P2pNetwork } from '@bcos-ts/protocol/ports'
 import type { TraceExporter } from '@bcos-ts/telemetry'
 import type { ChainContracts } from '../chain-crypto.ts'
+import type { GroupSettings } from '../config/group-settings.ts'
+import type { GroupParts } from '../parts/group-parts.ts'
 import type { LoadedParts } from '../parts/load-parts.ts'
 import type { ReplaceableParts } from '../parts/replaceable-parts.ts'
 
 /** Shared by all groups of a node. */
 export interface GroupComponents extends ReplaceableParts {
-  /** Own parts, from `loadParts`. `contracts` must then be those of `contractsOfParts`. */
+  /** Custom parts, from `loadParts`. `contracts` must then be those of `contractsOfParts`. */
   readonly parts?: LoadedParts | undefined
   readonly suite: CryptoSuite
   /** Verifies signatures on other cores, if available. */
@@ -36,4 +38,13 @@ export interface GroupComponents extends ReplaceableParts {
   readonly onFailure: (error: Error) => void
   /** Closes the group, calls `replace`, and opens the group again. */
   readonly reopen?: ((replace: () => void | Promise<void>) => Promise<void>) | undefined
+}
+
+/** What every part of a group may use, apart from the other parts of the group. */
+export interface GroupContext {
+  readonly settings: GroupSettings
+  /** The node's components, with a logger that names the group. */
+  readonly components: GroupComponents
+  /** The storage engine, consensus engine and virtual machine that the settings choose. */
+  readonly parts: GroupParts
 }

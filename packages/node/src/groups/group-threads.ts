@@ -1,17 +1,23 @@
-import { BackupThreads, databaseOf, GroupBackups, type ThreadProgram } from '@bcos-ts/chain-data'
+import {
+  backupStream,
+  BackupThreads,
+  databaseOf,
+  GroupBackups,
+  type ThreadProgram,
+} from '@bcos-ts/chain-data'
 import type { Startable } from '@bcos-ts/common'
 import type { LanePool } from '@bcos-ts/executor'
-import type { TableStorage, TxPool } from '@bcos-ts/protocol/ports'
-import { type CallsInit, createThreadLanes } from '@bcos-ts/workers'
+import type { BlockStore, TableStorage, TxPool } from '@bcos-ts/protocol/ports'
+import { createThreadLanes, openCalls } from '@bcos-ts/workers'
 import { createProofThread } from '@bcos-ts/workers/internal'
 import { threadEntry } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupData, Stage, ThreadData } from '../config/thread-data.ts'
 import type { Chain } from '../execution.ts'
 import { whyNot, whyOff } from '../parts/features.ts'
-import type { GroupParts } from '../parts/group-parts.ts'
 import { archivePlaceOf } from './archive-of.ts'
-import type { GroupComponents } from './group-components.ts'
+import type { GroupComponents, GroupContext } from './group-components.ts'
+import type { Execution } from './open-execution.ts'
 
 /** How a thread finds the parts and the data of a group. */
 export function threadProgramOf(
@@ -40,9 +46,7 @@ export function threadProgramOf(
 
 /** The threads that execute blocks beside that of the group. */
 export function lanesOf(
-  settings: GroupSettings,
-  parts: GroupParts,
-  components: GroupComponents,
+  { settings, parts, components }: GroupContext,
   storage: TableStorage,
 ): (LanePool & Startable) | undefined {
   const { laneEntry: entry } = components.contracts
@@ -51,33 +55,32 @@ export function lanesOf(
     return undefined
   const verdicts = components.contracts.proofs?.shareVerdicts()
   const thread: GroupData = { ...threadProgramOf(settings, components).data, verdicts }
-  return createThreadLanes(
-    { count, cores: components.cores, entry, thread },
-    { ...components, storage },
-  )
+  const { cores, timers, logger } = components
+  return createThreadLanes({ count, cores, entry, thread }, { storage, timers, logger })
 }
 
 /** The thread that verifies hidden payments while they wait in the pool, if the node has cores for it. */
 export function proofThreadsOf(
-  { batching }: Pick<Chain, 'batching'>,
-  pool: TxPool,
-  components: GroupComponents,
+  { components }: GroupContext,
+  { batching, pool }: Pick<Chain, 'batching'> & { readonly pool: TxPool },
 ): readonly Startable[] {
   const { proofs } = components.contracts
   if (components.hasStages !== true || proofs === undefined || batching === undefined) return []
   const data: ThreadData = { role: 'proofs', verdicts: proofs.shareVerdicts() }
   const entry = threadEntry('worker threads')
-  return [createProofThread({ ...components, ...batching, pool, entry, data })]
+  const { suite, timers, logger } = components
+  const { claimsOf, onProofs } = batching
+  return [createProofThread({ entry, data, suite, timers, logger, pool, claimsOf, onProofs })]
 }
 
-/** The threads and the limits of read-only calls. */
-export function callsOf(
-  settings: GroupSettings,
-  parts: GroupParts,
-  components: GroupComponents,
-): CallsInit {
+/** Runs read-only calls in threads, within the configured limits. */
+export function openGroupCalls(
+  { settings, parts, components }: GroupContext,
+  { chain, executor, inspected }: Pick<Execution, 'chain' | 'executor' | 'inspected'>,
+): ReturnType<typeof openCalls> {
+  const { timers, logger } = components
   const { callTimeLimitMs, callMemoryMiB, hasInlineCalls } = settings.config.execution
-  return {
+  const threads = {
     thread: threadProgramOf(settings, components).data,
     entry: whyNot('call threads', parts) === undefined ? components.contracts.laneEntry : undefined,
     limitMs: callTimeLimitMs,
@@ -85,9 +88,10 @@ export function callsOf(
     hasInlineCalls,
     isRemote: parts.storage.remote !== undefined,
   }
+  return openCalls(threads, { store: chain, executor, inspected, timers, logger })
 }
 
-/** The thread for the work after a block, if the node has cores for it. It needs none of the own parts. */
+/** The thread for the work after a block, if the node has cores for it. It needs none of the custom parts. */
 export function stageOf(
   settings: GroupSettings,
   components: GroupComponents,
@@ -108,4 +112,17 @@ export function backupsInThreads(
   const archive = archivePlaceOf(settings)
   const backups = new GroupBackups(groupId, (since) => threads.read({ groupId, since, archive }))
   return { start: () => {}, stop: () => threads.stop(), read: (since) => backups.read(since) }
+}
+
+/** The backups of a group. They are read in threads if a thread can open the storage. */
+export function openBackups(
+  { settings, parts, components }: GroupContext,
+  { chain, storage }: { readonly chain: BlockStore; readonly storage: TableStorage },
+): Startable & Pick<GroupBackups, 'read'> {
+  if (parts.storage.openReader !== undefined) return backupsInThreads(settings, components)
+  const { groupId } = settings.genesis
+  const { suite, encryption } = components
+  const source = { groupId, storage, chain, dataFolder: settings.dataFolder, suite, encryption }
+  const backups = new GroupBackups(groupId, (since) => backupStream(source, since))
+  return { start: () => {}, stop: () => {}, read: (since) => backups.read(since) }
 }

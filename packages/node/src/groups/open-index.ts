@@ -9,22 +9,24 @@ import {
   indexFolder,
   type IndexerInit,
 } from '@bcos-ts/indexer'
-import type { StoreCipher } from '@bcos-ts/protocol/ports'
+import type { BlockStore, StoreCipher } from '@bcos-ts/protocol/ports'
+import type { StorageWithHistory } from '@bcos-ts/storage-crud/history'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { openChain } from '../execution.ts'
 import { reportsIn } from '../parts/database-storage.ts'
 import { archivePlaceOf } from './archive-of.ts'
-import type { GroupComponents } from './group-components.ts'
+import type { GroupContext } from './group-components.ts'
 import { stageOf } from './group-threads.ts'
 
 /** The index of a group, unless `index.enable` is off. */
 export function openIndex(
-  settings: GroupSettings,
-  components: GroupComponents & ChainSourceInit,
+  { settings, parts, components }: GroupContext,
+  { chain, storage: rows }: { readonly chain: BlockStore; readonly storage: StorageWithHistory },
 ): Indexer | undefined {
   if (settings.config.index?.isOn === false) return undefined
   const { genesis, config, dataFolder } = settings
-  const { suite, encryption, contracts, virtualMachine } = components
+  const { suite, encryption, contracts, signatures } = components
+  const { virtualMachine } = parts
   const logger = components.logger.child('INDEX')
   const execution = { suite, genesis, ...contracts, virtualMachine, evm: config.execution.evm }
   const isWithoutPlan = config.execution.isWithoutPlan === true
@@ -35,10 +37,10 @@ export function openIndex(
     openChain: (storage) => openChain({ ...execution, isWithoutPlan, storage }),
     logger,
   }
-  const chain = { source: chainSource({ ...components, genesis, replay }), logger }
+  const source = chainSource({ chain, store: chain, rows, suite, signatures, genesis, replay })
   const thread = stageOf(settings, components, { role: 'index', settings })
-  if (thread !== undefined) return createThreadedIndexer({ ...chain, ...thread })
-  return createIndexer({ ...chain, ...indexPlaceOf(settings, encryption?.entries), suite })
+  if (thread !== undefined) return createThreadedIndexer({ source, logger, ...thread })
+  return createIndexer({ source, logger, ...indexPlaceOf(settings, encryption?.entries), suite })
 }
 
 export function indexPlaceOf(

@@ -1,4 +1,4 @@
-import { importFormerNode } from '@bcos-ts/chain-data'
+import { importCppNode } from '@bcos-ts/chain-data/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { type AboutNode, WorkerGroup } from '@bcos-ts/workers'
 import type { GroupSettings } from '../config/group-settings.ts'
@@ -70,9 +70,11 @@ export async function openWorkerGroup(
   assertOffered('own thread', parts, settings)
   const keys = keysOf(components)
   if (keys === undefined) throw new OwnThreadNotOfferedError(settings.settingsFile, KEY_OUTSIDE)
-  // It decides the folder of the database, which the threads get from here.
   const logger = components.logger.child(`g:${groupId}`)
-  await importFormerNode({ ...settings, ...components, logger, storage: parts.storage })
+  const { dataFolder, genesis } = settings
+  const { encryption } = components
+  // The import decides in which folder the database is, so it comes before the threads are given that folder.
+  await importCppNode({ dataFolder, genesis, suite, encryption, logger, storage: parts.storage })
   const { data, entry: plain } = threadProgramOf(settings, components)
   const { laneEntry: entry = plain } = contracts
   const own: OwnThreadData = {
@@ -84,7 +86,7 @@ export async function openWorkerGroup(
     hasSignatureThreads: signatures !== undefined,
     cores,
   }
-  const cipher = components.encryption?.entries
+  const cipher = encryption?.entries
   const group = new WorkerGroup(
     {
       groupId,

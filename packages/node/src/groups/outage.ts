@@ -8,19 +8,17 @@ import type { GroupInit } from '@bcos-ts/ledger'
 import { diskRefusalOf } from '@bcos-ts/storage-crud/level'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { inspectDatabase } from '../parts/database-storage.ts'
-import type { GroupComponents } from './group-components.ts'
+import type { GroupContext } from './group-components.ts'
 
 /** Longer than the time for which a write is repeated. */
 const STOP_MS = 20_000
 
 /** A group must close in order to open again. The lease of a database keeps out the writes that it leaves behind. */
-export function stopLimitOf(
-  { config }: GroupSettings,
-  { timers, logger }: GroupComponents,
-): GroupInit['stopLimit'] {
+export function stopLimitOf({ settings, components }: GroupContext): GroupInit['stopLimit'] {
+  const { timers, logger } = components
   const onOverdue = (part: string): void =>
     logger.warn('A part of the group does not stop; its database is closed now', { part })
-  return config.storage.database && { ms: STOP_MS, timers, onOverdue }
+  return settings.config.storage.database && { ms: STOP_MS, timers, onOverdue }
 }
 
 /** The code of such a reason in an error or its causes. */
