@@ -1,3 +1,4 @@
+import { assert } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Application } from './application.ts'
 import { NO_RESULT, type Settle, TOO_MANY_KEYS } from './awaited-values.ts'
@@ -154,6 +155,7 @@ export class Delivery {
     const { application, afterBatch } = this.#init
     const isNew = batch.header.number > this.#loadedBatch
     let { position } = batch.before
+    assert(!isNew || position === this.position, 'the orderer delivers consecutive positions')
     for (const [at, submission] of batch.submissions.entries()) {
       const { values, extension } = submission
       const own = callers[at]!
@@ -170,6 +172,7 @@ export class Delivery {
       for (const vote of own.slice(values.length)) vote.settle?.(position)
     }
     if (!isNew) return
+    assert(position === batch.after.position, 'the orderer delivers every value of a batch')
     this.snapshotFormat = batch.after.snapshotFormat
     await afterBatch(batch)
   }
