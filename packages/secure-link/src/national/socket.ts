@@ -241,5 +241,5 @@ export interface NationalConnectOptions extends Pick<NationalLinkInit, 'credenti
 
 /** The counterpart of `tls.connect` for 2.x chains: returns a stream that emits `secureConnect` or `error`. */
 export function connectNational({ host, port, ...link }: NationalConnectOptions): NationalSocket {
-  return new NationalSocket(connect({ host, port }), { ...link, role: 'client' })
+  return new NationalSocket(connect({ host, port, noDelay: true }), { ...link, role: 'client' })
 }
