@@ -34,6 +34,11 @@ const LONG_MS = 1000
 const FLOOD = { calls: 4, busyMs: 1000 } as const
 /** A priority cannot be raised again, so such a thread ends when it is idle this long after the flood. */
 const LOWERED_MS = 10_000
+/**
+ * A call that outgrows the short thread counts this many times. Otherwise each client of a new flood could waste as much
+ * time as a steady user has recently used, before that user's next call ran.
+ */
+const WASTE_WEIGHT = 8
 const YOUNG_MIB = 6
 
 export interface CallThreadInit extends CallLimits {
@@ -90,7 +95,7 @@ export class CallThread {
 
   constructor(init: CallThreadInit, { clock, timers, logger }: CallThreadParts) {
     this.#clock = clock
-    this.#queue = new FairQueue(clock)
+    this.#queue = new FairQueue(clock, { failureWeight: init.isShort === true ? WASTE_WEIGHT : 1 })
     this.#init = init
     this.#timers = timers
     this.#log = logger

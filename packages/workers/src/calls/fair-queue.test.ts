@@ -36,3 +36,21 @@ it('cuts a flood short, and refuses a short queue only much later', async () => 
   expect((await serve('A'.repeat(100), { waitMs: 7500 })).ran).toHaveLength(8)
   expect(await serve('AAAA', { waitMs: 125 })).toEqual({ ran: 'AA', refused: 'AA' })
 })
+
+it('serves a steady user after one failure of each new client', async () => {
+  const clock = new ManualClock()
+  const queue = new FairQueue(clock, { failureWeight: 8 })
+  const ran: string[] = []
+  const add = (client: string, ms: number) => {
+    const run = async () => {
+      clock.advance(ms)
+      ran.push(client)
+      if (client !== 'user') throw new Error('too long')
+    }
+    return queue.add({ client, waitingMax: 100, waitMs: 60_000, chargeMaxMs: 8000, run })
+  }
+  await add('user', 700)
+  const flood = ['a', 'b', 'a', 'b', 'a', 'b'].map((client) => add(client, 100))
+  await Promise.allSettled([...flood, add('user', 1)])
+  expect(ran).toEqual(['user', 'a', 'b', 'user', 'a', 'b', 'a', 'b'])
+})

@@ -25,7 +25,8 @@ interface Waiting {
   /** Work that has joined a long queue gets no further time when the flood ends. */
   readonly hasJoinedLong: boolean
   readonly chargeMaxMs: number
-  readonly run: () => Promise<void>
+  /** Resolves with whether the work has succeeded. */
+  readonly run: () => Promise<boolean>
   readonly reject: (error: Error) => void
 }
 
@@ -34,11 +35,14 @@ export class FairQueue {
   readonly #waiting = new Map<string, Waiting[]>()
   readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(CLIENTS_MAX)
   readonly #clock: Clock
+  readonly #failureWeight: number
   #size = 0
   #isRunning = false
 
-  constructor(clock: Clock) {
+  /** The time of work that fails counts `failureWeight` times. */
+  constructor(clock: Clock, { failureWeight = 1 }: { readonly failureWeight?: number } = {}) {
     this.#clock = clock
+    this.#failureWeight = failureWeight
   }
 
   waitingOf(client: string): number {
@@ -55,7 +59,15 @@ export class FairQueue {
         waitMs,
         hasJoinedLong: this.#size >= SHORT_QUEUE.size,
         chargeMaxMs,
-        run: () => run().then(resolve, reject),
+        run: async () => {
+          try {
+            resolve(await run())
+            return true
+          } catch (error) {
+            reject(error)
+            return false
+          }
+        },
         reject,
       })
       this.#waiting.set(client, own)
@@ -79,12 +91,10 @@ export class FairQueue {
       const isExpired = this.#isExpired(client, startMs)
       const next = this.#take(client, 0)
       if (isExpired) next.reject(new CallsWaitError(this.#size + 1))
-      else await next.run()
+      const weight = isExpired || (await next.run()) ? 1 : this.#failureWeight
       const atMs = this.#clock.nowMs()
-      this.#used.set(client, {
-        ms: this.#usedBy(client, atMs) + Math.min(atMs - startMs, next.chargeMaxMs),
-        atMs,
-      })
+      const chargeMs = weight * Math.min(atMs - startMs, next.chargeMaxMs)
+      this.#used.set(client, { ms: this.#usedBy(client, atMs) + chargeMs, atMs })
     }
     this.#isRunning = false
   }
