@@ -30,8 +30,11 @@ const GRACE_MS = 2000
 const COMMIT_MS = 5
 /** Calls that run or wait longer are logged. */
 const LONG_MS = 1000
-/** A thread is flooded when more than this many calls have waited all through this time. The burst of a page is no flood. */
-const FLOOD = { calls: 4, busyMs: 1000 } as const
+/**
+ * A thread is flooded when more than this many calls have waited all through this time. The burst of a page is no flood.
+ * The short thread waits longer: honest calls need it at full speed while it sorts out the clients of a new flood.
+ */
+const FLOOD = { calls: 4, busyMs: 1000, shortBusyMs: 4000 } as const
 /** A priority cannot be raised again, so such a thread ends when it is idle this long after the flood. */
 const LOWERED_MS = 10_000
 /**
@@ -154,7 +157,8 @@ export class CallThread {
   /** Under a flood, the thread gives way to consensus on a busy machine. */
   #watchLoad(nowMs: number): void {
     if (!this.isCrowded || this.#systemId === undefined) this.#busySinceMs = nowMs
-    const isFlooded = this.isCrowded && nowMs - this.#busySinceMs > FLOOD.busyMs
+    const busyMs = this.#init.isShort === true ? FLOOD.shortBusyMs : FLOOD.busyMs
+    const isFlooded = this.isCrowded && nowMs - this.#busySinceMs > busyMs
     if (isFlooded) this.#floodedAtMs = nowMs
     if (!isFlooded || this.#isLowered) return
     this.#isLowered = true

@@ -37,20 +37,30 @@ it('cuts a flood short, and refuses a short queue only much later', async () => 
   expect(await serve('AAAA', { waitMs: 125 })).toEqual({ ran: 'AA', refused: 'AA' })
 })
 
-it('serves a steady user after one failure of each new client', async () => {
+/** `u` is a steady user, who has used 700 ms. Small letters succeed, and capital letters fail. Each job takes 100 ms. */
+async function serveAfterUser(jobs: string): Promise<string> {
   const clock = new ManualClock()
   const queue = new FairQueue(clock, { failureWeight: 8 })
-  const ran: string[] = []
-  const add = (client: string, ms: number) => {
+  let ran = ''
+  const add = (letter: string) => {
+    const client = letter.toLowerCase()
     const run = async () => {
-      clock.advance(ms)
-      ran.push(client)
-      if (client !== 'user') throw new Error('too long')
+      clock.advance(100)
+      ran += letter
+      if (letter !== client) throw new Error('too long')
     }
     return queue.add({ client, waitingMax: 100, waitMs: 60_000, chargeMaxMs: 8000, run })
   }
-  await add('user', 700)
-  const flood = ['a', 'b', 'a', 'b', 'a', 'b'].map((client) => add(client, 100))
-  await Promise.allSettled([...flood, add('user', 1)])
-  expect(ran).toEqual(['user', 'a', 'b', 'user', 'a', 'b', 'a', 'b'])
+  await Promise.all(Array.from('uuuuuuu', add))
+  ran = ''
+  await Promise.allSettled(Array.from(jobs, add))
+  return ran
+}
+
+it('gives new clients that waste time only half of it, and serves a new honest one', async () => {
+  expect(await serveAfterUser('ABCDnuuuuuu')).toBe('AuBuCuDunuu')
+})
+
+it('counts wasted time more, also when cheap work hides it', async () => {
+  expect(await serveAfterUser('aAaAaAbBbBbBu')).toMatch(/^abABu/)
 })

@@ -4,6 +4,8 @@ import { CallsWaitError } from '@bcos-ts/executor'
 const CLIENTS_MAX = 10_000
 /** The time that a client has used counts half after this period. */
 const HALF_LIFE_MS = 30_000
+/** More time than a client can have used. */
+const GIVING_WAY_MS = 1e9
 /** A queue of this length is no flood, but a slow machine or a heavy user. Its work may wait this many times longer. */
 const SHORT_QUEUE = { size: 32, factor: 12 } as const
 
@@ -30,12 +32,24 @@ interface Waiting {
   readonly reject: (error: Error) => void
 }
 
-/** Runs work one after the other. The client that has recently used the least time is next. */
+interface Usage {
+  readonly ms: number
+  readonly atMs: number
+  /** Whether the last work of the client has succeeded. */
+  readonly isProven: boolean
+}
+
+/**
+ * Runs work one after the other. The client that has recently used the least time is next. After work has failed, clients
+ * whose last work succeeded come first for as long as the failed work took. New clients that only waste time thus get at
+ * most half of it, however many they are.
+ */
 export class FairQueue {
   readonly #waiting = new Map<string, Waiting[]>()
-  readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(CLIENTS_MAX)
+  readonly #used = new LruMap<string, Usage>(CLIENTS_MAX)
   readonly #clock: Clock
   readonly #failureWeight: number
+  #provenFirstUntilMs = -Infinity
   #size = 0
   #isRunning = false
 
@@ -91,17 +105,21 @@ export class FairQueue {
       const isExpired = this.#isExpired(client, startMs)
       const next = this.#take(client, 0)
       if (isExpired) next.reject(new CallsWaitError(this.#size + 1))
-      const weight = isExpired || (await next.run()) ? 1 : this.#failureWeight
+      const isProven = !isExpired && (await next.run())
       const atMs = this.#clock.nowMs()
-      const chargeMs = weight * Math.min(atMs - startMs, next.chargeMaxMs)
-      this.#used.set(client, { ms: this.#usedBy(client, atMs) + chargeMs, atMs })
+      const tookMs = Math.min(atMs - startMs, next.chargeMaxMs)
+      const ms = this.#usedBy(client, atMs) + (isProven ? 1 : this.#failureWeight) * tookMs
+      this.#used.set(client, { ms, atMs, isProven })
+      if (!isProven) this.#provenFirstUntilMs = Math.max(this.#provenFirstUntilMs, atMs + tookMs)
     }
     this.#isRunning = false
   }
 
   /** Lower is sooner. Expired work gets its refusal first. */
   #urgencyOf(client: string, nowMs: number): number {
-    return this.#isExpired(client, nowMs) ? -1 : this.#usedBy(client, nowMs)
+    if (this.#isExpired(client, nowMs)) return -1
+    const givesWay = nowMs < this.#provenFirstUntilMs && this.#used.get(client)?.isProven !== true
+    return this.#usedBy(client, nowMs) + (givesWay ? GIVING_WAY_MS : 0)
   }
 
   #isExpired(client: string, nowMs: number): boolean {
