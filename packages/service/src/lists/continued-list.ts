@@ -1,62 +1,145 @@
 /**
- * What stops a file that continues a list.
+ * The reasons to reject a file that continues a list. Each reason has a row in protocol/service §8.
+ * The examples show the rows of a file as `receiver,amount,reference`.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
 import type { ListStop } from '../api/list-types.ts'
 import type { Comparison, Doubt } from './comparison.ts'
-import { type Entry, isFormer, RECENT_MS } from './entries.ts'
+import { type Entry, RECENT_MS } from './entries.ts'
 import type { History } from './history.ts'
 import { isLasting } from './keys.ts'
+import { isLegacyPayment } from './legacy/keys.ts'
 import { type ListedFile, type Row, shortDigest } from './listed-file.ts'
-import { finalDoubts, repeatedPayments, unpaired } from './repetitions.ts'
+import {
+  repeatedPayments,
+  repeatsOtherChoice,
+  repeatsSerialNumber,
+  unpaired,
+} from './repetitions.ts'
 import { sameOrNew, stopOf } from './stops.ts'
 
+/** Rules that lead to the same kind of rejection. */
+interface RuleGroup {
+  /** Each rule returns its conflicts, and none if it does not apply. */
+  readonly rules: readonly ((history: History, list: Comparison) => readonly Doubt[])[]
+  /** Builds the rejection from the conflicts of all rules, or returns `undefined` if the user has already accepted them. */
+  readonly reject: (
+    conflicts: readonly Doubt[],
+    history: History,
+    list: Comparison,
+  ) => Promise<ListStop> | ListStop | undefined
+}
+
+/** The groups are tried in this order. The first one that rejects the file gives the answer. */
+const RULE_GROUPS: readonly RuleGroup[] = [
+  { rules: [matchesLoosely, lacksPayment, replacesUnrelatedBatch], reject: askSameOrNew },
+  {
+    rules: [changesPaidRow, mayBeUnpaidTwin],
+    reject: (conflicts) => stopOf('changedPayment', conflicts),
+  },
+  {
+    rules: [repeatsSerialNumber, repeatsOtherChoice],
+    reject: (conflicts) => stopOf('paidElsewhere', conflicts),
+  },
+  { rules: [repeatsOutsidePayment], reject: askForConfirmation },
+]
+
+/**
+ * Returns why a file that continues `list` is rejected, or `undefined` if it can be paid. Sorting rows, adding rows, and changing
+ * or removing rows that have not begun are no reasons by themselves.
+ */
 export async function stopOfContinued(
   history: History,
   list: Comparison,
 ): Promise<ListStop | undefined> {
-  const { file } = history
-  const isAnswered = file.continued !== undefined || list.accepted !== undefined
-  const changes = isAnswered ? [] : changesOf(file, list)
-  if (changes.length > 0) return sameOrNew(history, list, changes)
-  const changed = [...changedRows(list), ...possibleTwins(file, list)]
-  if (changed.length > 0) return stopOf('changedPayment', changed)
-  const final = finalDoubts(history, list)
-  if (final.length > 0) return stopOf('paidElsewhere', final)
-  const repeated = paidElsewhere(history, list)
-  // The confirmation covers neither a later change of the file, nor a later payment.
-  const keys = repeated.map(({ entry }) => entry.key).toSorted()
-  const confirmation = list.id + shortDigest([file.edition, keys]).slice(0, 6)
-  if (repeated.length === 0 || file.continued === confirmation) return undefined
-  return { ...stopOf('paidElsewhere', repeated), continue: confirmation }
+  for (const { rules, reject } of RULE_GROUPS) {
+    const conflicts = rules.flatMap((find) => find(history, list))
+    const rejection = conflicts.length === 0 ? undefined : await reject(conflicts, history, list)
+    if (rejection !== undefined) return rejection
+  }
+  return undefined
 }
 
-/** What only `--continue` accepts. A file is free to sort rows, to add rows, and to change or remove those that have not begun. */
-function changesOf(file: ListedFile, list: Comparison): readonly Doubt[] {
-  const { pairs, rewritten, kept, missing, waiting, earlierBatches, sharedCount } = list
-  const shared = [...pairs, ...kept.pairs].flatMap(([row, entry]): Doubt | [] => {
+/** Asks whether the file is this list or a new one, unless `--continue` or an earlier order of the same file has answered that. */
+function askSameOrNew(
+  conflicts: readonly Doubt[],
+  history: History,
+  list: Comparison,
+): Promise<ListStop> | undefined {
+  const isAnswered = history.file.continued !== undefined || list.accepted !== undefined
+  return isAnswered ? undefined : sameOrNew(history, list, conflicts)
+}
+
+/**
+ * Offers a longer value of `--continue`, by which the user confirms that the rows are new debts. The value depends on the rows of
+ * the file and on the repeated payments, so it covers neither a later change of the file nor a later payment.
+ */
+function askForConfirmation(
+  conflicts: readonly Doubt[],
+  { file }: History,
+  list: Comparison,
+): ListStop | undefined {
+  const keys = conflicts.map(({ entry }) => entry.key).toSorted()
+  const confirmation = list.id + shortDigest([file.edition, keys]).slice(0, 6)
+  if (file.continued === confirmation) return undefined
+  return { ...stopOf('paidElsewhere', conflicts), continue: confirmation }
+}
+
+/**
+ * A row matches a payment only in its rewritten form. Or it matches a row from another file of the list, and has no stable serial
+ * number: equal rows in two files can be two debts.
+ *
+ * Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as `shop,10,Mar-27`.
+ */
+function matchesLoosely(
+  { file }: History,
+  { pairs, rewritten, kept }: Comparison,
+): readonly Doubt[] {
+  return [...pairs, ...kept.pairs].flatMap(([row, entry]): Doubt | [] => {
     if (rewritten.has(row)) return { kind: 'rewritten', row, entry }
-    // Equal rows in two files of one list can be two debts.
     const isOfOtherFile = (entry.terms.list?.file ?? file.name) !== file.name
     return isOfOtherFile && !isLasting(row.serial) ? { kind: 'equal', row, entry } : []
   })
-  // A file that has nothing in common with a batch may be a further file, and must not cancel that batch unasked.
-  const dropped = sharedCount === 0 && earlierBatches.length > 0 ? waiting : []
-  return [
-    ...shared,
-    ...[...missing, ...dropped].map((entry): Doubt => ({ kind: 'missing', entry })),
-  ]
 }
 
-/** The open rows that may be a changed form of a missing payment: those with its receiver or its serial number. */
-function changedRows({ missing, open }: Comparison): readonly Doubt[] {
+const asMissing = (entry: Entry): Doubt => ({ kind: 'missing', entry })
+
+/**
+ * An earlier version of the file has paid a row that this version lacks.
+ *
+ * Example: the list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
+ */
+function lacksPayment(_history: History, { missing }: Comparison): readonly Doubt[] {
+  return missing.map(asMissing)
+}
+
+/**
+ * The file would replace an unfinished batch, but has no row in common with the list. It may be meant as an additional file, and
+ * must not cancel that batch unless the user says so.
+ *
+ * Example: `a.csv` with `shop,10,INV-1` waits for approval, and `a.csv` is sent under the same `--batch` with only `mill,20,INV-2`.
+ */
+function replacesUnrelatedBatch(
+  _history: History,
+  { sharedCount, earlierBatches, waiting }: Comparison,
+): readonly Doubt[] {
+  return sharedCount === 0 && earlierBatches.length > 0 ? waiting.map(asMissing) : []
+}
+
+/**
+ * The file lacks a payment of the list, and an unpaid row has the receiver or the serial number of that payment. The row may be a
+ * correction of it, and paying the row would then pay one debt twice.
+ *
+ * Example: the list has paid `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
+ */
+function changesPaidRow(_history: History, { missing, open }: Comparison): readonly Doubt[] {
   const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
   const bySubject = groupBy(missing, ({ member, subject }) => subject || member)
   const byMoney = groupBy(missing, ({ money }) => money)
   // The rows that 0.2.0 has paid on one day can be from several files, so a receiver alone says too little about them.
   const byMember = groupBy(
-    missing.filter((entry) => !isFormer(entry)),
+    missing.filter((entry) => !isLegacyPayment(entry)),
     ({ member }) => member,
   )
   return open.flatMap((row) => {
@@ -70,9 +153,14 @@ function changedRows({ missing, open }: Comparison): readonly Doubt[] {
   })
 }
 
-/** The paid rows that may be the unpaid twins of their payments, because the user may have removed the paid ones from the file. */
-function possibleTwins(
-  file: ListedFile,
+/**
+ * A row matches a payment, but the earlier file had more such rows than this file has, and not all of them are paid. The user may
+ * have removed the paid one, so that the remaining row is its unpaid twin.
+ *
+ * Example: a file with `shop,10,rent` twice was cancelled after the first row, and the file now has that row once.
+ */
+function mayBeUnpaidTwin(
+  { file }: History,
   { pairs, rewritten, payments, missing }: Comparison,
 ): readonly Doubt[] {
   /** Whether the earlier file had more such rows than this one has, and than are paid. */
@@ -102,8 +190,12 @@ function possibleTwins(
 const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
   entries.filter((entry) => entry.timeMs >= timeMs)
 
-/** The open rows that equal a payment outside the list, unless the user has already called them new debts. */
-function paidElsewhere(history: History, list: Comparison): readonly Doubt[] {
+/**
+ * An unpaid row equals a payment outside the list. Payments from before the user declared the rows to be new debts do not count.
+ *
+ * Example: the list was cancelled before `shop,10,INV-1`, another list has paid that row since, and the file still has it.
+ */
+function repeatsOutsidePayment(history: History, list: Comparison): readonly Doubt[] {
   const { file, nowMs } = history
   const { accepted, open, kept } = list
   // Earlier releases let an unnamed list count the payment of another unnamed list as its own.

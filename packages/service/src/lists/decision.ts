@@ -14,6 +14,7 @@ import { compare, type Comparison, likeliest } from './comparison.ts'
 import { stopOfContinued } from './continued-list.ts'
 import { RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
+import { continuesLegacyList } from './legacy/matching.ts'
 import { ID_LENGTH, type ListName } from './listed-file.ts'
 import { stopOfNew } from './new-list.ts'
 
@@ -68,11 +69,7 @@ async function namedList(history: History): Promise<ListName> {
 function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean {
   const ageMs = nowMs - list.lastMs
   if (list.sharedCount === 0) return false
-  // Release 0.2.0 has kept neither names, nor serial numbers, nor dates.
-  if (list.last === undefined)
-    return (
-      ageMs < SAME_DAY_MS && [...list.pairs.keys()].every((row) => row.serial + row.period === '')
-    )
+  if (list.last === undefined) return continuesLegacyList(list.pairs.keys(), ageMs)
   if (list.last.file !== file.name) return false
   const isInterrupted = list.accepted !== undefined && (list.isIncomplete || list.isUnreported)
   return list.batches.some(isUnfinished) || ageMs < (isInterrupted ? RECENT_MS : SAME_DAY_MS)

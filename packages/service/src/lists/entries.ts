@@ -10,7 +10,8 @@ import type { OperationRecord } from '../operations/record.ts'
 import { bareAsset } from '../operations/request-identity.ts'
 import { partyName } from '../text.ts'
 import type { StoredRow } from './batch-store.ts'
-import { comparable, isListRow, listedTerms } from './keys.ts'
+import { comparable, listedTerms } from './keys.ts'
+import { isLegacyPayment } from './legacy/keys.ts'
 import { meaningOf } from './references.ts'
 
 /** A working day is shorter than the time between two daily lists. */
@@ -68,12 +69,9 @@ export function waitingEntryOf(
   return { key, terms, timeMs, ...traitsOf(terms) }
 }
 
-/** A row that release 0.2.0 has paid. */
-export const isFormer = ({ key, terms }: Entry): boolean =>
-  terms.list === undefined && isListRow({ kind: 'pay', key })
-
+/** Whether an entry is a single payment, which no list has ordered. */
 export const isSingle = (entry: Entry): boolean =>
-  entry.terms.list === undefined && !isFormer(entry)
+  entry.terms.list === undefined && !isLegacyPayment(entry)
 
 export function shownEntry(entry: Entry): EarlierPayment {
   const { to = '', amount = '', asset = '', reference, list } = entry.terms
@@ -84,7 +82,7 @@ export function shownEntry(entry: Entry): EarlierPayment {
     amount,
     asset,
     reference: reference || list?.invoice,
-    list: isFormer(entry) ? '' : name,
+    list: isLegacyPayment(entry) ? '' : name,
     account: entry.terms.account,
     time,
   }

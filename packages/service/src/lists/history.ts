@@ -4,18 +4,18 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import { WAIT_SECONDS } from '../api/routes.ts'
 import { MAIN } from '../host.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { mapInSlices } from '../operations/slices.ts'
-import { partyName } from '../text.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
-import { type Entry, entryOf, isFormer, RECENT_MS, SAME_DAY_MS } from './entries.ts'
-import { contentIn, contentOf, isLasting, keyMaker } from './keys.ts'
-import { FORMER_LIST, hintsOf } from './list-index.ts'
+import { type Entry, entryOf, RECENT_MS } from './entries.ts'
+import { contentOf, isLasting, keyMaker } from './keys.ts'
+import { isLegacyPayment, LEGACY_LIST, legacyContentOf } from './legacy/keys.ts'
+import { legacyPaymentsOfList, legacyTermsOf } from './legacy/matching.ts'
+import { hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
 import { paymentsSince } from './recent-payments.ts'
 
@@ -180,7 +180,7 @@ export class History {
     const formerKey = keyMaker()
     const keys = await mapInSlices(this.file.rows, (row) => [
       presentKey(contentOf(batch, row), row.serial),
-      formerKey(contentOf(batch, row, row.formerReference)),
+      formerKey(legacyContentOf(batch, row)),
     ])
     const found = await this.#settled(async () => {
       const records = await mapInSlices([...new Set(keys.flat())], (key) => {
@@ -189,27 +189,18 @@ export class History {
       })
       return records.flat()
     })
-    for (const entry of found) if (!isFormer(entry)) this.entries.push(entry)
-    const bare = found.filter((entry) => isFormer(entry) || isLasting(entry.terms.list?.serial))
-    const inBatch = (entry: Entry): boolean => isFormer(entry) && this.#isInBatch(batch, entry)
-    const lastMs = [...found.filter(isFormer), ...this.entries.filter(inBatch)].reduce(
-      (last, one) => Math.max(last, one.timeMs),
-      0,
+    for (const entry of found) if (!isLegacyPayment(entry)) this.entries.push(entry)
+    const bare = found.filter(
+      (entry) => isLegacyPayment(entry) || isLasting(entry.terms.list?.serial),
     )
-    const ofThatDay = (
-      lastMs === 0 ? [] : await this.#settled(() => store.lists.ofList(FORMER_LIST))
-    ).filter((one) => Math.abs(one.timeMs - lastMs) < SAME_DAY_MS && inBatch(one))
+    const ofThatDay = await legacyPaymentsOfList(this.file, batch, {
+      byKey: found,
+      related: this.entries,
+      readAll: () => this.#settled(() => store.lists.ofList(LEGACY_LIST)),
+    })
     return [...new Map([...bare, ...ofThatDay].map((one) => [one.key, one])).values()].toSorted(
       byTime,
     )
-  }
-
-  #isInBatch(batch: string, { key, terms: { to = '', amount = '0', reference } }: Entry): boolean {
-    return this.file.rowOfEachAsset.some((row) => {
-      const request = { ...row.request, to: partyName(to), reference }
-      const units = parseAmount(amount, row.asset.decimals) ?? 0n
-      return contentOf(batch, { request, units }) === contentIn(key)
-    })
   }
 
   /** The payments among these operations. A corrected row gets a new key, so the failure of its earlier form must be final. */
@@ -232,16 +223,11 @@ async function hintedBy(
   file: ListedFile,
 ): Promise<readonly OperationRecord[]> {
   const place = { ...file.own, file: file.name, edition: file.edition, rows: 0, period: '' }
-  const hints = await mapInSlices(
-    file.rows,
-    ({ request, serial, invoice, formerReference, formerReadings }) => {
-      const readings =
-        formerReference === (request.reference ?? '') ? [] : [{ reference: formerReference }]
-      return hintsOf({ ...request, list: { ...place, serial, invoice } }).concat(
-        ...[...readings, ...formerReadings].map((one) => hintsOf({ ...request, ...one })),
-      )
-    },
-  )
+  const hints = await mapInSlices(file.rows, (row) => {
+    const { request, serial, invoice } = row
+    const terms = { ...request, list: { ...place, serial, invoice } }
+    return [terms, ...legacyTermsOf(row)].flatMap(hintsOf)
+  })
   const find = store.lists.finder()
   const records = await mapInSlices([...new Set(hints.flat())], find)
   return [...new Map(records.flat().map((one) => [one.id, one])).values()]

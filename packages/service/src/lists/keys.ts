@@ -65,23 +65,3 @@ export function keyMaker(
     }
   }
 }
-
-/** The contents that 0.2.0 would give a row in these lists; `undefined` if it would find the row under this key. */
-export function formerContentsOf(
-  batches: readonly string[],
-  row: RowContent & {
-    readonly formerReference: string
-    readonly formerPayments: readonly RowContent[]
-  },
-  key: string,
-): readonly string[] | undefined {
-  const readings = row.formerPayments.map(({ request, units }) => ({
-    request: { ...row.request, ...request },
-    units,
-  }))
-  const contents = [...new Set(batches)].flatMap((batch) =>
-    [row, ...readings].map((one) => contentOf(batch, one, row.formerReference)),
-  )
-  const isFound = contents.every((content) => key.replace(/\d+$/, '') === `list-${content}-`)
-  return isFound ? undefined : [...new Set(contents)]
-}

@@ -11,9 +11,7 @@ import { MAIN } from '../host.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
 import { comparable, contentIn, isLasting, isListRow, listedTerms } from './keys.ts'
-
-/** Stands for the list of all rows that 0.2.0 has paid, which name none. */
-export const FORMER_LIST = 'former'
+import { LEGACY_LIST } from './legacy/keys.ts'
 
 const digestsOf = (account: string, facts: readonly unknown[]): readonly string[] =>
   facts.map((one) => hash('sha256', JSON.stringify([account, one])).slice(0, 24))
@@ -56,7 +54,7 @@ export class ListIndex {
     const cursor: Change = [`${this.#prefix}cursor`, `list/${this.#group}/${padded(timeMs)}`]
     return [
       ...(this.#isComplete ? [cursor] : []),
-      [`${this.#prefix}row/${terms.list?.id ?? FORMER_LIST}/${id}`, id],
+      [`${this.#prefix}row/${terms.list?.id ?? LEGACY_LIST}/${id}`, id],
       ...(terms.list?.formerContents ?? []).map((content): Change => [
         `${this.#prefix}former/${content}/${id}`,
         id,
@@ -88,7 +86,7 @@ export class ListIndex {
     for await (const [, id] of this.#journal.entries({ gt: gt + after, lt })) {
       const record = this.#records.get(id)
       // Another list can have repeated a payment that was without effect.
-      if (record === undefined || (record.terms.list?.id ?? FORMER_LIST) !== list) continue
+      if (record === undefined || (record.terms.list?.id ?? LEGACY_LIST) !== list) continue
       if (records.push(record) === limit) break
     }
     return records

@@ -9,6 +9,7 @@ import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
 import { contentIn, contentOf, isLasting } from './keys.ts'
+import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
@@ -59,7 +60,7 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
   const hasBareKeys = entries.some(({ terms }) => terms.list === undefined)
   return (row: Row): Entry | undefined => {
     const content = contentOf(batch, row)
-    const bare = hasBareKeys ? [contentOf(batch, row, row.formerReference), content] : []
+    const bare = hasBareKeys ? [legacyContentOf(batch, row), content] : []
     return [formOf(content, row), ...bare]
       .map((form) => byForm.get(form))
       .find((same) => same?.length)

@@ -11,7 +11,8 @@ import type { StoredRow } from './batch-store.ts'
 import type { Decision } from './decision.ts'
 import type { History } from './history.ts'
 import type { Meaning } from './invoice-rows.ts'
-import { contentOf, formerContentsOf, keyMaker } from './keys.ts'
+import { contentOf, keyMaker } from './keys.ts'
+import { legacyContentsOf } from './legacy/keys.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
@@ -138,6 +139,6 @@ function placeOf(
     invoice: row.invoice || undefined,
     batchId,
     isChosen: file.continued === undefined ? undefined : true,
-    formerContents: formerContentsOf([file.own.batch, list.batch], row, key),
+    formerContents: legacyContentsOf([file.own.batch, list.batch], row, key),
   }
 }

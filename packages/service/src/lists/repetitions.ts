@@ -3,11 +3,12 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import type { Terms } from '../api/types.ts'
 import type { Comparison, Doubt } from './comparison.ts'
-import { type Entry, isFormer, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
+import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
 import type { History } from './history.ts'
 import { comparable, isLasting } from './keys.ts'
+import { isLegacyPayment } from './legacy/keys.ts'
+import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'
 
 interface Options {
@@ -30,9 +31,6 @@ export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[])
   })
 }
 
-const textOf = ({ to, amount, reference }: Terms): string =>
-  [to, amount, comparable(reference)].join()
-
 const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparable(invoice)}`
 
 /** The rows with the receiver, the amount, the asset and the reference of an entry. Two serial numbers, or two invoices, make two debts. */
@@ -47,8 +45,7 @@ export function repeatedPayments(
     ({ debt }) => debt,
   )
   const byInvoice = latestBy(entries, ({ money, terms }) => invoiceOf(money, terms.list?.invoice))
-  const byReading = latestBy(misread.filter(isFormer), ({ terms }) => textOf(terms))
-  const paidRightly = new Set(history.entries.map(({ debt }) => debt))
+  const misreadPaymentOf = misreadPaymentFinder(misread, history.entries)
   /** Equal rows ask the same question, and a file can have thousands of them. */
   const answers = new Map<string, Entry | undefined>()
   const find = (
@@ -73,21 +70,14 @@ export function repeatedPayments(
       find(debtWith(row.invoice), 'single', isSingle)
     return (
       find(row.debt, `${hasSerial} ${hasInvoice}`, mayBeSame) ??
-      find(
-        row.formerReference === (row.request.reference ?? '')
-          ? row.debt
-          : debtWith(row.formerReference),
-        'former',
-        isFormer,
-      ) ??
+      find(legacyDebtOf(row), 'legacy', isLegacyPayment) ??
       (hasInvoice ? ofInvoice() : undefined)
     )
   }
   return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
     const equal = equalTo(row)
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
-    const readings = paidRightly.has(row.debt) ? [] : row.formerReadings
-    const [entry] = readings.flatMap((reading) => byReading.get(textOf(reading)) ?? [])
+    const entry = misreadPaymentOf(row)
     return entry === undefined ? [] : { kind: 'similar', row, entry }
   })
 }
@@ -98,17 +88,32 @@ export function unpaired({ entries }: History, { pairs }: Comparison): readonly 
   return entries.filter(({ key }) => !keys.has(key))
 }
 
-/** No choice pays these open rows: they repeat a serial number, or the user has already taken the other choice for this file. */
-export function finalDoubts(history: History, list: Comparison): readonly Doubt[] {
+/**
+ * An unpaid row has the stable serial number of a payment, or of a row that waits in a batch which this file does not replace.
+ * No option overrides this rule.
+ *
+ * Example, with the serial number first: `P1,shop,10,INV-1` is paid, and the file has `P1,mill,20,INV-2`.
+ */
+export function repeatsSerialNumber(history: History, list: Comparison): readonly Doubt[] {
+  const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
+  const staying = [...history.entries, ...list.payments].filter(
+    ({ operation, terms }) => operation !== undefined || !replaced.has(terms.list?.batchId),
+  )
+  return repeatedSerials(list.open, staying)
+}
+
+/**
+ * This very file has already ordered an unpaid row in another list, because the user has taken the other of the two choices
+ * `--continue` and `--batch`. No option overrides this rule.
+ *
+ * Example: a rejection offered both choices for `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
+ */
+export function repeatsOtherChoice(history: History, list: Comparison): readonly Doubt[] {
   const { file, nowMs } = history
   const isOtherChoice = ({ terms: { list: place }, timeMs }: Entry): boolean =>
     place?.file === file.name &&
     place.edition === file.edition &&
     (file.continued !== undefined || (place.isChosen === true && nowMs - timeMs < SAME_DAY_MS))
-  const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
-  const staying = [...history.entries, ...list.payments].filter(
-    ({ operation, terms }) => operation !== undefined || !replaced.has(terms.list?.batchId),
-  )
   const chosen = list.accepted === undefined ? history.outside(list).filter(isOtherChoice) : []
-  return [...repeatedSerials(list.open, staying), ...repeatedPayments(list.open, chosen, history)]
+  return repeatedPayments(list.open, chosen, history)
 }

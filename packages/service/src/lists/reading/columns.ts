@@ -4,6 +4,7 @@
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import { safe } from '../../text.ts'
+import { LEGACY_REFERENCE_HEADERS, type LegacyColumns, legacyColumnsOf } from '../legacy/reading.ts'
 import { deniesDebt, isDecisive } from './doubts.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
@@ -22,19 +23,6 @@ export const NAME_THEM =
   'name the columns by header or letter, as in --columns "receiver=B,amount=D"'
 
 const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(...patterns)}$`)
-
-/** The keys of 0.2.0 have the reference from these columns only, so the two patterns must not change. */
-const FORMER_REFERENCES = [
-  /^(?:(?:payment)?ref(?:erence)?|参考号?)$/,
-  /^(?:memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明)$/,
-] as const
-
-/** The headers from which 0.2.0 has read the receiver, the amount and the asset. */
-const FORMER_MONEY = [
-  /^(?:(?:receiver|recipient|payee|beneficiary|member)(?:name)?|(?:pay)?to|(?:收款|接收)(?:人|方|单位|机构|成员|行)(?:名称)?|成员)$/,
-  /^(?:(?:payment)?amount|sum|value|(?:付款|支付|转账|交易)?金额|数额)$/,
-  /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/,
-] as const
 
 /** Headers without spaces and punctuation. Of several columns for one role, the one with the earliest pattern is read. */
 const HEADERS: readonly (readonly [Role, RegExp])[] = [
@@ -72,9 +60,9 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
     'asset',
     /^(?:(?:payment|transfer)?(?:currency|ccy|curr?)(?:code|type)?|(?:付款|交易)币种|(?:币种|货币)代码|wae?hrung|devise|moneda|divisa)$/,
   ],
-  ['reference', FORMER_REFERENCES[0]],
+  ['reference', LEGACY_REFERENCE_HEADERS[0]],
   ['reference', /^(?:purpose|附言|用途)$/],
-  ['reference', FORMER_REFERENCES[1]],
+  ['reference', LEGACY_REFERENCE_HEADERS[1]],
   [
     'reference',
     whole(
@@ -187,10 +175,8 @@ export function isHeader(cells: readonly string[], named: NamedColumns): boolean
 
 export interface Layout {
   readonly roles: readonly Role[]
-  /** The column that 0.2.0 has read as the reference, or -1. */
-  readonly formerReference: number
-  /** The columns of receiver, amount and asset in 0.2.0. It is empty if today's are the same. */
-  readonly formerMoney: readonly number[]
+  /** The columns that release 0.2.0 would read from this file. */
+  readonly legacy: LegacyColumns
   /** The columns that are not read, except for those that number the rows. */
   readonly unread: readonly number[]
   /** What the header says about the unit of the amounts. */
@@ -295,10 +281,7 @@ export function layoutOf(
     )
   // A header without cells below it can be a note on the unit.
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
-  const formerAt = (form: RegExp): number =>
-    (header ?? COLUMNS).findIndex((name) => form.test(lettersOf(splitHeader(name)[0])))
-  const formerReference = FORMER_REFERENCES.map(formerAt).find((at) => at >= 0)
-  const formerMoney = FORMER_MONEY.map(formerAt)
+  const headers = (header ?? COLUMNS).map((name) => lettersOf(splitHeader(name)[0]))
   const read = COLUMNS.map((one) => roles.indexOf(one))
   const isCounter = (name: string, at: number): boolean =>
     name === '' ? at === 0 : roles[at] === 'ignore' && roleOf(name) === 'serial'
@@ -306,8 +289,7 @@ export function layoutOf(
     roles,
     isNamed,
     ...invoices,
-    formerReference: formerReference ?? -1,
-    formerMoney: formerMoney.every((at, index) => at === read[index]) ? [] : formerMoney,
+    legacy: legacyColumnsOf(headers, read),
     unread: names.flatMap((name, at) => (read.includes(at) || isCounter(name, at) ? [] : at)),
     units: [...unitsOfHeader(amount, hasName('amount')), ...notes.flatMap(unitsIn)],
   }

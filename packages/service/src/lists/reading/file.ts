@@ -5,6 +5,7 @@
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { DecimalMark } from '../../business/typed-amount.ts'
 import { counted, safe } from '../../text.ts'
+import { type LegacyCells, legacyCellsOf } from '../legacy/reading.ts'
 import {
   type Column,
   COLUMNS,
@@ -54,10 +55,8 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly line: number
   readonly damage: string | undefined
   readonly invoice: string
-  /** What 0.2.0 has read as the reference. */
-  readonly formerReference: string
-  /** What 0.2.0 has read as receiver, amount and asset, if it took other columns. */
-  readonly formerMoney: readonly string[]
+  /** The cells that release 0.2.0 would read from this row. */
+  readonly legacy: LegacyCells
   /** The cells that are not read. Any of them can tell a debt from an equal one. */
   readonly occasion: readonly string[]
   /** Those of them that are no dates. A new export can change the dates of a debt. Bare digits may be a number. */
@@ -316,8 +315,7 @@ function rowOf(line: Line, table: Table): FileRow {
     reference,
     serial,
     invoice: cells[table.invoice] ?? '',
-    formerReference: cells[table.formerReference] ?? '',
-    formerMoney: table.formerMoney.map((index) => cells[index] ?? ''),
+    legacy: legacyCellsOf(table.legacy, cells),
     occasion: table.unread.flatMap((index) => cells[index] || []),
     details: table.unread
       .map((index) => (roles[index] === 'date' ? '' : (cells[index] ?? '')))

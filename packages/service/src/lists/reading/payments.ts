@@ -5,7 +5,6 @@
 import { Buffer } from 'node:buffer'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { hasWording } from '@bcos-ts/common/internal'
-import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListCheck, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
@@ -13,14 +12,14 @@ import {
   codesOf,
   type DecimalMark,
   isSignOf,
-  readingsOf,
   requestMoney,
   typedUnits,
 } from '../../business/typed-amount.ts'
 import { digestOf } from '../../digest.ts'
 import { hasLostDigits } from '../../invoices/numbers.ts'
 import { partyName } from '../../text.ts'
-import { comparable, isLasting, type RowContent } from '../keys.ts'
+import { comparable, isLasting } from '../keys.ts'
+import { legacyAssetOf, type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
 import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
@@ -51,10 +50,7 @@ export interface Reading extends Pick<ListCheck, 'refusals' | 'notes' | 'header'
   readonly payments: readonly ListedPayment[]
 }
 
-export interface ListedPayment extends Pick<
-  FileRow,
-  'line' | 'serial' | 'invoice' | 'formerReference'
-> {
+export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoice'> {
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
@@ -64,10 +60,8 @@ export interface ListedPayment extends Pick<
   readonly remarks: string
   /** A digest of the unread cells that are no dates. */
   readonly details: string | undefined
-  /** What 0.2.0 may have paid for this row, if it took other columns. */
-  readonly formerReadings: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
-  /** The same readings in the asset that 0.2.0 would pay. */
-  readonly formerPayments: readonly RowContent[]
+  /** What release 0.2.0 would have paid for this row. */
+  readonly legacy: LegacyReading
 }
 
 /** It ignores order and punctuation, and is empty for empty cells. */
@@ -166,8 +160,6 @@ function paymentOf(
     throw new UsageError(`line ${row.line}`, reason)
   }
   const { to, asset, units, reference } = checkRow(row, known, file.decimalMark, refuse)
-  const formerReference = row.formerReference.replaceAll(/\s+/g, ' ')
-  const formerAsset = known.assets.get(formerAssetOf(row, file.asset))
   return {
     line: row.line,
     request: { to, ...requestMoney(units, asset), reference, account: file.account },
@@ -181,36 +173,8 @@ function paymentOf(
       .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
       .join(' and ')
       .slice(0, REMARKS_MAX),
-    formerReference,
-    formerReadings: formerPaymentsOf(row, known.receivers, known.samples).map(({ request }) => ({
-      to: request.to,
-      amount: request.amount,
-      reference: formerReference,
-    })),
-    formerPayments: formerPaymentsOf(
-      row,
-      known.receivers,
-      typeof formerAsset === 'object' ? [formerAsset] : [],
-    ),
+    legacy: legacyReadingOf(row.legacy, known, file.asset),
   }
-}
-
-const formerAssetOf = ({ formerMoney }: FileRow, usual = ''): string =>
-  formerMoney.length === 0 ? '' : (formerMoney[2] || usual).normalize('NFKC')
-
-function formerPaymentsOf(
-  { formerMoney: [name = '', typed = ''] }: FileRow,
-  receivers: Known['receivers'],
-  assets: readonly Asset[],
-): ListedPayment['formerPayments'] {
-  const to = receivers.get(partyName(name))
-  if (to === undefined) return []
-  return readingsOf(withoutUnits(typed).trim()).flatMap((number) =>
-    assets.map((asset) => {
-      const units = parseAmount(number, asset.decimals) ?? 0n
-      return { request: { to, ...requestMoney(units, asset) }, units }
-    }),
-  )
 }
 
 async function assetsOf(
@@ -237,10 +201,10 @@ async function assetsOf(
   }
   const assets = new Map<string, Asset | string>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
-  for (const row of rows) names.add(formerAssetOf(row, usual))
+  for (const row of rows) names.add(legacyAssetOf(row.legacy, usual))
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
-  const hasOthers = rows.some(({ others, formerMoney }) => others.length + formerMoney.length > 0)
+  const hasOthers = rows.some(({ others, legacy }) => others.length + legacy.money.length > 0)
   const all = hasOthers ? await group.assets() : []
   const samples = [...new Map(all.map((one) => [one.decimals, one])).values()]
   return { assets, samples, assetNames: new Set(all.map(({ name }) => plain(name))) }

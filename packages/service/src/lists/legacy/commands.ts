@@ -5,13 +5,13 @@
  * Its command then starts a new run.
  * @module
  */
-import type { Operation, Page } from '../api/types.ts'
-import type { ListQuery, ServiceCall } from '../call.ts'
-import { fail } from '../errors.ts'
-import { MAIN } from '../host.ts'
-import type { OperationStore } from '../operations/operation-store.ts'
-import type { Operations } from '../operations/operations.ts'
-import { mayTakeEffect, shownOperation } from '../operations/record.ts'
+import type { Operation, Page } from '../../api/types.ts'
+import type { ListQuery, ServiceCall } from '../../call.ts'
+import { fail } from '../../errors.ts'
+import { MAIN } from '../../host.ts'
+import type { OperationStore } from '../../operations/operation-store.ts'
+import type { Operations } from '../../operations/operations.ts'
+import { mayTakeEffect, shownOperation } from '../../operations/record.ts'
 
 /** The command of 0.3.0 recognises this text. */
 const OUTDATED = 'the list must be compared with the earlier payments again'
