@@ -5,13 +5,13 @@ const ENTRIES_MAX = 10_000
 interface Entry<T> {
   answer: Promise<T>
   untilMs: number
-  /** From this time on, a caller starts the next read. */
+  /** From this time on, the next caller refreshes the entry in the background. */
   prefetchMs: number
 }
 
 /**
- * Answers that stay valid for a while. Callers share a running request, and a failure is not remembered. An answer in use is read
- * again in the second half of its time, so that a stream of payments does not stop for it.
+ * A cache of asynchronous reads with a fixed lifetime. Callers share a running read, and failures are not cached. An entry that is
+ * used in the second half of its lifetime is refreshed in the background, so that a stream of payments does not stop for it.
  */
 export class Cache<T> {
   readonly #clock: Clock
@@ -38,7 +38,7 @@ export class Cache<T> {
     return known.answer
   }
 
-  /** The next caller reads again. */
+  /** Drops an entry, so that the next caller reads it again. */
   forget(key: string): void {
     this.#entries.delete(key)
   }

@@ -4,7 +4,7 @@ import type { ServiceCall } from './call.ts'
 import type { ServiceGateway } from './gateway.ts'
 import type { Actor } from './host.ts'
 
-/** Typed calls of the service for a program on its machine. They are checked as those over HTTP are. */
+/** A typed client of the service for programs on the same machine. Its calls are validated in the same way as those over HTTP. */
 export class ServiceClient {
   readonly gateway: ServiceGateway
   readonly #actor: Actor
@@ -14,7 +14,10 @@ export class ServiceClient {
     this.#actor = actor
   }
 
-  /** A write needs `key`. If it has had no effect, `operationOf` of the error is the operation. */
+  /**
+   * Calls a route. A write needs the idempotency key `options.key`. If the write ends without effect, this throws, and
+   * `operationOf(error)` is the operation.
+   */
   async call<TName extends RouteName>(
     name: TName,
     input: Api[TName][0],
@@ -31,7 +34,7 @@ export class ServiceClient {
     return this.gateway.openDocument(this.#callOf('readDocument', input))
   }
 
-  /** The service checks the call, so that a command need not load the schemas. */
+  /** Builds a call, and leaves its validation to the service, so that a command need not load the schemas. */
   #callOf(name: RouteName, given: object): ServiceCall {
     return { name, input: JSON.parse(JSON.stringify(given)), actor: this.#actor, isUnchecked: true }
   }

@@ -4,8 +4,8 @@ import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
 /**
- * A refusal of the service. `operation` is the one that it concerns, and `operations` are all of its batch, both as JSON.
- * `receivable` is the invoice that has stopped a payment, and `invoice` has the facts of that stop as JSON.
+ * A refusal of the service. In its details, `operation` is the operation concerned, and `operations` are all of the same request,
+ * both as JSON. `receivable` is the number of the invoice that has stopped a payment, and `invoice` explains why, as JSON.
  */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
@@ -43,7 +43,7 @@ export function operationOf(error: unknown): Operation | undefined {
   return typeof text === 'string' ? JSON.parse(text) : undefined
 }
 
-/** The same for all operations of a batch that has ended with failures. */
+/** Returns all operations of a request with many payments that has ended with failures. */
 export function operationsOf(error: unknown): readonly Operation[] | undefined {
   const text = isBcosError(error) ? error.details['operations'] : undefined
   return typeof text === 'string' ? JSON.parse(text) : undefined
@@ -53,7 +53,10 @@ export function fail(code: ServiceErrorCode, message: string): never {
   throw new ServiceError(code, message)
 }
 
-/** Codes of other packages that stand for a wrong request, or for the answer of a contract. All others stand for an outage. */
+/**
+ * Maps the error codes of other packages that mean an invalid request or a contract's refusal. All other foreign codes count as an
+ * outage.
+ */
 const FOREIGN: readonly (readonly [RegExp, ServiceErrorCode])[] = [
   [
     /^(?:PROTOCOL_INVALID_ABI|SDK_INVALID_ARTIFACT|COMMON_INVALID_JSON|COMMON_JSON_LIMIT)/,
@@ -66,7 +69,7 @@ const FOREIGN: readonly (readonly [RegExp, ServiceErrorCode])[] = [
 
 const isOwnCode = (code: string): code is ServiceErrorCode => Object.hasOwn(serviceErrorGuide, code)
 
-/** Any error as the service reports it. */
+/** Converts any error into the code, message and remedy that the service reports. */
 export function problemOf(error: unknown): Problem {
   const given = isBcosError(error) ? error.code : ''
   const code = isOwnCode(given)
@@ -89,7 +92,10 @@ export function unlessRefused(error: unknown): undefined {
   throw error
 }
 
-/** For `catch`: ignores every error but an outage. A contract of another member can also make a node cancel a call. */
+/**
+ * For `catch`: ignores every error except an outage. A call that the node has cancelled is no outage, because a contract of another
+ * member can cause that.
+ */
 export function unlessOutage(error: unknown): undefined {
   const isCancelled = hasReason(error, 'callCancelled')
   if (isCancelled || problemOf(error).code !== 'SERVICE_UNAVAILABLE') return undefined

@@ -1,7 +1,7 @@
 /**
- * The one entrance to the service of a member, for the web console and for commands. It passes the calls to the agent, or to
- * another process that runs the service. Without one, it runs the service itself. Every command loads this module, so it
- * imports all that is heavy only when it is needed.
+ * The single entry point to the service of a member, for the web console and for commands. It passes calls to the agent, or to
+ * another process that runs the service. If there is none, it runs the service itself. Every command loads this module, so it
+ * imports heavy modules only when they are needed.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -22,13 +22,16 @@ import { inPrivateFolder, makePrivateFolder, OWNER_ONLY } from './store/files.ts
 
 const WATCH_MS = 5000
 const HANDOVER_MS = 250
-/** How often a call is repeated when the service passes to another process. Its idempotency key makes that safe. */
+/** How often a call is repeated when the service moves to another process. The call's idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
 /** The agent gets two minutes to open the service, which is enough also on an overloaded machine. */
 const START_LOOKS_MAX = 120_000 / HANDOVER_MS
 const PATH_BYTES_MAX = 4096
 
-/** Some generated clients send a file as its path in JSON. Recipients would get that instead of the invoice. */
+/**
+ * Refuses an upload that is just a file path in JSON. Some generated clients send that by mistake, and recipients would get the
+ * path instead of the document.
+ */
 function assertNoPath(content: Uint8Array): void {
   if (
     content.length <= PATH_BYTES_MAX &&
@@ -42,9 +45,9 @@ export class ServiceGateway {
   readonly #init: ServiceInit
   readonly #hasThread: boolean
   #service: Promise<RunningService> | undefined
-  /** A service opens only after the one before it has closed. */
+  /** Serialises opening and closing, so that a service opens only after the previous one has closed. */
   readonly #changes = new SerialQueue()
-  /** The last service that this process has run itself. Its failure is reported, and not taken for a handover. */
+  /** The last service that this process has run itself. A failed call to it is reported, and not repeated as if the service had moved. */
   #own: RunningService | undefined
   #remote: RunningService | undefined
   #isClosed = false
@@ -57,8 +60,8 @@ export class ServiceGateway {
   }
 
   /**
-   * For a program that lasts. While no agent runs a service that has ever run, this program does, so that unfinished operations
-   * continue without a request. It hands the service back when the agent returns.
+   * For long-running programs: keeps the service running in this process while no agent runs it, so that unfinished operations
+   * continue without a request. Hands the service back when the agent returns. A service that has never run is not started.
    */
   watch(): void {
     const { folder, isRunByAgent } = this.#init
@@ -71,7 +74,7 @@ export class ServiceGateway {
         this.#own = undefined
         this.#drop(this.#service)
       }
-      // The next request reports why it does not start.
+      // The error is ignored here, because the next request reports why the service does not start.
       if (isWanted && existsSync(journal)) this.#open().catch(() => {})
     }
     look()
@@ -99,15 +102,19 @@ export class ServiceGateway {
     }
   }
 
-  /** Resolves if the member has no approval rule, or two of its people have allowed the vote. Otherwise it asks them, and throws. */
+  /**
+   * Resolves if the member has no approval rule, or if two of its people have allowed the vote. Otherwise it requests their
+   * approval, and throws.
+   */
   async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
     const { mayHaveRule } = await import('./guards/votes.ts')
-    // Without a rule, a member votes also while its groups stand still, and the service cannot answer.
+    // Call the service only if there may be a rule. A member without one must be able to vote even while its groups are stalled and
+    // the service cannot answer.
     if (await mayHaveRule(this.#init))
       await this.send({ name: 'requestVote', vote: await describe(), actor })
   }
 
-  /** Keeps the content of a document until its operation has an outcome. Throws `SERVICE_TOO_LARGE`. */
+  /** Writes the content of a document to a file, which stays until its operation has an outcome. Throws `SERVICE_TOO_LARGE`. */
   async storeUpload(
     content: AsyncIterable<Uint8Array>,
     announcedBytes: number,
@@ -136,7 +143,7 @@ export class ServiceGateway {
     return { file, digest: hash.digest('hex') }
   }
 
-  /** The answer of a route that gives a file. */
+  /** Opens the answer of a route that returns a file: a document or a statement. */
   async openContent(call: ServiceCall): Promise<
     Pick<OpenDocument, 'name' | 'size'> & {
       pieces(): Iterable<Uint8Array> | AsyncIterable<Uint8Array>
@@ -151,7 +158,7 @@ export class ServiceGateway {
     return { name, size: Buffer.byteLength(text), pieces: () => [Buffer.from(text)] }
   }
 
-  /** The content for a call of `readDocument`. It comes from the node, piece by piece. */
+  /** Opens the content for a call of `readDocument`. The content is streamed from the node. */
   async openDocument(call: ServiceCall): Promise<OpenDocument> {
     const { id } = recordOf(await this.send(call))
     const { openDocument } = await import('./open-document.ts')
@@ -193,21 +200,24 @@ export class ServiceGateway {
     )
   }
 
-  /** `undefined` while another process has the journal. */
+  /** Runs the service in this process. Resolves with `undefined` while another process has the journal open. */
   async #takeOver(onFailure: () => void): Promise<RunningService | undefined> {
     return this.#hasThread
       ? (await import('./open-thread.ts')).openThread(this.#init, onFailure)
       : (await import('./open.ts')).openHere(this.#init, onFailure)
   }
 
-  /** The agent opens the service as soon as the journal has a folder. */
+  /** Asks the agent to start the service, by creating the journal's folder, which the agent watches for. */
   async #askAgent(): Promise<void> {
     const journal = memberPath(this.#init.folder, 'journal')
     if (existsSync(journal)) return
     await this.#forOwner(async () => inPrivateFolder(journal, () => makePrivateFolder(journal)))
   }
 
-  /** The service runs as the owner of the folder, who could not read what root writes for it. */
+  /**
+   * Runs a write. If this process is root, the new files then go to the owner of the folder, because the service runs as that user
+   * and could not read them otherwise.
+   */
   async #forOwner(write: () => Promise<void>): Promise<void> {
     const { folder } = this.#init
     const isForeign = process.geteuid?.() === 0 && statSync(folder).uid !== 0

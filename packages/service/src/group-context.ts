@@ -5,21 +5,21 @@ import type { OperationStore } from './operations/operation-store.ts'
 import type { Operations } from './operations/operations.ts'
 import type { Journal } from './store/journal.ts'
 
-/** What the routes of one group use. */
+/** The parts of the service that the routes of one group use. */
 export interface GroupContext extends ActionScope {
   readonly store: OperationStore
   readonly operations: Operations
   readonly lists: Lists
   readonly journal: Journal
   readonly freshness: Freshness
-  /** `undefined` unless this member is in that group. */
+  /** Returns the context of another group, or `undefined` if this member is not in that group. */
   otherScope(group: string): Promise<GroupContext | undefined>
-  /** What keeps the own service from ending a transfer. */
+  /** Returns what keeps this member's service, as the issuer, from ending a transfer. */
   problemOf(transfer: string): string | undefined
-  /** Why own links of this group have stopped. */
+  /** Returns the reasons why links of this member in this group are stopped. */
   linkStops(): Promise<readonly string[]>
 }
 
-/** The part of a context that exists before its journal is read. */
+/** The part of a group's context that exists before its operations are loaded from the journal. */
 export type GroupScope = Omit<ActionScope, 'store' | 'otherScope'> &
   Pick<GroupContext, 'otherScope'>

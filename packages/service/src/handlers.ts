@@ -1,5 +1,5 @@
 /**
- * Answers the routes that are not exactly one operation.
+ * The handlers of all routes except those that submit exactly one operation.
  * @module
  */
 import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
@@ -25,7 +25,7 @@ import { getTransfer, listTransfers } from './transfers/status.ts'
 
 const LIMIT_DEFAULT = 50
 
-/** The answers of these reads are also true while the node is behind. */
+/** The reads whose answers are correct even while the node is behind its peers. */
 const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
   'getOperation',
   'listBatches',
@@ -35,7 +35,7 @@ const ALWAYS_CURRENT: ReadonlySet<RouteName> = new Set([
   'getEvidence',
 ])
 
-/** The routes that are not exactly one operation. */
+/** One handler for each route that does not submit exactly one operation. */
 type Handlers = {
   readonly [TName in Exclude<RouteName, Kind | 'getMember'>]: (
     context: GroupContext,
@@ -51,7 +51,10 @@ function before(cursor: string | undefined): number {
     : fail('SERVICE_INVALID_REQUEST', 'cursor: it is not from this list')
 }
 
-/** A caller that ignores the state must not take a failure for a success. */
+/**
+ * Throws the problem of an operation that has ended without effect, so that a caller who ignores its state does not take it for a
+ * success.
+ */
 export function unlessFailed(operation: Operation): Operation {
   const { outcome, state, problem } = operation
   if (outcome === 'unknown' || state === 'succeeded') return operation
@@ -104,7 +107,7 @@ const HANDLERS: Handlers = {
   getEvidence: (context, { transaction, disclose = false }) =>
     getEvidence(context, transaction.toLowerCase(), disclose),
   listOperations: async ({ operations }, { limit = LIMIT_DEFAULT, ...filter }, { knownActors }) => {
-    // The list reports an outage as a gap, and an approval checks the rights again.
+    // A failure here is harmless: the listing reports an outage in `gaps`, and an approval checks the rights again.
     await operations.endLapsed(knownActors).catch(() => {})
     return operations.list({ ...filter, limit })
   },
@@ -137,7 +140,7 @@ const HANDLERS: Handlers = {
     const { operations, store } = context
     const page = await listMessages(context, store, await operations.scanner.scan(), cursor)
     const ids = page.items.flatMap(({ operation }) => operation?.id ?? [])
-    // An operation that is being cancelled gets its receipt afterwards.
+    // Hold back the receipt of an operation that is being cancelled. It gets a new receipt afterwards.
     const reopened = await operations.checkEndings(ids, 'rebuilt')
     return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
   },
@@ -148,7 +151,7 @@ export function handle(
   context: GroupContext,
   call: ServiceCall,
 ): Promise<unknown> {
-  // The input has passed the schemas of this route.
+  // The untyped call is safe, because the input has passed the schemas of this route.
   const run = async (): Promise<unknown> =>
     Reflect.apply(HANDLERS[name], undefined, [context, call.input, call])
   return ROUTES[name].right === 'read' && !ALWAYS_CURRENT.has(name)

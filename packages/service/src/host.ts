@@ -15,18 +15,21 @@ export interface HostedGroup {
   readonly mayWrite: boolean
 }
 
-/** A version of the users, API tokens and approval rules of a member. Only its secret tells what the `tag` stands for. */
+/**
+ * A version of a member's access policy, which consists of its users, API tokens and approval rules. `tag` is a digest of the
+ * policy, keyed with the member's secret.
+ */
 export interface GuardsVersion {
   readonly number: number
   readonly tag: string
 }
 
-/** The latest versions that the log of the alliance has of this member's guards. */
+/** The latest versions of this member's access policy that the alliance's log has recorded. */
 export interface GuardsInLog {
   /** False while the node may have an old copy of the log. */
   readonly isCurrent: boolean
   readonly own?: GuardsVersion | undefined
-  /** By the addresses of its former root keys. */
+  /** The latest versions under the member's earlier root keys, by the addresses of those keys. */
   readonly former: Readonly<Record<string, GuardsVersion>>
 }
 
@@ -34,7 +37,10 @@ export interface GuardsInLog {
 export interface MemberHost {
   members(): Promise<readonly NamedMember[]>
   groups(): Promise<readonly HostedGroup[]>
-  /** Lets an account write. Resolves with the id of the member, if the account has yet to accept it as its owner. */
+  /**
+   * Registers an account, so that it may write in a group. Resolves with the member's id in `owner` if the account has yet to
+   * accept the member as its owner.
+   */
   register(init: {
     readonly account: string
     readonly group: number
@@ -44,9 +50,12 @@ export interface MemberHost {
   keepKey(file: string): Promise<void>
   /** Backs up keys and settings, or throws. Resolves with the files that the backup has and the folder has lost. */
   backUp(): Promise<readonly string[]>
-  /** Without this answer, the service cannot tell an old copy of its guards from the newest. */
+  /**
+   * Reads the versions of the access policy from the alliance's log. Without this method, the service cannot tell an old copy of
+   * its policy from the newest.
+   */
   guardsInLog?(): Promise<GuardsInLog | undefined>
-  /** Resolves when the log has the version. */
+  /** Records a version of the access policy in the alliance's log, and resolves when the log has it. */
   noteGuards?(version: GuardsVersion): Promise<void>
 }
 
@@ -54,42 +63,45 @@ export interface MemberHost {
 export interface MemberPlace {
   /** The folder of the organisation. */
   readonly folder: string
-  /** The JSON-RPC address of its node. */
+  /** The JSON-RPC address of the member's node. */
   readonly nodeUrl: string
-  /** The folder of its node, which has the access token for local commands. */
+  /** The folder of the member's node, which has the access token for local commands. */
   readonly nodeFolder: string
 }
 
-/** The member whose service runs. */
+/** What the service needs to run for one member. */
 export interface ServiceInit extends MemberPlace {
   readonly host: MemberHost
   /** Whether the agent of the member runs the service or is starting it. This program then only calls that service. */
   readonly isRunByAgent?: (() => boolean) | undefined
-  /** For a service on the thread of its caller: its link to the node, and its time. */
+  /** Replaces the connection to the node and the clock. This works only for a service on the thread of its caller. */
   readonly parts?: { readonly transport?: Transport; readonly time?: Clock & Timers }
 }
 
 /** The account that signs unless a request names another. */
 export const MAIN = 'main'
 
-/** The account of an issuer that takes orders and pays them out. So a link spends only what the issuer has put there. */
+/**
+ * The issuer's account that receives the orders of transfers and pays them out. It is separate, so that a link spends only what the
+ * issuer has put there.
+ */
 export const LINK_ACCOUNT = 'transfers'
 
 /** Who has sent a request. */
 export interface Actor {
   readonly name: string
-  /** Changes when the name gets another token, a password that somebody else has set, or another person. */
+  /** Identifies the login. It changes when the name gets another token, a password that somebody else has set, or another person. */
   readonly credential: string
-  /** Programs request operations, and only people approve them. */
+  /** False for an API token. Programs can request operations, but only people can approve them. */
   readonly isPerson: boolean
-  /** In a list of the present users: what this one may do now. Without it, everything. */
+  /** The rights that this user has now. Set only in a list of the present users, and all rights apply if it is missing. */
   readonly rights?: readonly string[]
-  /** The file or folder that has this user. An old copy of it must not keep a removed user in force. */
+  /** The file or folder that defines this user. A user of the same name in an old copy of that file does not count as the same one. */
   readonly origin?: string | undefined
 }
 
 /** The user of the commands, who can read the folder of the organisation. */
 export const LOCAL_ACTOR: Actor = { name: '(commands)', credential: 'local', isPerson: true }
 
-/** The service itself, when it ends the transfers of its links. */
+/** The actor of the operations that the service requests itself, to deliver and return transfers. */
 export const SERVICE_ACTOR: Actor = { name: '(transfers)', credential: '', isPerson: false }

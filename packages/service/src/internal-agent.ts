@@ -14,17 +14,17 @@ import { Service } from './service.ts'
 import { Upkeep } from './upkeep.ts'
 
 const LOOK_MS = 500
-/** The pause after a failure. */
+/** The pauses before the service is opened again after a failure. */
 const BACKOFF = { firstMs: 1000, maxMs: 16_000 }
 
-/** Where the service of an agent reports. */
+/** Where the service reports its log messages and problems to the agent. */
 export interface AgentServiceParts {
   readonly logger: Logger
-  /** Gets the reason while the service does not open, and `undefined` when that has passed. */
+  /** Called with the reason while the service cannot open, and with `undefined` when the problem has passed. */
   readonly onProblem: (problem: string | undefined) => void
 }
 
-/** The service and the upkeep share a connection, and with it the keys and the queue of each account. */
+/** One run of the service and the background upkeep. Both share a connection, and with it the keys and the queue of each account. */
 interface Session {
   readonly connection: Connection
   readonly upkeep: Upkeep
@@ -34,8 +34,9 @@ interface Session {
 }
 
 /**
- * Opens the service as soon as it is needed and no other process has locked its journal, and again after a failure or a change
- * of its files. The upkeep runs also without the service, so that others can pay a member that has never used it.
+ * Runs the service inside the agent. It opens the service as soon as it is needed and no other process has locked its journal, and
+ * again after a failure or a change of its files. The upkeep, which opens accounts in new assets, runs even without the service, so
+ * that others can pay a member that has never used it.
  */
 export class AgentService implements Startable {
   readonly #init: ServiceInit
@@ -60,14 +61,17 @@ export class AgentService implements Startable {
     this.#cancel = every(systemTimers, LOOK_MS, look)
   }
 
-  /** Unfinished operations continue at the next start. */
+  /** Stops the service. Unfinished operations continue at the next start. */
   async stop(): Promise<void> {
     this.#cancel?.()
     await this.#looking
     await this.#close()
   }
 
-  /** Other members give an issuer orders at any time, so its service must run also after the loss of its journal. */
+  /**
+   * Whether the service must run: it has a journal, or the member has linked an asset. Other members order transfers at any time,
+   * so an issuer's service must run even after its journal is lost.
+   */
   #isNeeded({ keys }: Connection): boolean {
     const hasJournal = existsSync(memberPath(this.#init.folder, 'journal'))
     return hasJournal || keys.accountNames().includes(LINK_ACCOUNT)
@@ -98,12 +102,13 @@ export class AgentService implements Startable {
 
   async #open(session: Session): Promise<void> {
     const { connection } = session
-    // A command or a web console may have the PIN or the variables that the agent lacks, and then takes the service over.
+    // Do not open the service without the HSM. A command or a web console may have the PIN or the variables that the agent lacks,
+    // and can then run the service.
     connection.keys.assertHsmsReached()
     const service = await Service.open(connection, (error) => (session.failure = error))
     if (service !== undefined) {
       session.service = service
-      // A caller waits for the next service, in place of using one that has outdated files.
+      // If the files have changed, tell a new caller to wait for the next service, so that it does not use outdated files.
       const answer = async (call: AnyCall): Promise<unknown> =>
         call.name === 'greet' && !isCurrent(session)
           ? ({ isReady: false } satisfies Greeting)
@@ -138,7 +143,10 @@ export class AgentService implements Startable {
   }
 }
 
-/** Whether the open service can stay. It notes a failure in the session. */
+/**
+ * Whether the open service can keep running: it has not failed, its HSMs answer, and its files are unchanged. A failure is stored
+ * in the session.
+ */
 function isCurrent(session: Session): boolean {
   if (session.failure !== undefined) return false
   try {

@@ -24,7 +24,7 @@ export type { Desk } from './commands/desk.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './business/typed-amount.ts'
-/** Tests hold the rows of a batch back in it. */
+/** Exported for tests, which patch it to hold back the rows of a batch. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
 export { encryptJournal } from './store/encrypt-journal.ts'

@@ -1,6 +1,6 @@
 /**
- * One process at a time is the service of a folder. The other processes of its user reach it on a port of the loopback address.
- * This module is their side, and `open.ts` has the other one.
+ * The client side of the service's loopback port. One process at a time runs the service of a folder, and the other processes of
+ * its user call it on that port. `open.ts` has the server side.
  * @module
  */
 import { readFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'
 import { fail, ServiceError } from './errors.ts'
 
-/** A group of calls is sent at once when it has this many characters. */
+/** Queued calls are sent without further delay once they have this many characters in total. */
 const GROUP_LENGTH = 2 ** 20
 
 type Target = Parameters<typeof callLoopback>[0]
@@ -20,7 +20,10 @@ interface Answer {
   readonly error?: PlainError
 }
 
-/** The service of another process, if one answers now. `onLost` is called before a call fails because that process has not answered. */
+/**
+ * Connects to the service of another process, or returns `undefined` if none answers now. `onLost` is called before a call fails
+ * because that process has not answered.
+ */
 export async function findService(
   folder: string,
   onLost: () => void,
@@ -57,7 +60,7 @@ function targetOf(folder: string): Target {
   const { port, token }: { port: number; token: string } = JSON.parse(
     readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
   )
-  // The gateway repeats a call whose connection has ended.
+  // Keep-alive is safe, because the gateway repeats a call whose connection has ended.
   return { url: `http://127.0.0.1:${port}/`, authorization: token, isKeptAlive: true }
 }
 
@@ -73,7 +76,10 @@ interface WaitingCall {
   reject(error: unknown): void
 }
 
-/** The calls of one turn of the event loop share a request, so that a busy API needs neither a connection nor a request for each. */
+/**
+ * Returns a function that sends a call. All calls of one turn of the event loop share one HTTP request, so that a busy API needs
+ * neither a connection nor a request for each.
+ */
 function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
   let group: WaitingCall[] = []
   let length = 0
@@ -86,7 +92,7 @@ function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
     const failure = await callLoopbackLines(target, lines, (index, answer) =>
       calls[index]?.resolve(recordOf(answer)),
     ).catch((error: unknown) => error)
-    // This changes nothing for a call that has its answer.
+    // Reject all calls. That changes nothing for those that already have their answer.
     const cause = failure ?? new Error('its answer has ended early')
     for (const call of calls) call.reject(cause)
   }
@@ -99,7 +105,10 @@ function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
     })
 }
 
-/** A service up to 0.3.0 checks no input, and has no batches. Throws `SERVICE_REFUSED`. */
+/**
+ * Prepares a call for a service of release 0.3.0 or older, which validates no input and has no batches. Throws `SERVICE_REFUSED`
+ * for a call about batches.
+ */
 async function forOlder(call: AnyCall): Promise<AnyCall> {
   if (/^(?:checkList|payList)$|Batch/.test(call.name))
     fail(

@@ -5,7 +5,7 @@ import type { ServiceThread, ThreadOwner } from './service-thread.ts'
 
 const YOUNG_MIB = 16
 
-/** Runs the service on a thread of this process. `undefined` while another process runs it. */
+/** Runs the service on a worker thread of this process. Resolves with `undefined` while another process runs it. */
 export async function openThread(
   { host, folder, nodeUrl, nodeFolder }: ServiceInit,
   onFailure: () => void,

@@ -15,7 +15,10 @@ import { writeDurably } from './store/files.ts'
 
 const BODY_BYTES_MAX = 2 ** 24
 
-/** For a program that takes the service over. `undefined` while another process runs it. After `onFailure`, close it. */
+/**
+ * Runs the service on this thread, or resolves with `undefined` while another process runs it. The caller must close the service
+ * after `onFailure`.
+ */
 export async function openHere(
   init: ServiceInit,
   onFailure: () => void,
@@ -31,7 +34,7 @@ export async function openHere(
   }
 }
 
-/** Offers a service on the loopback port, until it is closed. After an error, the service is closed. */
+/** Serves a service on the loopback port until it is closed. If the port cannot be set up, this closes the service and throws. */
 export async function shareService(
   folder: string,
   service: RunningService,
@@ -56,7 +59,7 @@ export async function shareService(
     const address = JSON.stringify({ port: listener.port, token })
     const close = async (): Promise<void> => {
       try {
-        // After the journal was moved away, the file can be that of another process.
+        // Remove the address file only if it is still ours. After the journal was moved away, another process may have written it.
         if (existsSync(file) && readFileSync(file, 'utf8') === address) rmSync(file)
       } finally {
         await listener.stop()

@@ -38,7 +38,10 @@ const RESUME_MS = 2000
 /** An upload that no operation has taken within this time was left by a crash. */
 const UPLOAD_MS = 86_400_000
 
-/** Besides the writes. Without the guards, these reads would deny an earlier payment or a rule. */
+/**
+ * The routes, besides single operations, that a new folder refuses until it has taken over from its predecessor. They would deny an
+ * earlier payment or rule.
+ */
 const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'payMany',
   'checkList',
@@ -48,7 +51,7 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'getApprovalRule',
 ])
 
-/** Besides the routes that are one operation, these can move money. */
+/** The routes, besides single operations, that can move money. */
 const PAYS: ReadonlySet<RouteName> = new Set(['payMany', 'payList', 'approveOperation'])
 
 function isAboutRule({ store }: GroupContext, { name, input }: ServiceCall): boolean {
@@ -86,7 +89,10 @@ export class Service {
     })
   }
 
-  /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open a new one. Its `close` ends the connection. */
+  /**
+   * Opens the service, or resolves with `undefined` while another process runs it for this folder. After `onFailure`, the caller
+   * must close it and open a new one. Closing the service also closes `connection`.
+   */
   static async open(
     connection: Connection,
     onFailure: (error: Error) => void,
@@ -95,7 +101,7 @@ export class Service {
     const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
     try {
-      // An older journal has the running sums of hidden amounts without encryption.
+      // Erase the unencrypted running sums of hidden amounts that an older journal has.
       await journal.erase(below('sums/'))
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
@@ -121,7 +127,7 @@ export class Service {
     }
   }
 
-  /** Unfinished operations continue at the next start. */
+  /** Stops the service. Unfinished operations continue at the next start. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.#watch.stop()
@@ -151,7 +157,7 @@ export class Service {
       : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
   }
 
-  /** A command must see what the command before it has changed, so the service forgets what it has read a moment ago. */
+  /** Answers the first call of a command, and drops the caches, so that the command sees what the previous one has changed. */
   #greet(): Greeting {
     this.#connection.refresh()
     for (const { group, names } of this.#opened) {
@@ -167,7 +173,10 @@ export class Service {
     return lists.formerCommands.find(wanted)
   }
 
-  /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
+  /**
+   * Throws unless two people have approved a vote. A vote concerns the whole member, so the rule of every group must allow it.
+   * Groups whose rules have the same people ask them only once.
+   */
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
     await this.#watch.assertNewest(actor)
     if (Object.keys(this.#settings.content.approvalRules).length === 0) return
@@ -203,7 +212,7 @@ export class Service {
 
   async #answerRoute(call: ServiceCall): Promise<unknown> {
     const { name, actor, input } = call
-    // Operations share what the agent has said a moment ago. A list shows the present names.
+    // A listing must show the present names, so drop the agent's cached answers. Operations keep using that cache.
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { number } = await this.#connection.groupNamed(String(input['group']))
@@ -211,7 +220,8 @@ export class Service {
     if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
       await this.#guards.check(context.group)
     const isRuleChange = isAboutRule(context, call)
-    // The owner may have to correct the rule before confirming it.
+    // A change of the rule is allowed under a distrusted policy, because the owner may have to correct the rule before confirming
+    // it.
     if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest(actor)
     const answer = await (isKind(name)
       ? this.#submit(
@@ -225,7 +235,7 @@ export class Service {
     return answer
   }
 
-  /** The decision of people gets the key of the return, so that only one of the two takes effect. */
+  /** Gives a request to end a transfer by hand the idempotency key of the automatic return, so that only one of the two takes effect. */
   async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
     const transfer = String(call.input['transfer']).toLowerCase()
     const key = returnKey(transfer)
@@ -237,7 +247,10 @@ export class Service {
     return { ...call, key, input: { ...call.input, transfer } }
   }
 
-  /** What the service does by itself needs the newest guards, and a journal that has all operations of the chain. */
+  /**
+   * Throws unless the service may act on its own: it needs the newest access policy, a current node, and a journal with all
+   * operations of the chain.
+   */
   async #assertCurrent({ group, freshness, operations }: GroupContext): Promise<void> {
     if (this.#guards.areUnchecked) await this.#guards.check(group)
     await this.#watch.assertNewest(SERVICE_ACTOR)
@@ -269,13 +282,14 @@ export class Service {
     }
     const seconds = Number(wait ?? WAIT_SECONDS)
     const operation = await context.operations.outcome(checked.id, seconds, checked.digest)
-    // The first write has registered an account, which ends the check. The next request would report its failure.
+    // The first write of a new folder has registered an account, so the check can now clear `isNew`. If it fails, the next request
+    // reports that.
     if (this.#guards.areUnchecked) await this.#guards.check(context.group).catch(() => {})
     return unlessFailed(operation)
   }
 
   #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {
-    // The caller repeats its call with the next service.
+    // Keep the upload if the service has closed, because the caller repeats its call with the next service.
     if (upload === undefined || this.#isClosed) return
     if (store.get(operations.idOf(key))?.payload?.upload === upload.file) return
     rmSync(upload.file, { force: true })

@@ -1,6 +1,6 @@
 /**
- * What a member does without an order: it opens its account in each new asset, publishes viewing keys, and tidies its accounts.
- * All of it waits in the queue of its account, as operations do.
+ * The background tasks of a member: it opens its account in each new asset, publishes viewing keys, and tidies its accounts. Each
+ * task waits in the queue of its account, as operations do.
  * @module
  */
 import { every, type Logger, messageOf } from '@bcos-ts/common'
@@ -9,7 +9,10 @@ import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
 import { Tidying } from './business/tidying.ts'
 
 const PERIOD_MS = 2000
-/** Roles and labels change in group 1, without a block in the group that they concern. */
+/**
+ * How often a group is checked even without a new block. Roles and labels change in group 1, and cause no block in the group that
+ * they concern.
+ */
 const RECHECK_MS = 30_000
 
 interface GroupState {
@@ -29,7 +32,7 @@ export class Upkeep {
   #isRunning = false
   #isStopped = false
 
-  /** It begins at once. `isOnlySigner` is false while another process may run the service. */
+  /** Starts the tasks at once. `isOnlySigner` is false while another process may run the service. */
   constructor(connection: Connection, logger: Logger, isOnlySigner: () => boolean) {
     this.#connection = connection
     this.#logger = logger
@@ -45,7 +48,7 @@ export class Upkeep {
   async #lookAtAll(): Promise<void> {
     if (this.#isRunning) return
     this.#isRunning = true
-    // The agent reports a node that does not answer.
+    // The error is ignored here, because the agent already reports a node that does not answer.
     const numbers = await this.#connection.groupsOfNode().catch(() => [])
     for (const number of numbers.filter((one) => one > 1)) {
       const state = this.#states.get(number) ?? { dueMs: 0, done: new Set<string>() }
@@ -67,7 +70,7 @@ export class Upkeep {
       const isDue = group.clock.nowMs() >= state.dueMs
       if (!isDue && (await group.client.getBlockNumber()) === state.height) return
       const { indexedBlock } = await group.client.index.status()
-      // The members must be at least as new as the blocks.
+      // Drop the cached list of members, because it must be at least as new as the blocks.
       this.#connection.refresh()
       await prepareMember(group, state.done, () => group.mayWrite())
       await publishViewingKeys(group, state.done)

@@ -1,5 +1,6 @@
 /**
- * What the commands for a stolen key work with. They sign as the owner of the folder, beside the service and without its rules.
+ * The shared state of the commands for a lost or stolen key. They sign as the owner of the folder, outside the service and without
+ * its approval rules.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -17,12 +18,12 @@ export interface RecoveryAnswer {
   readonly answer: string
 }
 
-/** The agent and the terminal. Addresses have `0x`. */
+/** What an emergency command needs from the agent and the terminal. All addresses begin with `0x`. */
 export interface EmergencyParts {
   readonly init: ServiceInit
   /** Retires an account in all groups, names its successor, and tells the user. */
   readonly replace: (old: string, by: string) => Promise<void>
-  /** The accounts of the member that only a former root key has registered, and that are not retired. */
+  /** Returns the member's accounts that only an earlier root key has registered, and that are not retired. */
   readonly inherited: () => Promise<readonly string[]>
   /** What an auditor has sent for accounts whose viewing keys are lost. */
   readonly answers?: readonly RecoveryAnswer[] | undefined
@@ -31,13 +32,13 @@ export interface EmergencyParts {
   readonly onReport: (line: string) => void
 }
 
-/** The last backup of the former folder. A thief may have written it. */
+/** The last backup of the member's previous folder, from before the new root key. A thief may have written it. */
 export interface FormerBackup {
-  /** The address of the former root key. */
+  /** The address of the previous root key. */
   readonly rootKey: string
-  /** Whether the user has chosen another backup than the newest, or the guards that the folder has are in doubt. */
+  /** Whether the user has chosen another backup than the newest, or the folder's present access policy is distrusted. */
   readonly isEarlier: boolean
-  /** Why its guards may not be the newest. */
+  /** The reasons why the access policy in this backup may not be the newest. */
   readonly doubts: readonly string[]
   readonly secret: string | undefined
   readonly settings: string | undefined
@@ -52,11 +53,11 @@ export interface FormerBackup {
 export class Emergency {
   readonly parts: EmergencyParts
   readonly connection: Connection
-  /** What a person must still see to. */
+  /** The steps that have failed or remain, and that a person must still take care of. */
   readonly left: string[] = []
-  /** The numbers of the groups that are not ready. They delay no other group. */
+  /** The numbers of the groups that are not ready. They are skipped, so that they delay no other group. */
   readonly skipped: Set<number> = new Set()
-  /** The public viewing key that waits for the answer of an auditor. */
+  /** The new public viewing key for which a recovery was requested, and which waits for the answer of an auditor. */
   announcedKey: string | undefined
 
   private constructor(parts: EmergencyParts) {
@@ -64,7 +65,7 @@ export class Emergency {
     this.connection = new Connection(parts.init, 'http')
   }
 
-  /** Resolves with what is left to do. */
+  /** Runs an emergency command, and resolves with the steps that are left for a person. */
   static async run(
     parts: EmergencyParts,
     work: (emergency: Emergency) => Promise<void>,
@@ -78,7 +79,7 @@ export class Emergency {
     return emergency.left
   }
 
-  /** As the agent knows it now. */
+  /** Returns this member as the agent knows it now, bypassing the cache. */
   async self(): Promise<NamedMember> {
     this.connection.refresh()
     const found = (await this.connection.members()).find(({ isSelf }) => isSelf)
@@ -94,7 +95,7 @@ export class Emergency {
     return Promise.all(hosted.map(({ number }) => this.connection.group(number)))
   }
 
-  /** A step that fails is left to do, and stops no other. Resolves with whether it has succeeded. */
+  /** Runs one step, and resolves with whether it has succeeded. A failure is added to `left`, and stops no other step. */
   async attempt(group: Group, what: string, work: () => Promise<unknown>): Promise<boolean> {
     try {
       await work()

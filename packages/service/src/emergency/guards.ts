@@ -1,6 +1,7 @@
 /**
- * The guards of a service are its used idempotency keys, its approval rules and the meanings of its names. A new folder of a member
- * that has had accounts lacks them, so it pays nothing until its owner has brought them over, or has given them up.
+ * The state that a new folder must inherit from the member's previous one: used idempotency keys, approval rules and the meanings
+ * of names. A new folder of a member that has had accounts pays nothing until its owner has taken this state over, or has given it
+ * up.
  * @module
  */
 import { changeGuardDoubts, readGuardDoubts } from '@bcos-ts/shell/internal'
@@ -28,10 +29,13 @@ export class Guards {
     return this.#settings.content.isNew === true
   }
 
-  /** Throws `SERVICE_DAMAGED` if the member has had another folder. */
+  /**
+   * Throws `SERVICE_DAMAGED` if the member has had another folder before this new one. Clears `isNew` once it is certain that there
+   * was none.
+   */
   async check({ parties, keys, suite }: Group): Promise<void> {
     const { accounts } = await parties.self()
-    // The log shows a former root key at once, also while the node still lacks the blocks with its accounts.
+    // The log shows an earlier root key at once, even while the node still lacks the blocks with its accounts.
     let hadFolder = accounts.filter(({ group }) => group === undefined).length > 1
     const labelled = accounts.filter(
       ({ label = '' }) => label === MAIN || keys.accountNames().includes(label),
@@ -48,7 +52,10 @@ export class Guards {
     if (held.some((one) => one !== undefined)) this.#settings.change({ isNew: undefined })
   }
 
-  /** A repetition with the newest backup undoes no later change. Resolves when the backup has the result. */
+  /**
+   * Merges the state of a previous folder into the settings, and resolves when the backup has the result. Repeating this with the
+   * newest backup undoes no later change.
+   */
   async takeOver(guards: FormerGuards | undefined): Promise<void> {
     const settings = this.#settings
     const { content } = settings
@@ -56,7 +63,8 @@ export class Guards {
     const { folder } = this.#connection.init
     const kept = readGuardDoubts(folder).ofBackup
     const { doubts = [], isEarlier = false } = guards ?? {}
-    // The doubts come before the guards, and end after them, so that a crash leaves none out.
+    // Store the reasons for distrust before the settings, and clear them only afterwards, so that a crash never leaves an old
+    // policy trusted.
     if (doubts.length > 0)
       changeGuardDoubts(folder, { ofBackup: union(kept, doubts), isOfTakeOver: true })
     settings.change({ ...next, isNew: guards?.isComplete === false ? content.isNew : undefined })
@@ -90,7 +98,8 @@ function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
     heights: { ...heights, ...knownHeights(known) },
   }
   const senders = union(own.senders, former.senders)
-  // Even a thief's rule is safer than none, but not than an inherited one.
+  // Keep this folder's rule for a group to which the backup gives none. Even a thief's rule is safer than none, but not safer than
+  // an inherited one.
   const { from = 0, except = [] } = old.inheritance ?? {}
   const kept = Object.entries(own.approvalRules).filter(
     ([group]) => !(from in old.approvalRules) || except.includes(Number(group)),
@@ -110,7 +119,8 @@ function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
     senders,
     former,
     inheritance: own.inheritance ?? old.inheritance,
-    // Until now, a new folder has only read names. The former one has paid with them.
+    // In a new folder the previous folder's names win. The new one has only read with its names, while the previous one has paid
+    // with them.
     pins: own.isNew ? { ...own.pins, ...old.pins } : { ...old.pins, ...own.pins },
     approvalRules: { ...old.approvalRules, ...own.approvalRules },
   }

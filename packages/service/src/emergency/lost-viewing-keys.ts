@@ -43,7 +43,7 @@ const ANSWERS = z.object({
   ),
 })
 
-/** Throws `SERVICE_INVALID_REQUEST`. */
+/** Parses the file with an auditor's answers. Throws `SERVICE_INVALID_REQUEST`. */
 export function answersIn(text: string, file: string): readonly RecoveryAnswer[] {
   try {
     return ANSWERS.parse(JSON.parse(text)).answers
@@ -53,8 +53,9 @@ export function answersIn(text: string, file: string): readonly RecoveryAnswer[]
 }
 
 /**
- * The viewing key with which the money of a retired account moves. If the folder lacks it, this uses the auditor's answer, or else
- * asks for one. `undefined` means that nothing can move now. `retired` sends in the name of that account.
+ * Returns the viewing key that is needed to move the money of a retired account. If the folder lacks it, this applies the auditor's
+ * answer, or else requests one. `undefined` means that nothing can move now. `retired` sends transactions in the name of that
+ * account.
  */
 export async function viewingKeyOfRetired(
   emergency: Emergency,
@@ -67,7 +68,7 @@ export async function viewingKeyOfRetired(
   if (found === undefined) return undefined
   const known = group.keys.viewingKeys().get(toHex(found.viewingKey))
   if (known !== undefined) return known
-  // A member opens its account in every asset, and most stay unused.
+  // An all-zero account needs no recovery. A member opens its account in every asset, and most stay unused.
   if ([...found.balance, ...found.pending].every((byte) => byte === 0)) return undefined
   const block = found.payments > 0n ? undefined : await takenOverIn(group, asset, address)
   if (block !== undefined) {
@@ -98,7 +99,10 @@ export async function viewingKeyOfRetired(
   return undefined
 }
 
-/** The block of the last record, if a successor has sent that payment to itself, as an earlier replacement does with the whole balance. */
+/**
+ * Returns the block in which an earlier replacement has moved the account's whole balance, or `undefined`. That shows as a last
+ * record which a successor has sent to itself.
+ */
 async function takenOverIn(
   group: Group,
   asset: string,
@@ -120,7 +124,7 @@ async function takenOverIn(
   return items.length > 0 && items.every(({ sender }) => sender === to) ? blockNumber : undefined
 }
 
-/** What a person must do about the accounts for which {@link viewingKeyOfRetired} has asked. */
+/** Tells the user how to get the auditor's answer to the requests of {@link viewingKeyOfRetired}. */
 export async function requestText(emergency: Emergency, key: string): Promise<string> {
   const { name } = await emergency.self()
   return safe(
@@ -130,7 +134,7 @@ export async function requestText(emergency: Emergency, key: string): Promise<st
 
 /** What an auditor has answered, and for which accounts it could not. */
 export interface Answered {
-  /** The content of the file; `undefined` without an answer. */
+  /** The content of the answer file. `undefined` if no request was answered. */
   readonly text: string | undefined
   readonly done: readonly string[]
   readonly left: readonly string[]
@@ -192,7 +196,8 @@ async function* requestsOf(
   const named = await group.parties.member(member)
   const addresses = named.accounts.flatMap((one) => (one.group === group.number ? one.address : []))
   for (const account of new Set(addresses)) {
-    // A member can register any address, also one whose key it has stolen. Only its owner retires an account.
+    // Answer only for accounts that this member owns and has retired. A member can register any address, even one whose key it has
+    // stolen.
     const { owner, isRetired } = (await ownershipOf(group.client, account)) ?? {}
     if (isRetired !== true || owner !== rootOf(named)) continue
     for (const asset of await hiddenAssetsOf(group, account)) {

@@ -22,7 +22,7 @@ import { requestText, viewingKeyOfRetired } from './lost-viewing-keys.ts'
 
 const INDEX_MS = 120_000
 
-/** An asset that cannot move does not stop the others. It can be repeated. */
+/** Moves the assets of these retired accounts. An asset that cannot move does not stop the others, and the call can be repeated. */
 export async function moveAssets(
   emergency: Emergency,
   addresses: ReadonlySet<string>,
@@ -36,7 +36,8 @@ export async function moveAssets(
       if (successor !== undefined) inherited.push([group, address, successor])
     }
   }
-  // The allowances of a thief reach the tokens, so these move first. Anybody can invent allowances, so those end last.
+  // Tokens move first, because a thief's allowances can reach them. Allowances are ended last, because anybody can invent them in
+  // bulk.
   for (const move of [withIndex(takeOverTokens), moveHidden, withIndex(endAllowances)])
     for (const [group, retired, successor] of inherited)
       await emergency.attempt(group, `the assets of ${retired}`, () =>
@@ -61,7 +62,7 @@ async function successorOf(
     await emergency.leave(group, `the assets of ${address}: ${reason}`)
     return undefined
   }
-  // Without an owner, the assets would be lost with the key of the successor.
+  // Register the successor and give it an owner first. Otherwise the assets would be lost if its key is lost.
   const request = { account: account.address, group: group.number, label: undefined }
   const what = `the assets of ${address}, because its successor ${last} cannot write. Where gas has a price, send it coins first`
   const mayWrite = await emergency.attempt(group, what, async () => {
@@ -71,7 +72,7 @@ async function successorOf(
   return mayWrite ? account : undefined
 }
 
-/** For the steps that find their work in the index. */
+/** Wraps a step that finds its work in the index: waits until the index is current, runs the step, and reports each move. */
 const withIndex =
   (run: typeof takeOverTokens): typeof moveHidden =>
   async (emergency, group, retired, successor) => {
@@ -101,7 +102,10 @@ const withIndex =
     }
   }
 
-/** Whether it is a public asset of a service, or a contract of invoices. In doubt, the user is asked. */
+/**
+ * Whether a token is one of our own contracts: a public asset or an invoice contract. If that cannot be read, the answer is no, and
+ * the user is asked.
+ */
 async function isShipped(group: Group, token: string): Promise<boolean> {
   try {
     return (

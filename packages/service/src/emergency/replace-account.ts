@@ -1,5 +1,5 @@
 /**
- * The one command for an account whose key is lost or stolen.
+ * The command `account replace`, for an account whose key is lost or stolen.
  * @module
  */
 import { bareHex, isHex } from '@bcos-ts/common'
@@ -11,7 +11,7 @@ import { fail } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
 import { moveAssets } from './move-assets.ts'
 
-/** Every member runs the group of the alliance's log. */
+/** The group of the alliance's log, which every member runs. */
 const FIRST_GROUP = 1
 
 /**
@@ -32,7 +32,10 @@ export function replaceAccount(
   })
 }
 
-/** Its earlier addresses are among them, because an interrupted run may have left assets there. */
+/**
+ * Returns all addresses that have had this account name. Earlier ones are included, because an interrupted run may have left assets
+ * there.
+ */
 async function addressesNamed(emergency: Emergency, name: string): Promise<readonly string[]> {
   const { accounts } = await emergency.self()
   const found = accounts.filter((one) => presentLabel(one) === foldedName(name))
@@ -44,7 +47,7 @@ async function addressesNamed(emergency: Emergency, name: string): Promise<reado
   )
 }
 
-/** The groups in which the member has this address, each with the line of its successors. */
+/** Returns the groups in which the member has this address, each with the address followed by its successors. */
 async function linesOf(
   emergency: Emergency,
   address: string,
@@ -67,7 +70,7 @@ async function activeAmong(
   return active
 }
 
-/** The successor of an earlier run, or a new key. */
+/** Returns the successor that an earlier run has named for this address, or creates a new key. */
 export async function successorFor(emergency: Emergency, address: string): Promise<string> {
   const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
   for (const [, line] of await linesOf(emergency, address)) {

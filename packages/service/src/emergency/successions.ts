@@ -1,5 +1,6 @@
 /**
- * Gives each account of a former root key its successor. No account gets the money of another one, such as a customer's.
+ * Gives each account of an earlier root key its own successor, so that no account gets the money of another one, such as a
+ * customer's.
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -19,10 +20,10 @@ import { successorFor } from './replace-account.ts'
 
 const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
 
-/** For each old address, the account of the service that succeeds it. `undefined` gives it a key of the console. */
+/** Maps each old address to the name of the service account that succeeds it. With `undefined`, a key of the console succeeds it. */
 type Successions = Map<string, string | undefined>
 
-/** Retires the accounts whose keys are in the backup, or all without one. Resolves with their addresses. */
+/** Retires the accounts whose keys are in the backup, or all old accounts if there is no backup. Resolves with their addresses. */
 export async function retireFormerAccounts(
   emergency: Emergency,
   former: FormerBackup | undefined,
@@ -56,7 +57,10 @@ export async function retireFormerAccounts(
   return new Set(successions.keys())
 }
 
-/** The names of the key files count first, then the labels, and then the lines of successors, which a thief may have changed. */
+/**
+ * Adds the old accounts of one group to `successions`. Names come first from the key files, then from the labels, and last from the
+ * chains of successors, which a thief may have changed.
+ */
 async function plan(
   successions: Successions,
   {
@@ -93,14 +97,17 @@ async function plan(
     ...named,
     ...others.filter((one) => own.has(one)).map((one) => [one, undefined] as const),
   ]) {
-    // The folder has the keys of the successors that an earlier run has named.
+    // Replace all successors too, except those whose keys this folder has, because an earlier run has named them.
     for (const address of await lineOf(group, first))
       if (address === first || (await keys.accountAt(address, suite)) === undefined)
         add(address, name)
   }
 }
 
-/** Those that the thief or an earlier run has retired. One whose successor the member trusts and keeps elsewhere is left alone. */
+/**
+ * Returns the accounts that the thief or an earlier run has retired. An account whose successor the member trusts and keeps
+ * elsewhere is left out.
+ */
 async function retiredAccounts(group: Group): Promise<readonly string[]> {
   const found: string[] = []
   for (const address of await group.parties.ownAddresses()) {
@@ -133,7 +140,7 @@ async function serviceKey(
   return `0x${(await group.present(name)).address}`
 }
 
-/** The agent passes only the labels that the present root key has set. */
+/** Gives the successor the label of an old account. The agent does that by itself only for labels that the present root key has set. */
 async function passLabel(
   emergency: Emergency,
   { number: group }: Group,

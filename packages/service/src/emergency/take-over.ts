@@ -1,6 +1,6 @@
 /**
- * The one command after a new root key: it retires the accounts that a thief may have, brings the guards over, and moves the assets.
- * The old keys never enter the new folder, except for the viewing keys, which only read.
+ * The command to run after a new root key. It retires the accounts that a thief may have, takes over the idempotency keys and
+ * approval rules, and moves the assets. The old keys never enter the new folder, except for the viewing keys, which can only read.
  * @module
  */
 import { bareHex, messageOf } from '@bcos-ts/common'
@@ -34,7 +34,10 @@ const PERIOD_MS = 500
 /** How long a group may stay without a new block while this member waits for it. */
 const STANDSTILL_MS = 180_000
 
-/** Without a backup, it replaces all accounts of former root keys, and brings no guards. It can be repeated. Resolves with what is left to do. */
+/**
+ * Takes over from an earlier root key, and resolves with what is left to do. It can be repeated. Without a backup, it replaces all
+ * accounts of earlier root keys, but restores no idempotency keys or rules.
+ */
 export function takeOver(
   parts: EmergencyParts,
   former: FormerBackup | undefined,
@@ -114,14 +117,14 @@ async function untilPassed(
         'SERVICE_UNAVAILABLE',
         `group ${number} has not passed the accounts to the new root key yet${cause}; "bcos-ts doctor" says why`,
       )
-    // The node starts a group a moment after the agent has written its files.
+    // Keep polling after an error, because the node starts a group a moment after the agent has written its files.
     return hasPassed().catch(
       (error: unknown) => ((cause = ` (${problemOf(error).message})`), false),
     )
   })
 }
 
-/** Throws `SERVICE_DAMAGED` for a backup that has only one of the two files. */
+/** Parses the service's secret and settings in a backup. Throws `SERVICE_DAMAGED` if it has only one of the two files. */
 function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settings'> {
   const secret = parseSecret(former.secret ?? '')
   const settings = former.settings === undefined ? undefined : parseSettings(former.settings)
@@ -133,7 +136,10 @@ function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settin
   return { secret, settings: settings ?? { ...NO_SETTINGS, isNew: true } }
 }
 
-/** `roots` are the former root keys, the oldest first. */
+/**
+ * Takes over the viewing keys, logins, secret and settings from the backup of the previous folder. `roots` are the earlier root
+ * keys, the oldest first.
+ */
 async function bringGuards(
   emergency: Emergency,
   former: FormerBackup,
@@ -208,7 +214,10 @@ async function doubtsAbout(
       ]
 }
 
-/** What no thief can have changed. Every account that has signed for a service has had a label. */
+/**
+ * Reads from the chain what no thief can have changed: the height of each group, and the old labelled accounts. Every account that
+ * has signed for a service has had a label.
+ */
 async function chainFacts(
   emergency: Emergency,
 ): Promise<Pick<FormerGuards, 'heights' | 'labelled'>> {

@@ -1,6 +1,7 @@
 /**
- * Keeps an old copy of the users, API tokens and approval rules from passing for the newest (ADR 0055). It gives each change a
- * version, backs that up and then tells the log. A folder that lacks the log's version pays nothing.
+ * Keeps an old copy of the *access policy* (users, API tokens and approval rules) from passing for the newest (ADR 0055). Each
+ * change gets a version, which is backed up and then recorded in the alliance's log. A folder that lacks the log's version pays
+ * nothing.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -27,13 +28,19 @@ import { judge, type Verdict } from './version.ts'
 const LOOK_MS = 500
 const RETRY_MS = 5000
 const LOG_VALID_MS = 2000
-/** A node that has just started needs a moment to find its peers. */
+/** How often the log is polled until it is current. A node that has just started needs a moment to find its peers. */
 const LOG_LOOKS_MAX = 30
-/** The log gets a version also while the backups hang, because they are then the old copy. */
+/**
+ * How long a new version waits for its backup. The log gets the version even if the backups hang, because they are then the old
+ * copy that it must expose.
+ */
 const BACKUP_MS = 10_000
 const NOTE_MS = 5000
 const CODE_DIGITS = 10
-/** Each user can change a password without end, and all members keep the log for ever. So after a burst, one note comes in each period. */
+/**
+ * After a burst of changes, at most one version is written to the log in this time. Any user can change a password without end, and
+ * all members keep the log for ever.
+ */
 const NOTE_PERIOD_MS = 60_000
 const BURST_MS = 60 * NOTE_PERIOD_MS
 
@@ -45,19 +52,19 @@ export class GuardWatch {
   readonly #logins: LoginFiles
   readonly #log: Cache<GuardsInLog | undefined>
   readonly #cancel: () => void
-  /** The last comparison, and all that it depends on. */
+  /** The cached result of the last comparison with the log, and the inputs that it depends on. */
   #last: { readonly inputs: readonly unknown[]; readonly verdict: Verdict } | undefined
-  /** The local inputs at a time when the log had nothing left to get. */
+  /** The local inputs at the last time when the log needed no new version. Polling does nothing while they are unchanged. */
   #settled: readonly unknown[] = []
   #waiting: Promise<GuardsInLog | undefined> | undefined
   #noting: Promise<void> | undefined
   #retryMs = -Infinity
   #backedUpTag = ''
-  /** When the notes so far would have ended, with one in each period. */
+  /** The state of the rate limit: when the versions sent so far would have ended, at one in each period. */
   #spentUntilMs = -Infinity
   #isStopped = false
 
-  /** It watches the files from now on. */
+  /** Starts polling the files of the access policy at once. */
   constructor(connection: Connection, settings: Settings, marks: Marks) {
     this.#connection = connection
     this.#settings = settings
@@ -76,14 +83,15 @@ export class GuardWatch {
   }
 
   /**
-   * Throws `SERVICE_DAMAGED` if the guards may be old, and `SERVICE_UNAVAILABLE` while the log cannot tell.
-   * Without `caller`, the service goes on with a request that has passed this check.
+   * Throws `SERVICE_DAMAGED` if the access policy may be out of date, and `SERVICE_UNAVAILABLE` while the log cannot tell. `caller`
+   * is omitted when the service continues a request that has already passed this check.
    */
   async assertNewest(caller: Actor = LOCAL_ACTOR): Promise<void> {
     let log = await this.#readLog()
     if (log?.isCurrent === false) {
       const { stored, doubts } = this.#compare(log)
-      // Only the owner of a folder without logins and rules need not wait. The users of a company login are in no file.
+      // Wait for a current log, unless the caller owns a folder without logins and rules. Any other caller may use a company login,
+      // whose users are in no file.
       const isOwner = caller.credential === LOCAL_ACTOR.credential
       if (!isOwner || stored !== undefined || doubts.length > 0) log = await this.#currentLog()
     }
@@ -95,7 +103,7 @@ export class GuardWatch {
       )
   }
 
-  /** Gives the log a moment to get a change. If it needs longer, that continues in the background. */
+  /** Records a change of the policy in the log, and waits a few seconds for that. If it takes longer, it continues in the background. */
   async noteChange(): Promise<void> {
     const noting = async (): Promise<void> => {
       await this.#noting
@@ -104,7 +112,7 @@ export class GuardWatch {
     await this.#within(NOTE_MS, noting())
   }
 
-  /** What the owner must check. With the `code` of exactly these guards, they become the newest. */
+  /** Returns the policy for its owner to review. If `code` is that of exactly this policy, the policy is confirmed as the newest. */
   async review(code: string | undefined): Promise<GuardsReview> {
     const groups = await this.#connection.hostedGroups()
     const log = await this.#currentLog()
@@ -137,7 +145,7 @@ export class GuardWatch {
     return this.#log.get('', async () => this.#connection.init.host.guardsInLog?.())
   }
 
-  /** All callers share one wait. */
+  /** Waits until the node has the current log. Concurrent callers share one wait. */
   #currentLog(): Promise<GuardsInLog | undefined> {
     this.#waiting ??= this.#awaitCurrentLog().finally(() => (this.#waiting = undefined))
     return this.#waiting
@@ -161,7 +169,10 @@ export class GuardWatch {
     return [this.#settings.content, this.#logins.read(), doubts]
   }
 
-  /** Stores a change of the guards as their next version, or else the doubts. While nothing changes, it only looks at file times. */
+  /**
+   * Compares the access policy with the log. Stores a change as the next version, or else stores the reasons to distrust the
+   * policy. While nothing changes, it only checks file times.
+   */
   #compare(log: GuardsInLog | undefined): Verdict {
     const inputsNow = () => [...this.#localInputs(), log?.own?.tag, log?.isCurrent]
     if (this.#last !== undefined && areSame(this.#last.inputs, inputsNow()))
@@ -180,19 +191,19 @@ export class GuardWatch {
       wasDoubted: foundBefore.length > 0,
       tagOf,
     })
-    // Only the current log can end a doubt.
+    // Keep the earlier reasons for distrust while the log may be old. Only a current log can clear them.
     const found = log?.isCurrent === false && foundBefore.length > 0 ? foundBefore : judged.doubts
     const verdict = { ...judged, doubts: [...ofBackup, ...found] }
     const mayStore = verdict.doubts.length === 0 && log !== undefined
     if (mayStore && JSON.stringify(verdict.stored) !== JSON.stringify(settings.version))
       this.#settings.change({ version: verdict.stored })
     changeGuardDoubts(this.#folder, { found, returned: judged.returned })
-    // Logins that have changed meanwhile need their own comparison.
+    // Cache the result under the logins that were compared, so that logins which have changed meanwhile get their own comparison.
     this.#last = { inputs: inputsNow().with(1, logins), verdict }
     return verdict
   }
 
-  /** It never fails. The next write reports what keeps the comparison from being made. */
+  /** Records a new version in the log, and never rejects. If the comparison fails, the next write request reports why. */
   #noteInBackground(isUrgent = false): Promise<void> {
     this.#noting ??= this.#note(isUrgent)
       .catch(() => void (this.#retryMs = this.#connection.clock.nowMs() + RETRY_MS))
@@ -212,12 +223,12 @@ export class GuardWatch {
     else if (maySend || isUrgent) await this.#send(unnoted)
   }
 
-  /** The backup comes first, so that a recovery from the newest one never looks old. */
+  /** Backs a version up, and then records it in the log. In this order, a recovery from the newest backup never looks out of date. */
   async #send(version: GuardsVersion): Promise<void> {
     const { keys, init, clock } = this.#connection
     if (this.#backedUpTag !== version.tag) {
       this.#backedUpTag = version.tag
-      // The agent and the doctor report a backup that fails.
+      // A failed backup is ignored here, because the agent and the doctor report it.
       await this.#within(
         BACKUP_MS,
         keys.backUp().catch(() => {}),

@@ -1,5 +1,5 @@
 /**
- * Reads the users and API tokens of all web consoles of a member, as far as the versions of its guards need them.
+ * Reads the users and API tokens of all web consoles of a member, as far as the versions of its access policy need them.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -22,21 +22,24 @@ const DIGITS = 12
 export interface Login {
   readonly name: string
   readonly role: string
-  /** Two hashes with a point between them: of the credential, and of all that is stored about the login. */
+  /** Two hashes joined by a dot: one of the credential, and one of everything that is stored about the login. */
   readonly fingerprint: string
 }
 
 /** The logins of one file or folder. */
 export interface Place {
   readonly logins: readonly Login[]
-  /** That of a file of users, or 0. */
+  /** The revision number of a file of users, or 0 if there is none. */
   readonly revision: number
 }
 
-/** By the path of a file of users or a folder of tokens. A place that is missing or damaged is left out, because it has removed nobody. */
+/**
+ * The logins by the path of their file of users or folder of tokens. A missing or damaged one is left out, so that its logins do
+ * not count as removed.
+ */
 export type Logins = ReadonlyMap<string, Place>
 
-/** The part of a fingerprint that stays when a person changes the own password, or gets another role. */
+/** Returns the part of a fingerprint that stays the same when people change their own password, or get another role. */
 export const credentialIn = (fingerprint: string): string => fingerprint.slice(0, DIGITS)
 
 function loginOf(name: string, role: string, credential: string, secret: string): Login {
@@ -67,7 +70,7 @@ function tokensIn(folder: string): Place {
   return { logins, revision: 0 }
 }
 
-/** The console reports what is wrong with a file of logins. */
+/** Returns `undefined` if reading fails. The web console reports what is wrong with a file of logins. */
 function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read()
@@ -85,7 +88,10 @@ export class LoginFiles {
     this.#folder = folder
   }
 
-  /** It returns the same object until a file changes, and then costs one `stat` for each place. */
+  /**
+   * Returns all logins. The result is the same object until a file changes, and checking that costs one `stat` for each file or
+   * folder.
+   */
   read(): Logins {
     const { users, tokens } = this.#readPlaces()
     const stamp = [...users, ...tokens]

@@ -1,7 +1,8 @@
 /**
- * Decides whether the guards in a folder are the newest, and which version they have (protocol/service §9).
+ * Decides whether the access policy in a folder (users, API tokens and approval rules) is the newest, and which version it has
+ * (protocol/service §9).
  *
- * Invariant: a folder makes no number above the one that follows the highest number that it has seen in the log. So a copy
+ * Invariant: a folder's version number is at most one above the highest number that it has seen in the alliance's log. So a copy
  * cannot overtake the log by changes of its own.
  * @module
  */
@@ -9,34 +10,43 @@ import type { GuardsVersion } from '../host.ts'
 import type { SettingsContent, StoredVersion } from '../store/settings.ts'
 import { credentialIn, type Logins } from './logins.ts'
 
-/** The log shows an old copy of the whole folder. This many removed logins, and as many changed ones, are kept to show an old copy of one file too. */
+/**
+ * How many removed logins, and how many changed ones, are remembered. They reveal an old copy of a single file of users, while the
+ * log reveals only an old copy of the whole folder.
+ */
 const ENDED_MAX = 2000
 const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, revisions: {}, ended: [] }
 
 export interface Situation {
   readonly settings: SettingsContent
   readonly logins: Logins
-  /** The latest version in the log. */
+  /** The latest version in the alliance's log. */
   readonly noted: GuardsVersion | undefined
-  /** Whether the comparison before this one has found a doubt. */
+  /** Whether the previous comparison has found a reason to distrust the policy. */
   readonly wasDoubted: boolean
   readonly tagOf: (text: string) => string
 }
 
 export interface Verdict {
-  /** Why the guards may be old. */
+  /** The reasons why the access policy may be out of date. */
   readonly doubts: readonly string[]
-  /** The names of the logins that had ended or changed, and are back. */
+  /** The names of the logins that were removed or changed, and are back in their old form. */
   readonly returned: readonly string[]
-  /** What the folder stores if there is no doubt, or its owner has confirmed the guards. `undefined` while it has never had any. */
+  /**
+   * The version to store if the policy is trusted, or once its owner has confirmed it. `undefined` if the folder has never had
+   * logins or rules.
+   */
   readonly stored: StoredVersion | undefined
-  /** What the log must get then. */
+  /** The version that must then be recorded in the log, unless the log has it already. */
   readonly unnoted: GuardsVersion | undefined
-  /** All that the guards say. */
+  /** The whole policy as one canonical text. */
   readonly text: string
 }
 
-/** Whether the log has no version that this folder lacks. The log is behind while a note is on its way, or after a restore of its chain. */
+/**
+ * Whether the folder is at least as new as the log. The log can be behind while a version is in flight, or after a restore of its
+ * chain.
+ */
 export function follows(
   { number, tags }: StoredVersion = NO_VERSION,
   noted: GuardsVersion | undefined,
@@ -45,7 +55,10 @@ export function follows(
   return noted.number === number && tags.includes(noted.tag)
 }
 
-/** A place that cannot be read keeps its logins, unless they have moved to another one. */
+/**
+ * Returns the fingerprints of the logins by file or folder. One that cannot be read keeps its earlier logins, unless they have
+ * moved to another one.
+ */
 function fingerprintsOf(logins: Logins, before: StoredVersion): StoredVersion['logins'] {
   const read = Array.from(
     logins,
@@ -62,8 +75,9 @@ const allOf = (logins: StoredVersion['logins']): ReadonlySet<string> =>
   new Set(Object.values(logins).flat().toSorted())
 
 /**
- * A credential is random, so only an old copy can bring it back. People do return to an earlier role or password, and their file
- * then has a new revision. A console of an earlier release writes none.
+ * Returns the names of the logins that an old copy has brought back. A credential is random, so only an old copy can restore it. An
+ * earlier role or password counts only if the file lacks a new revision, because people do return to those. Files of older consoles
+ * have no revision, so only their credentials are checked.
  */
 function returnedLogins(logins: Logins, before: StoredVersion): readonly string[] {
   const returned = [...logins].flatMap(([path, place]) => {
@@ -83,7 +97,10 @@ function revisionsOf(logins: Logins, before: StoredVersion): StoredVersion['revi
   return Object.fromEntries(all.filter(([, revision]) => revision > 0))
 }
 
-/** Empty for a member without logins and rules. The order of keys is fixed, because it changes when the settings are read again. */
+/**
+ * Serialises the access policy, or returns an empty text for a member without logins and rules. It uses arrays, because the order
+ * of an object's keys changes when the settings are read again.
+ */
 function textOf(
   { approvalRules, inheritance, former }: SettingsContent,
   logins: ReadonlySet<string>,
@@ -99,7 +116,10 @@ function textOf(
   return JSON.stringify([rules, inheritance?.from, inheritance?.except, secrets, [...logins]])
 }
 
-/** Changes of passwords must not push the removed logins out, so each kind has its own room. */
+/**
+ * Returns the fingerprints of removed and changed logins to remember. Each kind has its own limit, so that password changes cannot
+ * push the removed logins out.
+ */
 function endedOf(before: StoredVersion, present: ReadonlySet<string>): readonly string[] {
   const credentials = new Set(Array.from(present, credentialIn))
   const all = [...before.ended, ...allOf(before.logins)].filter((one) => !present.has(one))

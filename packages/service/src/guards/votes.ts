@@ -9,7 +9,10 @@ import type { ServiceInit } from '../host.ts'
 import { Settings } from '../store/settings.ts'
 import { follows } from './version.ts'
 
-/** An old copy of the settings may lack the rule. */
+/**
+ * Whether the member may have an approval rule. That includes a distrusted or outdated folder, because an old copy of the settings
+ * may lack the rule.
+ */
 export async function mayHaveRule({ folder, host }: ServiceInit): Promise<boolean> {
   await unlockMember(folder)
   const { content } = new Settings(folder, existsSync(memberPath(folder, 'serviceSecret')))

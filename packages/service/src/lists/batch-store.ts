@@ -1,5 +1,6 @@
 /**
- * The batches of one group in the journal (protocol/service §3). Changes within one turn of the event loop become durable together.
+ * Stores the batches of one group in the journal (protocol/service §8). A *batch* is one stored order to pay the rows of a file.
+ * All changes within one turn of the event loop become durable together.
  * @module
  */
 import type { ListBatch, ListPlace, ListRow } from '../api/list-types.ts'
@@ -7,7 +8,7 @@ import type { Requests } from '../api/types.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 
-/** The operation that a row becomes when it begins. */
+/** The request from which the service creates the operation of a row, when the row begins. */
 export interface RowOrder extends Pick<OperationRecord, 'counted'> {
   readonly kind: 'pay' | 'repayReceivable'
   readonly request: Requests['pay' | 'repayReceivable']
@@ -15,20 +16,23 @@ export interface RowOrder extends Pick<OperationRecord, 'counted'> {
   readonly list: ListPlace
 }
 
-/** Only a row that has not begun has its `order`. */
+/** A row of a batch as the journal stores it. `order` is removed when the row begins or is cancelled. */
 export interface StoredRow extends ListRow {
   readonly order?: RowOrder | undefined
 }
 
 export interface BatchRecord extends Omit<ListBatch, 'time' | 'outcome' | 'approvalId'> {
-  /** The name of the list in the form that its keys have, or an empty text. */
+  /** The normalised list name (`--batch`) that is part of the rows' idempotency keys. Empty for a list without a name. */
   readonly listName: string
   readonly edition: string
   readonly rows: number
   readonly timeMs: number
-  /** The journal that has stored it. A copy of that journal does not know what the original has done since. */
+  /**
+   * The id of the journal that stored the batch. A copy of that journal stops the batch, because the original may have continued or
+   * cancelled it.
+   */
   readonly journal: string
-  /** The requester has been told how it has ended. */
+  /** Whether the requester has been told how the batch ended. */
   readonly isReported: boolean
 }
 
@@ -54,7 +58,7 @@ export class BatchStore {
     return text === undefined ? undefined : JSON.parse(text)
   }
 
-  /** `renumbered` are the paid rows whose payments have other serial numbers. */
+  /** Stores a new batch with its rows. `renumbered` are rows that were paid earlier under another serial number than they have now. */
   add(
     record: BatchRecord,
     rows: readonly StoredRow[],
@@ -72,12 +76,12 @@ export class BatchStore {
     this.save(record, rows.entries())
   }
 
-  /** Takes the rows that have changed, each with its index. */
+  /** Saves a batch, and those of its rows that have changed, each with its index. */
   save(record: BatchRecord, rows: Iterable<readonly [number, StoredRow]> = []): void {
     const { id } = record
     void this.#journal.write([
       [this.#key('batch', id), JSON.stringify(record)],
-      // The service opens a group at its start if it has a key with this prefix.
+      // At its start, the service looks for keys with this prefix to find the groups whose batches it must resume.
       [this.#key('unfinishedBatch', id), isUnfinished(record) ? id : undefined],
       ...Array.from(rows, ([index, row]): Change => [
         this.#key('batchRow', `${id}/${padded(index)}`),
@@ -98,7 +102,7 @@ export class BatchStore {
     return this.#list(below(this.#key('unfinishedBatch', '')))
   }
 
-  /** The oldest first. */
+  /** Returns the batches of a list, the oldest first. */
   ofList(list: string): Promise<readonly BatchRecord[]> {
     return this.#list(below(this.#key('batchOfList', `${list}/`)))
   }
@@ -108,18 +112,24 @@ export class BatchStore {
     return this.#list({ gt: gt + padded(timeMs), lt })
   }
 
-  /** The newest first. `cursor` comes from {@link cursorOf}. */
+  /** Returns one page of all batches, the newest first. `cursor` comes from {@link cursorOf}. */
   page(cursor: string | undefined, limit: number): Promise<readonly BatchRecord[]> {
     const { gt, lt } = below(this.#key('batchTime', ''))
     return this.#list({ gt, lt: cursor === undefined ? lt : gt + cursor, reverse: true, limit })
   }
 
-  /** The key of the payment for which a continued list has accepted another serial number. */
+  /**
+   * Returns the idempotency key of the payment whose row got this new serial number in a later export, which the user accepted with
+   * `--continue`.
+   */
   renumbered(account: string, serial: string): string | undefined {
     return this.#journal.get(this.#key('batchSerial', `${account}/${serial}`))
   }
 
-  /** The batch that has answered a request, and the digest of that request. `keyId` stands for its idempotency key. */
+  /**
+   * Returns the batch that answered an earlier request with the same idempotency key, and the digest of that request. `keyId` is
+   * the operation id derived from the key.
+   */
   answerTo(keyId: string): readonly [id: string, digest: string] | undefined {
     return JSON.parse(this.#journal.get(this.#key('batchKey', keyId)) ?? 'null') ?? undefined
   }

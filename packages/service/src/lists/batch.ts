@@ -1,9 +1,11 @@
 /**
- * Runs one unfinished batch: waits for its approval, and turns its rows into operations, some at a time.
+ * Runs one unfinished batch: waits for its approval, and turns its rows into operations, a limited number at a time.
  *
  * Invariants:
- * - A row begins in the same write that stores its operation, and never while a file of its account is being compared.
- * - The sum of the day counts a row from the moment at which its batch is stored, until it has ended without effect.
+ *
+ * - A row begins in the same write that stores its operation, and never while a file of its account is being compared with earlier
+ *   payments.
+ * - A row counts towards the approval rule's daily limit from the moment its batch is stored, unless it ends without effect.
  * @module
  */
 import { sleep, type Timers } from '@bcos-ts/common'
@@ -19,10 +21,16 @@ import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/r
 import { type BatchRecord, type BatchStore, isUnfinished, type StoredRow } from './batch-store.ts'
 import { resultOf } from './plan.ts'
 
-/** One chain of hidden payments is sent while the next is proved. A cancellation does not recall this many rows. */
+/**
+ * How many rows of a batch run at once: enough to send one chain of hidden payments while the next is being proved. Cancelling the
+ * batch does not recall these rows.
+ */
 const IN_FLIGHT = 200
 const PAUSE_MS = 2000
-/** A word without digits, such as "none", can be in the column of invoices of every row. Each row is still checked when it begins. */
+/**
+ * The most waiting rows that are returned for an invoice number without digits. A word such as "none" can fill that column in every
+ * row, and each row is checked again when it begins.
+ */
 const WORD_ROWS_MAX = 100
 
 /** Why a batch ends before all its rows have begun. */
@@ -35,9 +43,9 @@ export interface BatchParts {
   readonly operations: Operations
   readonly batches: BatchStore
   readonly timers: Timers
-  /** Runs the task while no file of this account is being compared. */
+  /** Runs the task under the account's lock, so that no file of this account is compared with earlier payments meanwhile. */
   readonly exclusively: (account: string, task: () => Promise<void> | void) => Promise<void>
-  /** Runs before the first row begins, and again after each restart. It can end the batch, and refuse rows. */
+  /** Checks the batch before its first row begins, and again after each restart. The check can end the batch, or refuse single rows. */
   readonly inspect: (batch: Batch) => Promise<void>
   readonly onFinished: (batch: Batch) => void
 }
@@ -47,7 +55,7 @@ export class Batch {
   readonly #parts: BatchParts
   readonly #waiters = new Set<() => void>()
   #record: BatchRecord
-  /** Why no row can begin at the moment. */
+  /** The temporary failure that keeps rows from beginning, if there is one. */
   #outage: Problem | undefined
   #isStopped = false
   #indexesByInvoice: ReadonlyMap<string, readonly number[]> | undefined
@@ -62,7 +70,7 @@ export class Batch {
     return this.#record
   }
 
-  /** The present state of the rows that have begun, by their indexes. */
+  /** The current operations of the rows that have begun and have no outcome yet, by row index. */
   get begun(): ReadonlyMap<number, OperationRecord | undefined> {
     return new Map(this.#indexesOf('unknown').map((index) => [index, this.#operationOf(index)]))
   }
@@ -71,7 +79,7 @@ export class Batch {
     return this.#outage
   }
 
-  /** The rows that have this folded number in their column of invoices, and have not begun. */
+  /** Returns the rows that have not begun and name this invoice. `folded` is the normalised invoice number. */
   waitingRows(folded: string): readonly InvoicePayment[] {
     const { rows, record } = this
     this.#indexesByInvoice ??= groupBy([...rows.keys()], (at) =>
@@ -87,7 +95,7 @@ export class Batch {
     })
   }
 
-  /** Only for the end of the service. The next start continues the batch. */
+  /** Stops working on the batch because the service shuts down. The next start resumes the batch. */
   stop(): void {
     this.#isStopped = true
   }
@@ -107,13 +115,16 @@ export class Batch {
     this.#parts.operations.withdraw(id, reason).catch(() => {})
   }
 
-  /** Ends a row that has not begun. */
+  /** Marks a row as unpaid because of `problem`. Does nothing if the row has already begun. */
   refuse(index: number, problem: Problem): void {
     if (this.rows[index]?.order !== undefined)
       this.#change({}, [index], { status: 'noEffect', problem })
   }
 
-  /** An unexpected error shows as the problem of the batch. The next start of the service tries again. */
+  /**
+   * Runs the batch in the background. An unexpected error is shown as the batch's problem, and the next start of the service tries
+   * again.
+   */
   start(): void {
     this.#run().catch((error: unknown) => (this.#outage = problemOf(error)))
   }
@@ -124,7 +135,7 @@ export class Batch {
       ended: this.#follow(index),
     }))
     if (this.#record.state === 'awaitingApproval') await this.#awaitConsent()
-    // The rows that have begun earlier decide whether the balance suffices for the others.
+    // Wait for the rows that began before the restart, because their outcomes decide whether the balance covers the others.
     for (const { operation, ended } of begun)
       if (operation?.state !== 'awaitingApproval') await ended
     await this.#duringOutages(
@@ -151,7 +162,7 @@ export class Batch {
     else this.end({ state: 'declined', problem })
   }
 
-  /** Repeats the task after each outage, as long as rows have not begun. */
+  /** Runs the task, and retries it after each temporary failure while rows remain to begin. Any other error goes to `onRefusal`. */
   async #duringOutages(
     task: () => Promise<void>,
     onRefusal: (problem: Problem) => void,
@@ -178,12 +189,12 @@ export class Batch {
     const store = await operations
       .checkRow({ ...order, key }, { ...this.#record, counted: order.counted })
       .catch((error: unknown) => {
-        // What the row needs may be gone because a lost journal has paid it.
+        // The check can fail because this very row is already paid, by a journal that was lost since. That is no error.
         if (!isOrdered()) throw error
       })
     await exclusively(this.#record.account, () => {
       if (this.#isStopped || this.rows[index]?.order === undefined) return
-      // A failed write closes the service.
+      // The error of a failed write can be ignored here, because it closes the service.
       if (!isOrdered()) store?.().catch(() => {})
       this.#change({}, [index], { status: 'unknown' })
     })
@@ -196,7 +207,7 @@ export class Batch {
     this.#change({}, [index], resultOf(operation))
   }
 
-  /** It never resolves if the outcome cannot be stored. */
+  /** Resolves with the operation once it has finished. Never resolves if the journal cannot store the outcome. */
   #outcomeOf(id: string): Promise<OperationRecord> {
     const { store } = this.#parts
     const known = store.get(id)
@@ -215,7 +226,10 @@ export class Batch {
     return this.rows.flatMap((row, index) => (row.status === status ? index : []))
   }
 
-  /** Stores a change of the batch and of some rows. A changed row loses its order, and frees its part of the sum of the day. */
+  /**
+   * Stores a change of the batch and of some rows. Each changed row loses its `order`, and releases the amount that it had reserved
+   * in the daily limit.
+   */
   #change(
     change: Partial<BatchRecord>,
     indexes: readonly number[] = [],

@@ -1,5 +1,5 @@
 /**
- * Works out what paying a file would do. It changes nothing.
+ * The dry run of a list: works out what paying a file would do, and changes nothing.
  * @module
  */
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
@@ -30,7 +30,7 @@ export interface CheckParts
 }
 
 export interface Checked extends Pick<CheckParts, 'batchId' | 'nowMs'> {
-  /** Its rows are those to store, with their orders. */
+  /** The result of the dry run. Its rows are those that a new batch would store, each with its order. */
   readonly check: Omit<ListCheck, 'rows'> & { readonly rows: readonly StoredRow[] }
   readonly file: ListedFile
   readonly decision: Decision
@@ -40,7 +40,10 @@ export interface Checked extends Pick<CheckParts, 'batchId' | 'nowMs'> {
 const waitingIn = ({ rows, record }: Batch): readonly Entry[] =>
   rows.filter(({ order }) => order !== undefined).map((row) => waitingEntryOf(row, record.timeMs))
 
-/** `reading` is the content of the file. Throws `SERVICE_INVALID_REQUEST`, `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
+/**
+ * Compares a file with earlier payments, invoices, the balance and the approval rule. `reading` is the parsed file. Throws
+ * `SERVICE_INVALID_REQUEST`, `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`.
+ */
 export async function checkList(
   parts: CheckParts,
   request: ListRequest,
@@ -66,7 +69,7 @@ export async function checkList(
   const assets = await assetsOf(parts, file)
   const isEarlier = ({ record }: Batch): boolean =>
     list.earlierBatches.some(({ id }) => id === record.id)
-  // The file takes the place of the rows that wait in its own list.
+  // The file replaces the waiting rows of its own earlier batches, so only the other batches count against its invoices.
   const foreign = parts.unfinished.filter((batch) => !isEarlier(batch))
   const waitingRows = (folded: string) => foreign.flatMap((batch) => batch.waitingRows(folded))
   const insists = request.keepsInvoiceOpen === true
@@ -100,7 +103,8 @@ export async function checkList(
     list: list.id,
     resumes: resumed?.id,
     rows: allowed ?? plan.rows,
-    // A stop comes first, because a row of an earlier list can name an invoice that it has repaid.
+    // A rejection of the whole file hides the refusals of rows. A row that an earlier list has paid would otherwise be reported
+    // only as naming a repaid invoice.
     refusals: stop === undefined ? plan.refusals : [],
     stop,
     totals,
@@ -113,7 +117,7 @@ export async function checkList(
   return { check, file, decision, replaced, batchId: parts.batchId, nowMs: parts.nowMs }
 }
 
-/** The answer for a file with wrong rows, which is not compared with the past. */
+/** Builds the dry-run result for a file with invalid rows. Such a file is not compared with earlier payments. */
 export const refusedCheck = ({ payments, refusals, notes, header }: Reading): ListCheck => ({
   rows: payments.map(shownRow),
   refusals,
@@ -146,14 +150,17 @@ async function fundedTotal(
   )
   if (balance >= due)
     await scope.operations.assertUnreserved({ account, asset: id, amount: amountText(due, asset) })
-  // The balance may already lack the payments that are on their way.
+  // Payments in flight may or may not have left the balance yet, so a balance that covers only the new rows is `uncertain`.
   const doubt = balance < due ? 'short' : 'uncertain'
   const funding =
     balance >= due + unitsIn(rows, asset, 'unknown', 'awaitingApproval') ? 'enough' : doubt
   return { ...total, balance: amountText(balance, asset), funding }
 }
 
-/** The rows, each with its part of the sum of the day. `undefined` unless one caller may pay the totals of all assets alone. */
+/**
+ * Returns the rows, each with the amount that it adds to the approval rule's daily total. Returns `undefined` if the total of any
+ * asset needs a second person.
+ */
 function countedRows(
   { store, operations, nowMs }: CheckParts,
   {

@@ -1,5 +1,6 @@
 /**
- * How a file relates to one list: which rows are paid, which payments it lacks, and which waiting rows it would replace.
+ * Compares a file with one earlier list: which rows are paid, which payments the file lacks, and which waiting rows it would
+ * replace.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -10,14 +11,14 @@ import type { EarlierList } from './history.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import { type Pairing, pairingOf } from './pairs.ts'
 
-/** An entry, and the row that resembles it. */
+/** One reason to reject a file: an earlier payment or waiting row (`entry`), and the row of the file that may repeat it. */
 export interface Doubt {
   readonly kind: ListDoubt['kind']
   readonly entry: Entry
   readonly row?: Row
 }
 
-/** One order to pay a version of a file: a batch, or a payment whose batch is not known. */
+/** One request to pay a version of a file. It comes from a stored batch, or from a payment whose batch the journal does not have. */
 interface Order {
   readonly file: string
   readonly edition: string
@@ -26,28 +27,31 @@ interface Order {
   readonly isOfBatch: boolean
 }
 
-/** `pairs` and `rewritten` are about the payments. */
+/** A file compared with one earlier list. `pairs` and `rewritten` match the rows of the file with the payments of that list. */
 export interface Comparison extends EarlierList, Pairing {
-  /** The rows without a payment. */
+  /** The rows of the file that the list has not paid. */
   readonly open: readonly Row[]
-  /** The open rows that wait in a batch. */
+  /** Matches the unpaid rows with the rows that wait in an unfinished batch of the list. */
   readonly kept: Pairing
-  /** How many rows are paid or wait. */
+  /** How many rows of the file the list has paid or has waiting. */
   readonly sharedCount: number
-  /** The open rows that have the receiver of an entry, and its amount or its reference. */
+  /** The unmatched rows that have the receiver of an unmatched payment or waiting row, and also its amount or its reference. */
   readonly similar: readonly Doubt[]
-  /** The payments of earlier versions of this file that no row has. */
+  /** The payments from earlier versions of this file that match none of its present rows. */
   readonly missing: readonly Entry[]
   /** The unfinished batches of earlier versions of this file. */
   readonly earlierBatches: readonly BatchRecord[]
-  /** The latest order for a file of this name, if it had exactly these rows. The user has answered all questions before it. */
+  /**
+   * The latest order for a file of this name, if it had exactly these rows. The user has then already answered every question about
+   * them.
+   */
   readonly accepted: Order | undefined
   readonly last: Order | undefined
-  /** When a row was last ordered. */
+  /** When the latest row of the list was ordered. */
   readonly lastMs: number
-  /** The list has ended with unpaid rows, or has not ended. */
+  /** Whether the list is unfinished, or has ended with unpaid rows. */
   readonly isIncomplete: boolean
-  /** Its user has not been told how its last batch has ended, and may believe that it has stopped early. */
+  /** Whether the requester has not been told how the list's last batch ended, and so may believe that it stopped early. */
   readonly isUnreported: boolean
 }
 
@@ -63,7 +67,8 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
     unpaired,
   )
   const orders = ordersOf(list)
-  // A named list can hold several files that have nothing in common.
+  // A named list can hold several unrelated files. Only those with this file's name, or with an equal or similar row, are versions
+  // of it.
   const related = [...shared, ...similar.map(({ entry }) => entry)]
   const versions = new Set([file.name, ...related.map(({ terms }) => terms.list?.file)])
   const isAlone = related.length === 0 && !orders.some((one) => one.file === file.name)
@@ -98,7 +103,7 @@ function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Do
   })
 }
 
-/** The oldest first. */
+/** Returns all orders of a list, the oldest first. */
 function ordersOf({ id, payments, batches }: EarlierList): readonly Order[] {
   const stored = new Set<unknown>(batches.map((batch) => batch.id))
   const unstored = payments.flatMap(({ terms: { list }, timeMs }) =>
@@ -120,6 +125,6 @@ function isIncomplete({ payments, batches }: EarlierList): boolean {
   )
 }
 
-/** The list with which a file shares most rows, or else the latest. */
+/** Picks the list that a file most likely belongs to: the one with most rows in common, and among those the latest. */
 export const likeliest = (lists: readonly Comparison[]): Comparison | undefined =>
   lists.toSorted((a, b) => b.sharedCount - a.sharedCount || b.lastMs - a.lastMs)[0]

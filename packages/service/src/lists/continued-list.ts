@@ -163,7 +163,7 @@ function mayBeUnpaidTwin(
   { file }: History,
   { pairs, rewritten, payments, missing }: Comparison,
 ): readonly Doubt[] {
-  /** Whether the earlier file had more such rows than this one has, and than are paid. */
+  /** Returns a test of whether the earlier file had more copies of a row than this file has, and more than are paid. */
   const lacksCopies = (cell: 'period' | 'details', copies: ListedFile['copies']) => {
     const nameOf = ({ debt, terms }: Entry): string => `${debt} ${terms.list?.[cell]}`
     const paid = groupBy(payments, nameOf)
@@ -177,7 +177,8 @@ function mayBeUnpaidTwin(
     if (place === undefined || (isLasting(row.serial) && row.serial === place.serial)) return false
     if (!rewritten.has(row)) return lacksEqualRows(row, entry, place.copies)
     if (lacksDatedRows(row, entry, place.dateCopies ?? place.copies)) return true
-    // Releases before batches have not counted such rows, and a file without its further columns hides them.
+    // Older releases stored no count of equal rows, and the count does not apply if the file's unread columns have changed. In
+    // those cases, suspect every shortened file of a partly paid list.
     const isCounted = place.batchId !== undefined && row.details === place.details
     const isShorter = file.rows.length < place.rows || missing.length > 0
     return !isCounted && isShorter && payments.length < place.rows
@@ -198,7 +199,8 @@ const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
 function repeatsOutsidePayment(history: History, list: Comparison): readonly Doubt[] {
   const { file, nowMs } = history
   const { accepted, open, kept } = list
-  // Earlier releases let an unnamed list count the payment of another unnamed list as its own.
+  // An earlier order of this file counts as the user's answer only if it was a batch or had a name. Older releases let an unnamed
+  // list count the payment of another unnamed list as its own.
   const answeredMs =
     accepted?.isOfBatch === true || list.batch !== '' ? accepted?.timeMs : undefined
   const rows = open.filter((row) => !kept.pairs.has(row))
@@ -213,7 +215,10 @@ function repeatsOutsidePayment(history: History, list: Comparison): readonly Dou
   )
 }
 
-/** When a name has declared the rows of the list to be new debts. That covers neither `--continue` nor added rows. */
+/**
+ * Returns when the user declared the rows to be new debts by giving the list a name. `undefined` if the list has no name, or if the
+ * declaration does not apply because the file uses `--continue` or has more rows.
+ */
 function namedMs(
   file: ListedFile,
   { batch, payments, batches, last }: Comparison,

@@ -1,9 +1,10 @@
 /**
- * Decides whether a file continues a list, begins one, or must stop. Only `pairs.ts` says that a row is paid. A likeness can only stop.
+ * Decides whether a file continues a list, begins a new one, or is rejected. Only `pairs.ts` marks a row as paid. A mere
+ * resemblance can only reject the file.
  *
- * 1. A file with the rows of an unfinished batch resumes that batch.
- * 2. A file that continues a list replaces the rows that have not begun. It stops if it may have changed a payment.
- * 3. Every other file is new. It stops if it may be an earlier list, or repeats a payment.
+ * - A file with exactly the rows of an unfinished batch resumes that batch.
+ * - A file that continues a list replaces the rows that have not begun. It is rejected if it may have changed a paid row.
+ * - Every other file is new. It is rejected if it may be an earlier list, or if it repeats a payment.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -25,7 +26,10 @@ export interface Decision {
   readonly stop?: ListStop | undefined
 }
 
-/** Throws `SERVICE_INVALID_REQUEST` if `continued` names no list that the file can continue. */
+/**
+ * Decides what happens to the file of `history`. Throws `SERVICE_INVALID_REQUEST` if `--continue` names no list that the file can
+ * continue.
+ */
 export async function decide(history: History): Promise<Decision> {
   const { file } = history
   const own = await compare(
@@ -65,7 +69,7 @@ async function namedList(history: History): Promise<ListName> {
   return list
 }
 
-/** Whether a file without `--batch` and `--continue` belongs to this list. */
+/** Whether a file that has neither `--batch` nor `--continue` belongs to this list, judged by its file name and the list's age. */
 function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean {
   const ageMs = nowMs - list.lastMs
   if (list.sharedCount === 0) return false

@@ -1,5 +1,5 @@
 /**
- * An *entry* is what a row is compared with: an earlier payment, or a row that waits in a batch.
+ * An *entry* is what the rows of a file are compared with: an earlier payment, or a row that waits in a batch.
  * @module
  */
 import type { EarlierPayment } from '../api/list-types.ts'
@@ -14,28 +14,40 @@ import { comparable, listedTerms } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { meaningOf } from './references.ts'
 
-/** A working day is shorter than the time between two daily lists. */
+/**
+ * Orders within this time count as the work of one day. It is longer than a working day, and shorter than the time between two
+ * daily lists.
+ */
 export const SAME_DAY_MS: number = 12 * 3_600_000
-/** An interrupted list can wait for a long weekend. After that, its file could be the list of the next week. */
+/**
+ * How long a list counts as recent. An interrupted list can wait over a long weekend, but a later file of the same name may be next
+ * week's list.
+ */
 export const RECENT_MS: number = 4 * 86_400_000
 
-/** The texts by which rows and entries are compared. */
+/** Normalised texts that serve as keys when rows are compared with earlier payments. */
 export interface Traits {
   readonly member: string
-  /** The receiver and the amount. */
+  /** The receiver and the amount, as one text. */
   readonly money: string
-  /** The receiver and the reference. It is empty without a reference. */
+  /** The receiver and the reference, as one text. Empty for a payment without a reference. */
   readonly subject: string
-  /** The receiver, the amount, the asset and the reference. It is equal for the usual forms of one date. */
+  /**
+   * The receiver, the amount, the asset and the reference, as one text. The usual spellings of one date in the reference give the
+   * same text.
+   */
   readonly debt: string
 }
 
 export interface Entry extends Traits {
   readonly key: string
-  /** As its row had them. A single payment and a row of 0.2.0 have no `list`. */
+  /**
+   * The terms of the payment, with the receiver and the reference as its row had them. Single payments and legacy payments have no
+   * `list`.
+   */
   readonly terms: Terms
   readonly timeMs: number
-  /** A row that waits has none. */
+  /** The operation of the payment. A row that still waits in its batch has none. */
   readonly operation?: OperationRecord
 }
 

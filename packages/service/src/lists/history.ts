@@ -1,6 +1,6 @@
 /**
- * Reads from the journal the lists and the payments that have something in common with a file. No row of the account may begin
- * while it is used.
+ * Reads from the journal the lists and the payments that have something in common with a file. The caller must hold the account's
+ * lock, so that no row of the account begins meanwhile.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -19,15 +19,18 @@ import { hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
 import { paymentsSince } from './recent-payments.ts'
 
-/** Of the finished lists that a file resembles, only this many are read whole. Of the others, the hinted payments count. */
+/**
+ * Of the finished lists that a file resembles, only this many are read in full. Of the others, only the payments that the index
+ * finds for the file count.
+ */
 const LISTS_READ_MAX = 6
 
 export interface EarlierList extends ListName {
-  /** What is paid or may still be paid, the oldest first. */
+  /** The payments of the list that have succeeded or may still succeed, the oldest first. */
   readonly payments: readonly Entry[]
-  /** The rows that wait in its batches. */
+  /** The rows that wait in the list's unfinished batches. */
   readonly waiting: readonly Entry[]
-  /** The oldest first. A lost journal, and releases before batches, leave none. */
+  /** The batches of the list, the oldest first. Empty after a lost journal, and for a list that a release without batches has paid. */
   readonly batches: readonly BatchRecord[]
 }
 
@@ -36,10 +39,10 @@ export interface HistoryParts {
   readonly operations: Operations
   readonly batches: BatchStore
   readonly nowMs: number
-  /** The rows that wait in the batches of the account. */
+  /** The rows that wait in the unfinished batches of the paying account. */
   readonly waiting: readonly Entry[]
   readonly otherAccounts: readonly string[]
-  /** The rows that wait in their batches of a file with the same name. */
+  /** The rows that wait in batches of other accounts, from a file with the same name. */
   readonly waitingElsewhere: readonly Entry[]
 }
 
@@ -48,7 +51,10 @@ const byTime = (a: Entry, b: Entry): number => a.timeMs - b.timeMs
 export class History {
   readonly file: ListedFile
   readonly nowMs: number
-  /** The entries that share a receiver and an amount, a serial number, a key or its name with the file, and all waiting rows. */
+  /**
+   * All waiting rows of the account, and the earlier payments that share something with the file: receiver and amount, a serial
+   * number, an idempotency key, or the file name.
+   */
   readonly entries: Entry[] = []
   readonly #parts: HistoryParts
   readonly #waiting: ReadonlyMap<string, readonly Entry[]>
@@ -82,7 +88,7 @@ export class History {
     return history
   }
 
-  /** The latest recent payment, or the waiting rows, of a file of this name in each other account. */
+  /** Returns what each other account has from a file of this name: its latest recent payment, and its waiting rows. */
   ofOtherAccounts(): readonly Entry[] {
     const { store, otherAccounts, waitingElsewhere } = this.#parts
     const list = {
@@ -100,7 +106,10 @@ export class History {
     return [...recent.map((one) => entryOf(one)), ...waitingElsewhere]
   }
 
-  /** The payments that a new export has given serial numbers of this file, each with its new number. */
+  /**
+   * Finds the payments that were renumbered by a later export to a serial number that this file has. Each entry carries its new
+   * number.
+   */
   async #renumbered(): Promise<readonly Entry[]> {
     const { store, operations, batches } = this.#parts
     const found = await mapInSlices(this.file.rows, ({ serial }): Entry[] => {
@@ -115,7 +124,10 @@ export class History {
     return found.flat()
   }
 
-  /** The lists of the account that are unfinished or recent, and those with the most {@link entries}. */
+  /**
+   * Returns the lists that the file may belong to: the account's unfinished lists, its recent unreported ones from this file name,
+   * and those with the most {@link entries}.
+   */
   async candidates(): Promise<readonly ListName[]> {
     const { name, account = MAIN } = this.file
     const places = this.entries.flatMap(({ terms, operation }) => (operation && terms.list) ?? [])
@@ -134,7 +146,7 @@ export class History {
     return [...new Map(all.map(({ id, batch }) => [id, { id, batch }])).values()]
   }
 
-  /** The name and the account of a list, if the journal knows it. */
+  /** Looks up the name and the account of a list by its id. `undefined` if the journal does not know the list. */
   async find(id: string): Promise<(ListName & { readonly account: string }) | undefined> {
     const [record] = await this.#parts.batches.ofList(id)
     if (record !== undefined) return { id, batch: record.listName, account: record.account }
@@ -153,7 +165,10 @@ export class History {
     }
   }
 
-  /** Adds the payments that belong to a list by their keys alone. Read a list in this way before it is paid. */
+  /**
+   * Adds to a list the payments that belong to it only by their idempotency keys, such as legacy payments. Call this for the list
+   * that is about to be paid.
+   */
   async withBareKeys(list: EarlierList): Promise<EarlierList> {
     const former = this.#formerByBatch.get(list.batch) ?? this.#readBareKeys(list.batch)
     this.#formerByBatch.set(list.batch, former)
@@ -161,19 +176,23 @@ export class History {
     return { ...list, payments: [...found, ...list.payments].toSorted(byTime) }
   }
 
-  /** The {@link entries} that do not belong to this list. */
+  /** Returns the {@link entries} that do not belong to this list. */
   outside({ payments, waiting }: EarlierList): readonly Entry[] {
     const own = new Set([...payments, ...waiting].map(({ key }) => key))
     return this.entries.filter(({ key }) => !own.has(key))
   }
 
-  /** Whether a key belongs to a payment. */
+  /** Whether an idempotency key belongs to a payment that has succeeded or may still succeed. */
   isUsed(key: string): boolean {
     const { store, operations } = this.#parts
     return mayTakeEffect(store.get(operations.idOf(key)))
   }
 
-  /** These are rows of 0.2.0, payments whose viewing key is missing, and those with the serial number of their row. Other payments with the key of a row join {@link entries}. */
+  /**
+   * Finds the payments that count for the list named `batch` by their keys alone: legacy payments, payments whose viewing key is
+   * missing, and payments with the stable serial number of a row. Other payments with the key of a row are added to {@link
+   * entries}.
+   */
   async #readBareKeys(batch: string): Promise<readonly Entry[]> {
     const { store, operations } = this.#parts
     const presentKey = keyMaker()
@@ -203,7 +222,10 @@ export class History {
     )
   }
 
-  /** The payments among these operations. A corrected row gets a new key, so the failure of its earlier form must be final. */
+  /**
+   * Reads operations, and returns those that have succeeded or may still succeed. First it makes sure that each failure among them
+   * is final, because a corrected row gets a new key, and its old form must not be paid later.
+   */
   async #settled(read: () => Promise<readonly OperationRecord[]>): Promise<readonly Entry[]> {
     const { operations } = this.#parts
     const records = await read()

@@ -1,5 +1,5 @@
 /**
- * What can have changed between the request of a batch and its start, or while the service was stopped.
+ * Checks what can have changed between the request of a batch and its start, or while the service was stopped.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -12,12 +12,12 @@ import { traitsOf } from './entries.ts'
 import { paymentsSince } from './recent-payments.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
-/** The advice for a batch that has stopped. */
+/** The advice in the message of a batch that has stopped early. */
 export const PAY_AGAIN = 'Pay the same file again; no row is paid twice'
 
 /**
- * Refuses the rows that were paid singly since the request. `others` are the other running batches of the account.
- * Throws `SERVICE_REFUSED` if no further row may begin.
+ * Refuses the rows that single payments have paid since the batch was requested. `others` are the other running batches of the
+ * account. Throws `SERVICE_REFUSED` if no further row may begin, for example because the balance is too low.
  */
 export async function inspect(
   scope: Scope & { readonly store: OperationStore },

@@ -1,5 +1,5 @@
 /**
- * What the invoices of the member mean for the rows of a list: a row repays one, is an ordinary payment, or is refused.
+ * Checks the rows of a list against the member's invoices. Each row repays an invoice, is an ordinary payment, or is refused.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -20,13 +20,16 @@ export type Meaning =
   | (Pick<RowOrder, 'kind' | 'request'> &
       Pick<ListRow, 'receivable' | 'invoiceNumber' | 'owner' | 'keepsInvoiceOpen' | 'isInstalment'>)
 
-/** Takes the open rows of one file. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
+/**
+ * Works out for each unpaid row of a file whether it repays an invoice, is an ordinary payment, or is refused. Throws
+ * `SERVICE_UNAVAILABLE` while the index is behind.
+ */
 export async function meaningsOf(
   scope: ActionScope,
   rows: readonly Row[],
   keepsInvoiceOpen: boolean,
 ): Promise<ReadonlyMap<Row, Meaning>> {
-  // The kept debts can still have an invoice that the list before this one has repaid.
+  // Drop the cached open invoices, because the previous list may just have repaid one of them.
   scope.group.invoices.debts.forget('')
   const above = new Map<string, InvoicePayment[]>()
   const waitingRows = (folded: string) => [
@@ -55,7 +58,10 @@ export async function meaningsOf(
   return meanings
 }
 
-/** A row gets the choice of its list only if it needs that. An invoice that arrives later can then still stop it. */
+/**
+ * Checks one row. The list's option `keepsInvoiceOpen` (`mayInsist`) is applied only to a row that would otherwise be refused. So
+ * an invoice that arrives later can still stop the other rows.
+ */
 async function checkRow(
   scope: ActionScope,
   row: Row,
@@ -63,7 +69,7 @@ async function checkRow(
   keepsInvoiceOpen?: true,
 ): Promise<{ readonly meaning: Meaning; readonly terms?: Terms }> {
   const { request, asset, invoice, serial } = row
-  // A short serial number only counts the rows.
+  // Only a stable serial number may be an invoice number. A short one just counts the rows.
   const remarks = isLasting(serial) ? `${serial} and ${row.remarks}` : row.remarks
   const invoiceNumber = foldedNumber(invoice) === '' ? undefined : invoice
   const given = { ...request, asset: asset.name, invoiceNumber }
@@ -75,14 +81,14 @@ async function checkRow(
     if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
     const { message, invoice: stop } = problemOf(error)
     if (mayInsist && stop?.choice === 'keepsInvoiceOpen') return checkRow(scope, row, false, true)
-    // A choice for a whole list must not overpay any invoice in it.
+    // An option for a whole list must not overpay any invoice, so the advice is to make a single payment.
     const single = `remove the row, make it a single payment, and ${choiceText('allowsOverpayment')}`
     const text = message.replace(choiceText('allowsOverpayment'), single)
     return { meaning: { refusal: { message: text, invoice: stop } } }
   }
 }
 
-/** The number in the column of invoices becomes the reference of a row that has none. */
+/** Builds the request of a checked row. If the row has no reference, its invoice number becomes the reference. */
 function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
   const { receivable, invoiceNumber, to: owner, keepsInvoiceOpen } = terms
   if (terms.endsInvoice === true && receivable !== undefined) {
@@ -91,7 +97,7 @@ function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
     return { kind: 'repayReceivable', request: repayment, receivable, invoiceNumber, owner }
   }
   const reference = terms.reference ?? (invoice || undefined)
-  // A row is paid only to the receiver that its approver has seen.
+  // Pin the invoice's owner, so that the row is paid only to the receiver that its approver has seen.
   const named = invoiceNumber === undefined ? {} : { invoiceNumber, owner }
   const payment = { ...request, reference, ...named, keepsInvoiceOpen }
   return receivable === undefined

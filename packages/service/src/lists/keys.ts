@@ -1,6 +1,7 @@
 /**
- * The idempotency keys of rows. A key comes only from the name of the list, from what a row means, and from its serial number or
- * the count of equal rows. So a file has the same keys after a lost journal. Any change to this file would pay existing lists twice.
+ * The idempotency keys of rows. A key depends only on the list name, the content of the row, and its serial number or its position
+ * among equal rows. So a file gets the same keys even after the journal is lost. Any change to these formulas would pay existing
+ * lists twice.
  * @module
  */
 import type { Requests, Terms } from '../api/types.ts'
@@ -13,7 +14,10 @@ export interface RowContent {
   readonly units: bigint
 }
 
-/** A spreadsheet drops the zeros before a number, an encoding drops accents, and people change the case and the width of letters. */
+/**
+ * Normalises a reference for comparison. Spreadsheets drop leading zeros, encodings drop accents, and people change blanks and the
+ * case and width of letters.
+ */
 export const comparable = (reference = ''): string =>
   reference
     .normalize('NFKD')
@@ -21,7 +25,10 @@ export const comparable = (reference = ''): string =>
     .replaceAll(/ |[\u0300-\u036F]/g, '')
     .replace(/^0+(?=\d+$)/, '')
 
-/** A short number may only count the rows of its file, and change when they are sorted. */
+/**
+ * Whether a serial number identifies its row across files. An empty one, or one of up to five digits, may only count the rows, and
+ * change when they are sorted.
+ */
 export const isLasting = (serial = ''): boolean => !/^\d{0,5}$/.test(serial)
 
 export const isListRow = ({
@@ -32,14 +39,14 @@ export const isListRow = ({
   readonly key: string
 }): boolean => (kind === 'pay' || kind === 'repayReceivable') && /^list-[\da-f]{40}-/.test(key)
 
-/** The terms of a payment, with the receiver and the reference that its row had. */
+/** Returns the terms of a payment with the receiver and the reference that its row had in the file. An invoice can have changed both. */
 export const listedTerms = (terms: Terms): Terms => ({
   ...terms,
   to: terms.list?.to ?? terms.to,
   reference: terms.list?.reference ?? terms.reference,
 })
 
-/** The digest in the key of a row. `batch` is the name of the list, or an empty text. */
+/** Computes the content digest in the idempotency key of a row. `batch` is the name of the list, or an empty text. */
 export function contentOf(
   batch: string,
   { request, units }: RowContent,
@@ -51,7 +58,10 @@ export function contentOf(
 
 export const contentIn = (key: string): string => key.split('-')[1] ?? ''
 
-/** Gives out the keys of each content in their order, except for those that are taken. */
+/**
+ * Returns a function that gives each row its idempotency key. A row with a stable serial number gets a key from that number. Other
+ * equal rows are numbered in order, skipping the keys that are taken.
+ */
 export function keyMaker(
   isTaken: (key: string) => boolean = () => false,
 ): (content: string, serial?: string) => string {

@@ -1,8 +1,9 @@
 /**
- * Finds the payments of lists in the journal. The index comes only from the operations, so a scan of the chain restores it.
+ * An index in the journal that finds the payments of lists. It is derived only from the operations, so a scan of the chain restores
+ * it.
  *
- * A *hint* is a digest of something that two files can have in common. It leads to the latest payment that has it.
- * If that one has had no effect, it also leads to the latest paid one and to an unfinished one.
+ * A *hint* is a digest of something that two files can have in common, such as a receiver with an amount. It leads to the latest
+ * payment with that hint. If that payment had no effect, the hint also leads to the latest paid one and to an unfinished one.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -46,7 +47,7 @@ export class ListIndex {
     this.#records = records
   }
 
-  /** They must be written together with the operation. */
+  /** Returns the index entries for an operation. The caller must write them in the same write as the operation. */
   changesOf({ id, kind, key, terms, timeMs, state }: OperationRecord): readonly Change[] {
     if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`
@@ -67,7 +68,7 @@ export class ListIndex {
     ]
   }
 
-  /** Whether a later release has ordered the row to which 0.2.0 gives this key. */
+  /** Whether a row that gets this key from a legacy command was already ordered under another key. */
   async hasOrderFor(formerKey: string): Promise<boolean> {
     const range = below(`${this.#prefix}former/${contentIn(formerKey)}/`)
     for await (const [, id] of this.#journal.entries(range))
@@ -75,7 +76,7 @@ export class ListIndex {
     return false
   }
 
-  /** The operations of a list, also those without effect, in the order of their ids. */
+  /** Returns the operations of a list in the order of their ids, including those that had no effect. */
   async ofList(
     list: string,
     after = '',
@@ -85,14 +86,17 @@ export class ListIndex {
     const records: OperationRecord[] = []
     for await (const [, id] of this.#journal.entries({ gt: gt + after, lt })) {
       const record = this.#records.get(id)
-      // Another list can have repeated a payment that was without effect.
+      // Skip an operation that had no effect in this list, and that another list has retried since.
       if (record === undefined || (record.terms.list?.id ?? LEGACY_LIST) !== list) continue
       if (records.push(record) === limit) break
     }
     return records
   }
 
-  /** The payments outside of batches that were requested since a time: rows of earlier releases, and single ones with these amounts, or by default with a reference. */
+  /**
+   * Yields the payments outside of batches that were requested since `timeMs`: rows ordered by legacy commands, and single
+   * payments. A single payment must have one of the `amounts` or, without that parameter, a reference.
+   */
   async *unbatchedSince(
     timeMs: number,
     amounts?: ReadonlySet<string>,
@@ -109,7 +113,10 @@ export class ListIndex {
     }
   }
 
-  /** The result gives the operations to which a hint leads. Use it for one search. */
+  /**
+   * Returns a function that finds the operations for a hint. The function caches the unfinished operations, so use it for only one
+   * search.
+   */
   finder(): (hint: string) => readonly OperationRecord[] {
     const latestIn = (name: string, hint: string): OperationRecord | undefined => {
       const id = this.#journal.get(`${this.#prefix}${name}/${hint}`)?.split(' ')[1]
@@ -131,7 +138,7 @@ export class ListIndex {
     }
   }
 
-  /** Call it before a search. Release 0.2.0 keeps no index, so this adds the operations since the last indexed one. */
+  /** Indexes the operations that were stored since the last indexed one, by a release without this index. Call this before a search. */
   async complete(): Promise<void> {
     if (this.#isComplete) return
     const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]

@@ -1,5 +1,5 @@
 /**
- * A file that has been read, with what identifies it and its rows.
+ * A parsed list file, with the names and digests that identify the file and its rows.
  * @module
  */
 import { parse } from 'node:path'
@@ -17,30 +17,30 @@ const FILE_NAME_MAX = 80
 
 export interface Row extends ListedPayment, Traits {}
 
-/** A list. `batch` is its name, or an empty text. */
+/** Identifies a list. `batch` is its name from `--batch`, or an empty text. */
 export interface ListName {
   readonly id: string
   readonly batch: string
 }
 
 export interface ListedFile {
-  /** Without its extension, and with the name of a chosen sheet. */
+  /** The file name without its extension, followed by the name of the sheet if the user chose one. */
   readonly name: string
-  /** A digest of the rows, whatever their order. */
+  /** A digest of all rows, whatever their order. The journal and the API call it `edition`. */
   readonly edition: string
   readonly rows: readonly Row[]
   readonly rowOfEachAsset: readonly Row[]
-  /** It is `undefined` for the main account. */
+  /** The paying account. `undefined` for the main account. */
   readonly account: string | undefined
   /** The list that the request names, or else the one that this file would begin. */
   readonly own: ListName
   /** The name of the list as its user has typed it. */
   readonly title: string | undefined
-  /** The value of `--continue`: the id of a list, which a confirmation can follow. */
+  /** The value of `--continue`: the id of a list, possibly followed by six digits that confirm repeated rows as new debts. */
   readonly continued: string | undefined
-  /** How many rows equal each row in all cells. */
+  /** For each row, how many rows of the file equal it in all cells, including itself. */
   readonly copies: ReadonlyMap<Row, number>
-  /** The same, if dates and serial numbers are ignored. */
+  /** For each row, how many rows of the file equal it if dates and serial numbers are ignored. */
   readonly dateCopies: ReadonlyMap<Row, number>
 }
 

@@ -1,6 +1,6 @@
 /**
- * The entrance for the lists of one group. It decides about a file and reserves its rows in one step, one file at a time for each
- * account.
+ * The entry point for the payment lists of one group. It checks a file and stores its batch in one step, one file at a time for
+ * each account.
  * @module
  */
 import type { Timers } from '@bcos-ts/common'
@@ -36,7 +36,7 @@ import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
 import { refuseList } from './refusal.ts'
 
-/** The rows of unfinished batches are in memory. */
+/** The most rows that one caller can have in unfinished batches. The service keeps those rows in memory. */
 const UNFINISHED_ROWS_MAX = 100_000
 
 export interface ListsParts extends ActionScope {
@@ -118,13 +118,16 @@ export class Lists {
     return { ...check, rows: check.rows.map(withoutOrder) }
   }
 
-  /** Resolves with the id of the batch, when that is durable. With a `digest`, it pays only the rows of that check. */
+  /**
+   * Stores a batch that pays the file, and resolves with its id once it is durable. `digest` comes from an earlier dry run: the
+   * request is refused if the file would now pay something else.
+   */
   async pay(
     { digest, ...upload }: Upload & Pick<ListCheck, 'digest'>,
     key: string,
     actor: Actor,
   ): Promise<string> {
-    // No idempotency key has a blank, so no other operation has this id.
+    // A caller's idempotency key cannot contain a blank, so this id cannot collide with that of another operation.
     const id = this.#parts.operations.idOf(`list ${bareKey(key)}`)
     const requestDigest = digestOf(
       Object.entries({ ...upload, group: undefined }).toSorted(([a], [b]) => (a < b ? -1 : 1)),
@@ -149,7 +152,7 @@ export class Lists {
     return typeof answer === 'string' ? answer : refuseList(answer)
   }
 
-  /** Waits for the outcome, but not for people. */
+  /** Returns the batch after waiting up to `waitSeconds` for it to finish. Does not wait while the batch awaits approval. */
   async outcome(id: string, waitSeconds: number, { name }: Actor): Promise<ListBatch> {
     const { store, timers } = this.#parts
     const batch = this.#unfinished.get(id)
@@ -169,7 +172,7 @@ export class Lists {
     return shown
   }
 
-  /** Throws `SERVICE_FORBIDDEN`. */
+  /** Cancels the rows of a batch that have not begun. Throws `SERVICE_FORBIDDEN` unless the actor is its requester or may approve. */
   async cancel(id: string, actor: Actor): Promise<ListBatch> {
     const record = this.#get(id)
     this.#assertMayEnd(record, actor)
@@ -177,7 +180,7 @@ export class Lists {
     await this.#batchParts.exclusively(record.account, () =>
       batch?.end({ state: 'cancelled', endedBy: actor.name }),
     )
-    // An earlier release has sent such rows to a second person one by one.
+    // A legacy command submits each row for approval separately, so decline those rows too.
     for (const operation of batch?.begun.values() ?? [])
       if (operation?.state === 'awaitingApproval')
         await this.#parts.operations.decline(operation.id, actor)
@@ -216,7 +219,10 @@ export class Lists {
     }
   }
 
-  /** Calls `use` before any other file or row of the account has its turn. A file with wrong rows gives only its check. */
+  /**
+   * Reads and checks a file, and calls `use` with the result while it still holds the account's lock. For a file with invalid rows,
+   * it returns the refusals and does not call `use`.
+   */
   async #withCheck<T>(
     upload: Upload,
     batchId: string,
@@ -239,7 +245,7 @@ export class Lists {
     })
   }
 
-  /** Returns the id of the batch that pays the file. All its changes are in one write. */
+  /** Stores a batch for a checked file, unless one with the same rows exists, and returns its id. All changes go into one write. */
   #store(checked: Checked, digest: string | undefined, actor: Actor): string {
     const { check, replaced, batchId: id } = checked
     const { store, operations } = this.#parts
@@ -261,7 +267,7 @@ export class Lists {
       store.setCounter(counter, store.counter(counter) + BigInt(units))
     this.#batches.add(record, rows, renumberedRows(checked))
     this.formerCommands.outdateRuns()
-    // The caller waits until all is durable, and so learns of a failed write.
+    // The error can be ignored here, because the caller waits until everything is durable, and so learns of a failed write.
     if (check.needsApproval)
       operations.requestConsent(consentOf(record, rows), actor).catch(() => {})
     if (!isUnfinished(record)) return id

@@ -1,5 +1,5 @@
 /**
- * What the journal gets for a file that can be paid.
+ * Builds the records that the journal stores for a file that can be paid.
  * @module
  */
 import type { ListTotal } from '../api/list-types.ts'
@@ -13,7 +13,7 @@ import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
 import { isLasting } from './keys.ts'
 
-/** The batch that is paying this file, or that has paid all of it. */
+/** Finds an existing batch that is paying exactly this file, or that has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
   const { list, resumed } = decision
   const last = list.batches.at(-1)
@@ -22,7 +22,10 @@ export function batchWithSameRows({ file, decision, replaced }: Checked): BatchR
   return resumed ?? (isPaid ? last : undefined)
 }
 
-/** The paid rows of a new export. No other list may pay their new serial numbers either. */
+/**
+ * Returns the paid rows to which a new export has given other serial numbers. They are stored so that no other list pays those new
+ * numbers.
+ */
 export function renumberedRows({
   decision: { list },
 }: Checked): readonly Pick<StoredRow, 'serial' | 'key'>[] {
@@ -31,7 +34,7 @@ export function renumberedRows({
   )
 }
 
-/** A row that an earlier release has sent to a second person has begun. */
+/** A row that a legacy command has submitted for approval already has an operation, so the batch stores it as begun. */
 const storedRow = (row: StoredRow): StoredRow =>
   row.status === 'awaitingApproval' ? { ...row, status: 'unknown' } : row
 const storedTotal = (total: ListTotal): ListTotal => ({
@@ -78,7 +81,7 @@ export function newBatch(
   return { record, rows }
 }
 
-/** The operation by which two people allow exactly these rows. It has the id of the batch. */
+/** Builds the operation by which two people approve exactly these rows. The operation has the id of the batch. */
 export function consentOf(
   record: BatchRecord,
   rows: readonly StoredRow[],

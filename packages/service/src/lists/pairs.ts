@@ -1,8 +1,8 @@
 /**
- * Finds the rows of a file that are entries of one list. A row is an entry only in one of two forms:
+ * Matches the rows of a file with the entries (payments or waiting rows) of one list. A row matches in one of two forms:
  *
- * - *Exact:* receiver, amount, asset, reference, serial number, title and all further cells are equal.
- * - *Rewritten:* it differs only as a new export or a spreadsheet changes a row. That counts only with the consent of the user.
+ * - *Exact:* receiver, amount, asset, reference, serial number, title and all unread cells are equal.
+ * - *Rewritten:* the row differs only in ways that a new export or a spreadsheet causes. Such a match needs the user's consent.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -13,13 +13,16 @@ import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
-/** Each entry belongs to at most one row. */
+/** The rows that match an entry, and those of them that match only in rewritten form. Each entry matches at most one row. */
 export interface Pairing {
   readonly pairs: ReadonlyMap<Row, Entry>
   readonly rewritten: ReadonlySet<Row>
 }
 
-/** `batch` is the name of the list. `candidates` are the rows that can still get an entry, and `all` are those of the whole file. */
+/**
+ * Matches rows with entries, exact matches first. `batch` is the name of the list. `all` are the rows of the whole file, and
+ * `candidates` are those that may still be matched.
+ */
 export async function pairingOf(
   batch: string,
   entries: readonly Entry[],
@@ -53,7 +56,8 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
   const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
   const formOf = (content: string, { serial, period }: Pick<Row, 'serial' | 'period'>): string =>
     `${content} ${isCounted && !isLasting(serial) ? '' : serial} ${period}`
-  // Only its key is known of a row of 0.2.0, and of a payment whose viewing key is missing.
+  // A legacy payment, and one whose viewing key is missing, have no stored list data. They are matched by the digest in their key
+  // alone.
   const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
     list === undefined ? contentIn(key) : formOf(contentIn(key), list),
   )
@@ -68,7 +72,10 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
   }
 }
 
-/** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
+/**
+ * Returns the content digests of the earlier files whose serial numbers this file still uses. An accounting program can renumber
+ * all rows in each export, and the other files count as renumbered.
+ */
 function keptEditions(entries: readonly Entry[], all: readonly Row[]): ReadonlySet<unknown> {
   const serials = new Set(all.map(({ serial }) => serial).filter(isLasting))
   return new Set(
@@ -82,8 +89,8 @@ const rewrittenForm = (debt: string, details = '', serial = ''): string =>
   `${debt}\n${details}\n${serial}`
 
 /**
- * The title, the dates in their own columns, and the form of a date in the reference do not count. Neither do further columns that
- * only one side has, nor the serial numbers of an export of which the file has kept none.
+ * Returns a function that matches a row in rewritten form. It ignores the title, date columns, and the spelling of a date in the
+ * reference. It also ignores unread columns that only one side has, and the serial numbers of a renumbered export.
  */
 function rewrittenFinder(
   batch: string,

@@ -21,9 +21,9 @@ export interface PlanParts {
   readonly file: ListedFile
   readonly decision: Decision
   readonly history: History
-  /** For each open row. */
+  /** What each unpaid row does: repay an invoice, make an ordinary payment, or get refused. */
   readonly meanings: ReadonlyMap<Row, Meaning>
-  /** The present auditor of each hidden asset, by the `asset` of a request. */
+  /** The current auditor of each hidden asset, keyed by the `asset` value in a row's request. */
   readonly auditors: ReadonlyMap<string, string | undefined>
 }
 
@@ -37,7 +37,7 @@ const STATUSES: Readonly<Record<State, RowStatus>> = {
   declined: 'noEffect',
 }
 
-/** What a row shows of its operation. */
+/** Returns the fields of a row that come from its operation, such as status and transaction. */
 export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<ListRow, 'status'> {
   const { kind, state, timeMs, transaction, result, problem, terms } = operation
   return {
@@ -66,7 +66,7 @@ export const shownRow = ({ line, request, asset, serial }: ListedPayment): ListR
   key: '',
 })
 
-/** `rows` has one for each row of the file, in its order. */
+/** Plans one batch row for each row of the file, in the file's order, and collects the refusals. */
 export async function planOf(
   parts: PlanParts,
 ): Promise<Pick<ListCheck, 'refusals'> & { readonly rows: StoredRow[] }> {
@@ -98,12 +98,13 @@ export async function planOf(
     const meaning = meanings.get(row)
     assert(meaning !== undefined, 'each open row has a meaning')
     if ('refusal' in meaning) {
-      // The rows of a resumed batch are ordered already. The service checks each of them again when it begins.
+      // The rows of a resumed batch are ordered already, so they are not refused here. Each is checked again when it begins.
       if (resumed === undefined) refusals.push({ line: row.line, ...meaning.refusal })
       return { ...shownRow(row), key }
     }
     const { kind, request, ...invoice } = meaning
-    // The invoice can change the receiver and the reference, also when it arrives only while the row waits.
+    // Store the file's own receiver and reference for later comparisons. An invoice can change both, even one that arrives while
+    // the row waits.
     const hasInvoice = invoice.invoiceNumber !== undefined
     const place = {
       ...placeOf(parts, row, key),

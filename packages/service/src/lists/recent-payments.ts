@@ -9,9 +9,12 @@ import { type Entry, entryOf, isSingle, traitsOf } from './entries.ts'
 import type { ListIndex } from './list-index.ts'
 
 export interface RecentPayments {
-  /** Those with the receiver and the reference of a row. Equal amounts without a reference are usual, so they are left out. */
+  /**
+   * The single payments with the receiver and the reference of a row. Payments without a reference are left out, because equal
+   * amounts are common.
+   */
   readonly singles: readonly Entry[]
-  /** A command of an earlier release has ordered a row of a list. */
+  /** Whether a legacy command has ordered a row of a list in this time. */
   readonly hasFormerRows: boolean
 }
 

@@ -1,5 +1,6 @@
 /**
- * A spreadsheet can save a reference that looks like a date or a number in another form, such as `Mar-27` for `2027-03`.
+ * Compares references that look like a date or a number. A spreadsheet can save them in another form, such as `Mar-27` for
+ * `2027-03`.
  * @module
  */
 import { comparable } from './keys.ts'
@@ -8,14 +9,14 @@ const MONTH_PATTERNS = 'jan feb mar|mrz apr ma[iy] jun jul aug sep o[ck]t nov de
 const MONTHS = MONTH_PATTERNS.map((one) => new RegExp(`^(?:${one})`))
 const MONTH = new RegExp(`(?:${MONTH_PATTERNS.join('|')})[a-z]{0,6}`, 'g')
 
-/** The form of a date or a number: its order, separators and length. Other texts have none. */
+/** Returns the format of a reference that is a date or a number: its order, separators and length. `undefined` for any other text. */
 function formOf(reference: string | undefined): string | undefined {
   const form = comparable(reference).replaceAll(MONTH, 'M').replaceAll(/\d/g, '9')
   if (!form.includes('9') || !/^[9M年月日.,/:%+-]+$/.test(form)) return undefined
   return `${form.replaceAll('99', '9')} ${form.length}`
 }
 
-/** What a reference keeps in its usual forms. For a date, these are its numbers in a fixed order. */
+/** Returns a text that is equal for the usual spellings of a reference. For a date, it has the date's numbers in sorted order. */
 export function meaningOf(reference: string | undefined): string {
   const text = comparable(reference)
   if (formOf(reference) === undefined) return text
@@ -26,15 +27,18 @@ export function meaningOf(reference: string | undefined): string {
     .match(/[1-9]\d*/g)
   if (numbers === null || numbers.length < 2) return text
   const sorted = numbers.map((one) => one.replace(/^20(?=\d\d$)/, '')).toSorted()
-  // A spreadsheet gives a month its first day.
+  // Drop a day 1, because a spreadsheet turns a month into its first day.
   return sorted.slice(sorted.length === 3 && sorted[0] === '1' ? 1 : 0).join()
 }
 
-/** Only a date that begins with its year shows which of its numbers is the month. */
+/** Returns the month of a date that begins with its year. In any other date, it is unclear which number is the month. */
 const monthOf = (reference: string | undefined): string | undefined =>
   /^20\d\d[-/.年]0?(\d\d?)[-/.月]\d\d?日?$/.exec(comparable(reference))?.[1]
 
-/** For two references with one {@link meaningOf}. Two dates in the same form are equal only if their texts are. */
+/**
+ * Whether two references with the same {@link meaningOf} are really the same. Two dates in the same format are the same only if
+ * their texts are equal.
+ */
 export function isSameReference(one: string | undefined, other: string | undefined): boolean {
   if (comparable(one) === comparable(other)) return true
   const months = [monthOf(one), monthOf(other)]

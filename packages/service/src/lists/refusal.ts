@@ -86,14 +86,14 @@ const CAUSES: Readonly<Record<ListStop['reason'], string>> = {
 }
 
 export interface Refusal {
-  /** The rows and the choices, one sentence for each. */
+  /** One sentence for each offending row, and for each choice that the user has. */
   readonly lines: readonly string[]
   readonly summary: string
-  /** The file or its options are the cause, and not the balance. */
+  /** Whether the file or its options are the cause. False if the balance is too low. */
   readonly isAboutFile: boolean
 }
 
-/** For a check without a `digest`. */
+/** Explains why a dry run has found the file unpayable. Such a result has no `digest`. */
 export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal {
   if (stop !== undefined) {
     const doubts = stop.doubts.map(
@@ -130,7 +130,7 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
   }
 }
 
-/** Throws `SERVICE_INVALID_REQUEST` for wrong rows, and otherwise `SERVICE_REFUSED`. */
+/** Throws the error for an unpayable file: `SERVICE_INVALID_REQUEST` for invalid rows, and otherwise `SERVICE_REFUSED`. */
 export function refuseList(check: ListCheck): never {
   const { lines, summary } = refusalIn(check)
   return fail(
@@ -139,7 +139,10 @@ export function refuseList(check: ListCheck): never {
   )
 }
 
-/** A caller that ignores the state must not take a failure for a success. */
+/**
+ * Throws `SERVICE_REFUSED` for a batch that has ended with unpaid rows, so that a caller who ignores its state does not take it for
+ * a success.
+ */
 export function unlessIncomplete(batch: ListBatch): ListBatch {
   const { id, outcome, counts, problem } = batch
   if (outcome !== 'incomplete') return batch

@@ -12,17 +12,17 @@ import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'
 
 interface Options {
-  /** Whether this entry counts although the row has another serial number. */
+  /** Whether this payment counts as repeated although the row has another serial number. */
   readonly isRenumbered?: (entry: Entry) => boolean
-  /** Release 0.2.0 may have paid a row as one of these entries, from other columns. */
+  /** Payments among which a legacy command may have paid a row, by reading other columns of the file. */
   readonly misread?: readonly Entry[]
 }
 
-/** Each name leads to its latest entry. */
+/** Maps each value of `nameOf` to the latest entry that has it. */
 const latestBy = (entries: readonly Entry[], nameOf: (entry: Entry) => string) =>
   new Map(entries.toSorted((a, b) => a.timeMs - b.timeMs).map((entry) => [nameOf(entry), entry]))
 
-/** A payment keeps its serial number in every list. */
+/** Finds the rows whose stable serial number one of the entries already has. A serial number is paid only once, across all lists. */
 export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
   const bySerial = latestBy(entries, ({ terms }) => terms.list?.serial ?? '')
   return rows.flatMap((row) => {
@@ -33,7 +33,10 @@ export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[])
 
 const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparable(invoice)}`
 
-/** The rows with the receiver, the amount, the asset and the reference of an entry. Two serial numbers, or two invoices, make two debts. */
+/**
+ * Finds the rows with the receiver, the amount, the asset and the reference of an entry. Rows with different serial numbers or
+ * different invoices count as different debts.
+ */
 export function repeatedPayments(
   rows: readonly Row[],
   entries: readonly Entry[],
@@ -46,7 +49,7 @@ export function repeatedPayments(
   )
   const byInvoice = latestBy(entries, ({ money, terms }) => invoiceOf(money, terms.list?.invoice))
   const misreadPaymentOf = misreadPaymentFinder(misread, history.entries)
-  /** Equal rows ask the same question, and a file can have thousands of them. */
+  /** Caches the lookups, because a file can have thousands of equal rows. */
   const answers = new Map<string, Entry | undefined>()
   const find = (
     debt: string,
@@ -82,7 +85,7 @@ export function repeatedPayments(
   })
 }
 
-/** The entries that are no row of the file. One of 0.2.0 can belong to the same list. */
+/** Returns the entries that match no row of the file. A legacy payment among them can still belong to the same list. */
 export function unpaired({ entries }: History, { pairs }: Comparison): readonly Entry[] {
   const keys = new Set(Array.from(pairs.values(), ({ key }) => key))
   return entries.filter(({ key }) => !keys.has(key))

@@ -1,5 +1,5 @@
 /**
- * The answers that stop a file, with the choices of its user.
+ * Builds the answer that rejects a file, with the options that its user can choose from. The API calls this answer `stop`.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -18,7 +18,7 @@ export function stopOf(reason: ListStop['reason'], doubts: readonly Doubt[]): Li
   return { reason, doubts: shown, doubtCount: doubts.length }
 }
 
-/** Offers to continue this list, or to begin a new one. `first` are the doubts that the user must see before the others. */
+/** Builds a rejection that offers to continue `list` or to begin a new list. The conflicts in `first` are shown before the others. */
 export async function sameOrNew(
   history: History,
   list: Comparison,
@@ -43,7 +43,10 @@ export async function sameOrNew(
   }
 }
 
-/** A name that declares exactly these rows to be new debts. `undefined` if one has the serial number of a payment. */
+/**
+ * Returns an unused list name with which the user can declare exactly these rows to be new debts. `undefined` if a row has the
+ * serial number of a payment, which no name overrides.
+ */
 export async function freeName(history: History): Promise<string | undefined> {
   const { file, entries, nowMs } = history
   if (repeatedSerials(file.rows, entries).length > 0) return undefined

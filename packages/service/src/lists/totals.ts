@@ -1,5 +1,5 @@
 /**
- * The sums of a batch for each asset, and whether the balance and the approval rule allow them.
+ * Computes the totals of a batch for each asset, and reads the balance that must cover them.
  * @module
  */
 import type { ListRow, ListTotal } from '../api/list-types.ts'
@@ -13,7 +13,7 @@ import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import type { ListedFile } from './listed-file.ts'
 
-/** An asset of a file. `id` is what its requests call it. */
+/** An asset that a file pays in. `id` is the `asset` value in the requests of its rows. */
 export interface ListedAsset extends Pick<ListTotal, 'assetId' | 'auditor' | 'notice'> {
   readonly id: string
   readonly asset: KnownAsset
@@ -24,14 +24,14 @@ export function assetsOf(scope: Scope, file: ListedFile): Promise<readonly Liste
     file.rowOfEachAsset.map(async ({ request, asset: { assetId, name } }) => ({
       id: request.asset,
       assetId,
-      // The name of an asset can change at any time, and the totals find their rows by it.
+      // Keep the name that the rows have. The totals find their rows by it, and an asset's name can change at any time.
       asset: { ...(await scope.names.asset(request.asset)), name },
       ...(await auditorOf(scope, request)),
     })),
   )
 }
 
-/** The sum of those rows in this asset that have one of the statuses. */
+/** Sums the rows in this asset that have one of the statuses, in smallest units. */
 export const unitsIn = (
   rows: readonly ListRow[],
   asset: KnownAsset,
@@ -69,7 +69,7 @@ export function totalOf(
   }
 }
 
-/** Throws `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
+/** Reads the balance of an account in smallest units. Throws `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
 export async function balanceOf(
   scope: Scope,
   account: string,

@@ -16,14 +16,20 @@ import { ACTIONS, isKind, type OnChainRequest, type OperationRecord } from './re
 
 const DAY_MS = 86_400_000
 
-/** A rule names each person with the credential of that time. So an administrator gains nothing with a new user or password. */
+/**
+ * Whether the rule lists this actor with its present credential. So an administrator cannot gain an approver by recreating a user
+ * or resetting a password.
+ */
 export const isListed = ({ people }: StoredRule, { name, credential }: Actor): boolean =>
   people.some((one) => one.name === name && one.credential === credential)
 
 export const hasTwoPeople = (rule: StoredRule, signers: readonly Actor[]): boolean =>
   new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size >= 2
 
-/** An administrator who has reset a password could otherwise get a second voice with a rule that looks unchanged. */
+/**
+ * Returns the people whom both rules list, but with different credentials. Approvers are shown these names, because an
+ * administrator who has reset a password could otherwise gain a second vote with a rule that looks unchanged.
+ */
 export const renewedPeople = (present: StoredRule | undefined, next: StoredRule): string[] =>
   next.people
     .filter(
@@ -40,14 +46,20 @@ interface Asked {
 
 const dayOf = (timeMs: number): number => Math.floor(timeMs / DAY_MS)
 
-/** Every account acts in the name of the member, so an exempt one must not confirm a debt, issue money or call a contract. */
+/**
+ * Whether an operation needs no second person at all. An exempt account may only spend its own balance: every account acts for the
+ * member, so it must not confirm a debt, issue money or call a contract.
+ */
 function isExempt(rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean {
   const { approval, spendsOwnBalance = false } = ACTIONS[kind]
   if (approval === 'never') return true
   return spendsOwnBalance && rule.exemptAccounts.includes(terms.account ?? MAIN)
 }
 
-/** The sum of the day that an operation adds to: that of its link for a delivery, and otherwise that of its asset. */
+/**
+ * Returns the daily counter that an operation adds to, and its amount. A delivery counts towards the limit of its link, and
+ * anything else towards that of its asset.
+ */
 export function dayCountOf(
   { terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>,
   asset: KnownAsset,
@@ -58,7 +70,10 @@ export function dayCountOf(
   return { counter: `${kind}/${dayOf(timeMs)}/${asset.id}`, units: String(units) }
 }
 
-/** `undefined` unless one caller may do this alone. Save the operation at once, because that adds it to the sum of the day. */
+/**
+ * Checks whether one caller may do this without a second person, and returns `undefined` if not. Save the operation in the same
+ * turn of the event loop, because saving adds it to the daily total.
+ */
 export function allowanceFor(
   rule: StoredRule | undefined,
   store: Pick<OperationStore, 'counter'>,
@@ -87,7 +102,7 @@ function isCounted(rule: StoredRule | undefined, request: OnChainRequest): boole
   return approvedBy.length === 0 && ACTIONS[kind].approval === 'byAmount'
 }
 
-/** What an operation of today adds to a sum of the day, when the chain shows it: a delivery, or what one caller has done alone. */
+/** Returns what an operation found on the chain adds to today's totals. Only deliveries and operations without a second person count. */
 export async function countedAgain(
   rule: StoredRule | undefined,
   { group, names }: Scope,
@@ -98,7 +113,10 @@ export async function countedAgain(
   return asset && dayCountOf(request, asset)
 }
 
-/** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
+/**
+ * Resolves the people and the assets of a requested rule into its stored form. Throws `SERVICE_NOT_FOUND` and
+ * `SERVICE_INVALID_REQUEST`.
+ */
 export async function storedRuleOf(
   rule: ApprovalRule,
   { group, names }: Scope,

@@ -8,7 +8,7 @@ import type { CheckedSubmission, Operations } from './operations.ts'
 import { bareKey } from './request-identity.ts'
 import type { Submission } from './submission.ts'
 
-/** It starts none unless all are valid. While one outcome is unknown, it reports no failure of another. */
+/** Starts the payments only if all are valid, and waits for their outcomes. A failure is thrown only once every outcome is known. */
 export async function payMany(
   operations: Operations,
   { payments }: PaymentBatch,

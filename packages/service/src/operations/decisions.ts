@@ -1,5 +1,5 @@
 /**
- * What the approval or the refusal of a person does to an operation that waits for it.
+ * What happens to an operation that awaits approval when a person approves or declines it, or when its requester is removed.
  * @module
  */
 import { ROUTES } from '../api/routes.ts'
@@ -20,11 +20,14 @@ import type { OperationEvent } from './step.ts'
 
 export interface Decision {
   readonly actor: Actor
-  /** The present users and API tokens. Without them, all earlier signers count. */
+  /** The present users and API tokens. If this is `undefined`, all earlier requesters and approvers still count. */
   readonly knownActors: readonly Actor[] | undefined
 }
 
-/** The commands and the links of a console have names in parentheses, and are in no file of users. */
+/**
+ * Returns the present users that match an actor and have `right`. Returns `undefined` if that cannot be checked: commands and
+ * console links have names in parentheses, and are in no file of users.
+ */
 function presentUsers(
   { name, origin }: Actor,
   right: Right | undefined,
@@ -39,7 +42,10 @@ function presentUsers(
   )
 }
 
-/** The web console checks the role for a vote when the vote is cast. */
+/**
+ * Returns the right that the requester of an operation needs. A vote needs none here, because the web console checks the role when
+ * the vote is cast.
+ */
 const rightToRequest = ({ kind, terms }: AwaitingRecord): Right | undefined =>
   isKind(kind) ? ROUTES[kind].right : terms.batch && ROUTES.payList.right
 
@@ -48,12 +54,15 @@ export const declined = (reason: string): Ending => ({
   problem: problemOf(new ServiceError('SERVICE_REFUSED', reason)),
 })
 
-/** The ending of a request whose user or token was removed, or has lost the right to make it, and of a rule whose people have changed. */
+/**
+ * Returns the ending for a waiting request that is no longer valid: its requester was removed or has lost the right to make it, or
+ * it sets a rule whose people have changed.
+ */
 export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): Ending | undefined {
   const isOutdated = (person: Actor): boolean =>
     presentUsers(person, undefined, known)?.every((one) => one.credential !== person.credential) ??
     false
-  // Such a rule could lock its people out.
+  // A rule that names an outdated credential could lock its people out.
   const outdated = record.rule?.people.find(isOutdated)
   if (outdated !== undefined)
     return declined(
@@ -67,7 +76,10 @@ export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): 
     : undefined
 }
 
-/** A vote is cast some time after its approval, by the `actor` who has requested it. */
+/**
+ * Whether the approval of a vote still holds under the present rule and users. The requester, `actor`, casts the vote some time
+ * after its approval.
+ */
 export function isStillApproved(
   { approvedBy }: OperationRecord,
   rule: StoredRule | undefined,
@@ -79,7 +91,7 @@ export function isStillApproved(
   return rule === undefined || hasTwoPeople(rule, [actor, ...approvers])
 }
 
-/** Throws `SERVICE_FORBIDDEN`. */
+/** Throws `SERVICE_FORBIDDEN` unless the actor is a person whom the rule allows to approve and decline. */
 export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): void {
   if (actor.isPerson && (rule === undefined || isListed(rule, actor))) return
   const people = rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])) ?? []
@@ -91,7 +103,10 @@ export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): voi
   )
 }
 
-/** `version` names the content that the person has read. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+/**
+ * Checks an approval, and returns its event for the state machine. `version` identifies the content that the person has read.
+ * Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`.
+ */
 export function approvalOf(
   record: AwaitingRecord,
   rule: StoredRule | undefined,

@@ -1,16 +1,16 @@
 /** Size of the Bloom filter. With ten million ids, its false-positive rate is 20 %. */
 const BITS = 2 ** 25
-/** An idle service, or that of a single command, never reads all ids. */
+/** The filter is loaded only after this many lookups of absent ids, so that an idle service or a single command never reads all ids. */
 const MISSES_BEFORE_LOAD = 1000
-/** Ids are hashes, so these parts of one serve as the hash functions. */
+/** Offsets into an id. Ids are hashes already, so the parts at these offsets serve as the filter's hash functions. */
 const STARTS = [0, 8, 16]
 
 const bitOf = (id: string, start: number): number =>
   Number.parseInt(id.slice(start, start + 8), 16) % BITS
 
 /**
- * A Bloom filter of the ids in the journal. Each new operation looks for an absent id, and LevelDB compacts the files that such
- * reads pass, at a cost that grows with the journal.
+ * A Bloom filter of the operation ids in the journal. Each new operation looks up an absent id. Such reads make LevelDB compact
+ * files, at a cost that grows with the journal, and the filter avoids them.
  */
 export class IdFilter {
   readonly #readAll: () => AsyncIterable<readonly string[]>
@@ -40,7 +40,7 @@ export class IdFilter {
     }
   }
 
-  /** Resolves when the filter is in use, if this miss has started its load. After a failure it stays unused. */
+  /** Counts a lookup of an absent id, and loads the filter after enough of them. If loading fails, the filter stays unused. */
   async noteMiss(): Promise<void> {
     if (++this.#misses !== MISSES_BEFORE_LOAD) return
     this.#bits = new Uint8Array(BITS / 8)

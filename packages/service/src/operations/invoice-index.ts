@@ -1,6 +1,6 @@
 /**
- * The part of the invoices' records that the journal has (ADR 0059). Saving an operation writes it, so a scan of the chain
- * restores it.
+ * An index in the journal from invoices to the operations that concern them (ADR 0059). Saving an operation updates it, so a scan
+ * of the chain restores it.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -20,20 +20,26 @@ import { mayTakeEffect, type OperationRecord } from './record.ts'
 
 type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }
 
-/** These operations show that this member is the debtor of their invoice. */
+/** The kinds of operation which show that this member is the debtor of their invoice. */
 const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceivable'])
-/** An operation without these members of its terms, or of this kind, is in the indexes of every release. */
+/** Finds the stored operations that an older release may not have indexed: transfers, and those whose terms name an invoice. */
 const CONCERNS_INVOICE = /"invoice(?:Number)?":|"kind":"transfer"/
-/** It follows all digits of an id, so a range can leave out the keys that have it. */
+/**
+ * Marks the key of a payment that names only its own invoice. The letter sorts after all digits of an id, so a key range can leave
+ * those payments out.
+ */
 const ONLY_OWN_NUMBER = 'z'
 
 const creditorKey = (to = ''): string =>
   isAddress(to) ? to.toLowerCase() : foldedName(to.split('/')[0] ?? '')
 
-/** The member of an address can become known after a payment, so all addresses share the empty text. */
+/**
+ * The receiver's part of an index key. All bare addresses share the empty text, because the member of an address may become known
+ * only after the payment.
+ */
 const receiverKey = (to = ''): string => (isAddress(to) ? '' : creditorKey(to))
 
-/** An issuer makes the delivery and the return of a transfer for another member. */
+/** Whether the member pays for itself. A delivery or a return does not count, because the issuer makes it for another member. */
 const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
   kind === 'transfer' || (kind === 'pay' && terms.transfer === undefined)
 
@@ -80,14 +86,14 @@ export class InvoiceIndex implements NumberStore {
     this.#write([[`${this.#prefix}number/${key}`, JSON.stringify([...known, entry])]])
   }
 
-  /** Call it in the turn of the event loop in which the operation is written. */
+  /** Updates the index for a saved operation. Call this in the same turn of the event loop, so that both go into one write. */
   add(record: OperationRecord, before: OperationRecord | undefined): void {
     if (this.#isComplete && before === undefined)
       this.#write([[`${this.#prefix}cursor`, `list/${this.#group}/${padded(record.timeMs)}`]])
     if (before === undefined || indexedText(before) !== indexedText(record)) this.index(record)
   }
 
-  /** Also for an operation that a release without this index has saved. */
+  /** Writes the index entries of an operation. Also used for operations that a release without this index has saved. */
   index(operation: Indexed): void {
     const { id, kind, terms } = operation
     const { receivable, invoiceNumber, keptInvoices = [] } = terms
@@ -101,7 +107,10 @@ export class InvoiceIndex implements NumberStore {
     if (isOwnPayment(operation)) this.#indexPayment(operation)
   }
 
-  /** Call it before a search. Releases up to 0.4.0 keep only a part of this index, so it adds the operations since the last indexed one. */
+  /**
+   * Indexes the operations that were stored since the last indexed one, because releases up to 0.4.0 keep only a part of this
+   * index. Call this before a search.
+   */
   complete(): Promise<void> {
     return (this.#completion ??= this.#indexEarlier().catch((error: unknown) => {
       this.#completion = undefined
@@ -109,20 +118,24 @@ export class InvoiceIndex implements NumberStore {
     }))
   }
 
-  /** The payments that name an invoice of this creditor in their field. Like all lists below, it has those that have had an effect, or still can. */
+  /**
+   * Returns the payments to this creditor whose invoice field has this normalised number. Like the queries below, it returns only
+   * operations that have succeeded or may still succeed.
+   */
   paymentsNaming(creditor: string, folded: string): readonly OperationRecord[] {
     const ids = this.#listAt<string>(`named/${creditorKey(creditor)} ${folded}`)
     return ids.flatMap((id) => this.#operationOf(id) ?? []).filter(mayTakeEffect)
   }
 
-  /** The operations that have paid for a receivable, or that a caller has insisted on although they name it. */
+  /** Yields the operations that have paid for a receivable, and those that name it but were sent with `keepsInvoiceOpen`. */
   paymentsFor(receivable: number): AsyncGenerator<OperationRecord> {
     return this.#operationsIn(below(`kept/${this.#group}/${receivable}/`))
   }
 
   /**
-   * The payments to these members whose texts may name this invoice. An address among the receivers stands for all addresses.
-   * Without `hasArrived`, it leaves out the payments that name another invoice in their field, of which a list has thousands.
+   * Yields the payments to these members whose texts may name this invoice. An address among the receivers stands for all
+   * addresses. Unless `hasArrived` is set, it skips the payments whose invoice field names another invoice, because a list has
+   * thousands of them.
    */
   async *paymentsMentioning(
     receivers: readonly string[],
@@ -142,12 +155,15 @@ export class InvoiceIndex implements NumberStore {
     }
   }
 
-  /** The time of the last comparison of open invoices with the payments of earlier releases, or 0. */
+  /** When the open invoices were last compared with the payments of older releases, or 0 if never. */
   comparedUntilMs(): number {
     return Number(this.#journal.get(`formerPayment/${this.#group}`) ?? 0)
   }
 
-  /** Takes the payments by the numbers of their receivables. A payment that was found before stays. */
+  /**
+   * Stores the payments of older releases that may have paid a receivable, keyed by its number. A successful payment that was
+   * stored earlier is kept.
+   */
   saveFormerPayments(
     payments: ReadonlyMap<number, { readonly id: string }>,
     untilMs: number,
@@ -169,7 +185,8 @@ export class InvoiceIndex implements NumberStore {
 
   #indexPayment({ id, terms }: Indexed): void {
     const folded = foldedNumber(namedNumberOf(terms) ?? '')
-    // A template fills an unused cell with a word such as "none". That must not make one list of all its payments.
+    // A text without digits is not indexed as an invoice number. A template may put a word such as "none" into every row, which
+    // would make one huge entry.
     const isNamed = /\d/.test(folded) || terms.receivable !== undefined
     if (isNamed) {
       const key = `named/${creditorKey(terms.creditor ?? terms.to)} ${folded}`
@@ -207,7 +224,7 @@ export class InvoiceIndex implements NumberStore {
     return text === undefined ? [] : JSON.parse(text)
   }
 
-  /** The write of the operation reports a failure. */
+  /** The result can be ignored, because the same write stores the operation, and its caller learns of a failure. */
   #write(changes: readonly Change[]): void {
     if (changes.length > 0) void this.#journal.write(changes)
   }

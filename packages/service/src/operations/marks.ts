@@ -1,6 +1,6 @@
 /**
- * What ties a transaction to its operation (protocol/service §2): its nonce, and the mark in its `extraData`. Both come from the
- * secret of the service, so they are the same after a restore, and tell other members nothing.
+ * Ties a transaction to its operation (protocol/service §2), by its nonce and by an encrypted *mark* in its `extraData`. Both are
+ * derived from the service's secret, so they are the same after a restore, and tell other members nothing.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -19,14 +19,20 @@ import { type Ending, isKind, type OnChainRequest, type RecordBase } from './rec
 const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 4, 12, 16]
 const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
 const CIPHER = 'aes-256-gcm'
-/** A hidden amount has up to 20 digits, a leading zero and a point. */
+/**
+ * Hidden amounts are padded to this length, so that the mark does not reveal their size. One has up to 20 digits, a leading zero
+ * and a point.
+ */
 const AMOUNT_LENGTH = 24
-/** As in the encrypted reference itself. */
+/** Texts are padded in steps of this many bytes, as the encrypted reference is. */
 const TEXT_STEP_BYTES = 64
 const MARK = /"operation":"([\w-]{70,})"\}$/
 const MARK_LENGTH_MAX = 32_768
 
-/** A thief of the secret can have written anything, and no list may fail on it. */
+/**
+ * Validates the decrypted content of a mark. A thief of the secret can have written anything, and that must not break a listing of
+ * operations.
+ */
 const FACTS = z.object({
   key: z.string(),
   digest: z.string(),
@@ -41,15 +47,15 @@ const FACTS = z.object({
 
 /** What the mark of a transaction says. */
 export interface Mark {
-  /** Of the secret that has made it. */
+  /** The fingerprint of the secret that made the mark. */
   readonly fingerprint: string
-  /** Whether the service has that secret. */
+  /** Whether the service has the secret that made the mark. */
   readonly hasSecret: boolean
   readonly id: string
   readonly round: number
-  /** `undefined` if none of the keys opens them. */
+  /** The decrypted request. `undefined` if none of the member's keys decrypts it. */
   readonly request?: OnChainRequest
-  /** For a cancellation. */
+  /** For a cancellation, the state in which its operation ends. */
   readonly endsAs?: Ending['as'] | undefined
 }
 
@@ -65,12 +71,15 @@ export class Marks {
     this.#publicCipherKey = this.#cipherKey(new Uint8Array())
   }
 
-  /** The secrets from before a new root key, in hexadecimal digits. A thief may have them, so they only find earlier operations. */
+  /**
+   * Sets the secrets from before a new root key, in hexadecimal. A thief may have them, so they are used only to find earlier
+   * operations.
+   */
   setFormerSecrets(secrets: readonly string[]): void {
     this.#former = secrets.map((secret) => new Marks(fromHex(secret)))
   }
 
-  /** The ids of a key under the present secret and under each former one. */
+  /** Returns the operation ids of an idempotency key under the present secret and under each earlier one. */
   idsOf(group: number, key: string): readonly string[] {
     return [this, ...this.#former].map((one) => one.idOf(group, key))
   }
@@ -79,12 +88,15 @@ export class Marks {
     return this.#derive(`id ${group} ${key}`).toString('hex', 0, ID_BYTES)
   }
 
-  /** Stands for a text in the log of the alliance. Other members can neither read it nor test a guess. */
+  /** Returns a keyed digest that represents a text in the alliance's log. Other members can neither read the text nor test a guess. */
   tagOf(text: string): string {
     return this.#derive(`guards ${text}`).toString('hex', 0, ID_BYTES)
   }
 
-  /** All transactions of an operation have it, until the chain shows that it is used. So at most one of them is executed. */
+  /**
+   * Derives the nonce of an operation. All its transactions share this nonce until the chain shows that it is used, so at most one
+   * of them is executed.
+   */
   nonceOf({ id, round, taken }: RecordBase): bigint {
     return BigInt(
       `0x${this.#derive(`nonce ${id} ${round} ${taken?.count ?? 0}`).toString('hex', 0, 31)}`,
@@ -92,8 +104,8 @@ export class Marks {
   }
 
   /**
-   * The `extraData` of a transaction: JSON, or a further member of the description of a new contract. The request of a hidden
-   * amount also needs its viewing key, so it is closed to a thief once that is replaced.
+   * Builds the `extraData` of a transaction: JSON with the mark, which is added to `description` if there is one. The mark of a
+   * hidden amount is encrypted under the viewing key too, so a thief of the secret cannot read it once that key is replaced.
    */
   write(
     record: RecordBase & { readonly ending?: Ending | undefined },
@@ -143,7 +155,10 @@ export class Marks {
     return Buffer.concat([description.subarray(0, -1), Buffer.from(`,"operation":"${mark}"}`)])
   }
 
-  /** `undefined` for a transaction without a mark. Call it only for those that an account of the service has signed. */
+  /**
+   * Parses the mark in `extraData`, or returns `undefined` if there is none. Call this only for transactions that an account of the
+   * service has signed.
+   */
   read(extraData: Uint8Array, viewingKeys: () => Iterable<Uint8Array>): Mark | undefined {
     const [, text] =
       MARK.exec(Buffer.from(extraData.subarray(-MARK_LENGTH_MAX)).toString('latin1')) ?? []
@@ -172,7 +187,10 @@ export class Marks {
   }
 }
 
-/** Texts of one step get the same room, which is doubled for the escapes of JSON. Only many control characters need more. */
+/**
+ * Returns blanks that hide the exact length of a text. The length is rounded up to a step, and doubled to leave room for JSON
+ * escapes. Only a text with many control characters needs more.
+ */
 function paddingOf(text = ''): string {
   if (text === '') return ''
   const room = 2 * TEXT_STEP_BYTES * Math.ceil(Buffer.byteLength(text) / TEXT_STEP_BYTES)
@@ -203,7 +221,7 @@ function opened(bytes: Buffer, cipherKey: Buffer): Pick<Mark, 'request' | 'endsA
     }
     return FACTS.safeParse({ ...request, endsAs }).success ? { request, endsAs } : undefined
   } catch {
-    // The key is another one.
+    // Decryption fails if the mark was encrypted under another key.
     return undefined
   }
 }

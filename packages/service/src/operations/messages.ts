@@ -1,5 +1,6 @@
 /**
- * The news of a member in the order of the chain. A cursor names a block, so it stays valid with a new journal or a new index.
+ * Builds the message feed of a member, in the order of the chain. A cursor names a block, so it stays valid with a new journal or a
+ * new index.
  * @module
  */
 import { bareHex, to0x } from '@bcos-ts/common'
@@ -27,9 +28,9 @@ import { transferNews } from '../transfers/under-way.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
-/** A page ends with the block in which one source reaches this number. */
+/** A page ends with the block in which one source of messages reaches this many entries. */
 const PAGE = 200
-/** The terms of an offer have its id after these bytes and the signature of its function. */
+/** In the encoded terms of an offer, the offer's id follows this many bytes and the signature of its function. */
 const TERMS_HEAD_BYTES = 31
 
 const SIGNATURES = {
@@ -73,7 +74,7 @@ async function* receipts(
     lt: padded(toBlock + 1),
   })) {
     const [block, index] = [Number(place.slice(0, 16)), Number(place.slice(16))]
-    // A failure is left out once the operation has been started again.
+    // Leave out the receipt of a failure if the operation has been retried since.
     yield {
       block,
       index,
@@ -84,7 +85,7 @@ async function* receipts(
 
 type Content = Omit<Message, 'id' | 'kind'> | undefined
 
-/** An entry for each transfer to one of the addresses. */
+/** Yields a message entry for each payment to one of the addresses. */
 async function* transfers(
   scope: Scope,
   filter: Blocks & { readonly to: readonly string[] },
@@ -135,7 +136,10 @@ async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry>
   })
 }
 
-/** New offers to the member, and its own offers that were released. A taken offer is a payment. */
+/**
+ * Yields entries for new offers to the member, or for its own offers that were released. An accepted offer is reported as a payment
+ * instead.
+ */
 async function* offers(
   scope: Scope,
   blocks: Blocks,
@@ -212,7 +216,7 @@ async function* documents({ group }: Scope, { fromBlock, toBlock }: Blocks): Asy
   }
 }
 
-/** The entries of whole blocks in their order, and the last of those blocks. */
+/** Collects one page of entries in chain order. A page consists of whole blocks, and `toBlock` is the last of them. */
 async function nextEntries(
   scope: TransferScope,
   store: OperationStore,
@@ -252,7 +256,7 @@ const CURSOR = /^(\d{1,15})\.(\d{1,15})(?:_([\da-f]+-\d+-\d{1,15}))?$/
 const cursorOf = ({ nextBlock, stamp }: Bookmark, lastEnded: number): string =>
   `${nextBlock}.${lastEnded}${stamp === undefined ? '' : `_${stamp}`}`
 
-/** `height` is the block up to which the journal has all receipts. */
+/** Returns the page of messages after `cursor`. `height` is the block up to which the journal has all outcomes. */
 export async function listMessages(
   scope: TransferScope,
   store: OperationStore,

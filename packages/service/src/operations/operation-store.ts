@@ -1,8 +1,8 @@
 /**
- * The operations of one group in the journal (protocol/service §3).
+ * Stores the operations of one group in the journal (protocol/service §3).
  *
- * LevelDB rewrites the values of random keys again and again. So only the time of an operation is stored under its id, and all
- * other keys begin with a time or a position in the chain.
+ * LevelDB's compaction rewrites the values of random keys again and again. So only the time of an operation is stored under its
+ * random id, and all other keys begin with a time or a position in the chain.
  * @module
  */
 import { rmSync } from 'node:fs'
@@ -16,7 +16,10 @@ import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
 /** The block limit of a transaction is at most this far above the scanned height. */
 export const BLOCKS_AHEAD = 500
 
-/** Release 0.2.0 checks no format. It reads the scanned heights before it signs, and fails with this text if a height ends with it. */
+/**
+ * A suffix for the stored scan heights that stops release 0.2.0, which checks no journal format. That release parses the heights
+ * before it signs, and then fails with this text.
+ */
 const FENCE =
   ' (STOP: bcos-ts 0.3.0 has paid a list that this release would pay again. Install 0.3.0 or newer. The journal is intact: do not move or delete it.)'
 
@@ -32,7 +35,7 @@ export interface Position {
   readonly index: number
 }
 
-/** Gets `undefined` if the outcome could not be stored. */
+/** Called with the finished operation, or with `undefined` if its outcome could not be stored. */
 type Listener = (finished: OperationRecord | undefined) => void
 
 export class OperationStore {
@@ -86,7 +89,7 @@ export class OperationStore {
     return undefined
   }
 
-  /** It reads no disk. */
+  /** Returns an operation if it is unfinished. This reads only from memory. */
   getUnfinished(id: string): OperationRecord | undefined {
     return this.#unfinished.get(id)
   }
@@ -104,13 +107,16 @@ export class OperationStore {
     return this.#journal.get(`transaction/${this.#inChain(position)}`) === position.hash
   }
 
-  /** The operation that has ended with this transaction. */
+  /** Returns the operation that has ended with this transaction. */
   committedAt(position: Position): OperationRecord | undefined {
     const id = this.knows(position) && this.#journal.get(`committed/${this.#inChain(position)}`)
     return id ? this.get(id) : undefined
   }
 
-  /** The transactions whose outcome the journal has, or the `unread` ones, which a restore has left for the next scan. */
+  /**
+   * Yields the positions of the transactions whose outcome the journal has. With `unread`, it yields those that a restore has left
+   * for the next scan.
+   */
   async *positions(
     name: 'transaction' | 'unread',
     range: Pick<KeyRange, 'reverse' | 'limit'> = {},
@@ -140,7 +146,10 @@ export class OperationStore {
     return last
   }
 
-  /** The next scans for transactions, confirmations and orders read all blocks after this one. */
+  /**
+   * Moves the scan heights back, so that the next scans for transactions, invoice confirmations and transfer orders read all blocks
+   * after this one.
+   */
   async rewindScans(block: number): Promise<void> {
     for (const name of ['scanned', 'confirmed/block/', 'orders/'])
       for await (const [key, last] of this.#journal.entries(
@@ -149,7 +158,7 @@ export class OperationStore {
         if (numberIn(last) > block) this.#setNumber(key, block)
   }
 
-  /** Stores an operation, and the transaction that has just got its outcome. Resolves when that is durable. */
+  /** Stores an operation, and the position of its transaction if that has just reached a block. Resolves when the write is durable. */
   save(record: OperationRecord, position?: Position): Promise<void> {
     const { id, payload } = record
     const before = this.get(id)
@@ -188,14 +197,14 @@ export class OperationStore {
     return saved
   }
 
-  /** The hashes of the payments that this journal has signed for a delivery. */
+  /** Returns the hashes of all payment transactions that this journal has signed for the delivery of a transfer. */
   signedTransactionsOf(id: string): readonly string[] {
     const { transaction, ending } = this.get(id) ?? {}
     const earlier = this.note(`signed/${id}`)?.split(',').filter(Boolean) ?? []
     return transaction === undefined || ending !== undefined ? earlier : [...earlier, transaction]
   }
 
-  /** Shows why an operation waits. That is not worth a write. */
+  /** Records in memory why an operation is waiting. That information is not worth a disk write. */
   noteProblem(id: string, problem: OperationRecord['problem']): void {
     const record = this.#unfinished.get(id)
     if (record !== undefined) this.#unfinished.set(id, { ...record, problem })
@@ -206,7 +215,7 @@ export class OperationStore {
     return !this.#journal.isPending(`list/${this.#place(record)}`)
   }
 
-  /** Whether the journal is new or a copy, and so may lack bytes that the service has signed. */
+  /** Whether the journal is a copy or replaces a lost one, and so may lack transactions that the service has signed. */
   get isCopy(): boolean {
     return this.#journal.copyId !== undefined
   }
@@ -215,19 +224,25 @@ export class OperationStore {
     return this.#journal.copyId ?? 'original'
   }
 
-  /** The last block that can have bytes which were signed before this journal was lost or copied; `undefined` if it has passed. */
+  /**
+   * Returns the last block that can contain a transaction which was signed before this journal was lost or copied. `undefined` once
+   * the chain has passed that block.
+   */
   unknownBytesUntil(height: number): number | undefined {
     if (!this.isCopy) return undefined
     const last = (Number(this.counter(`firstBlock/${this.journalId}`)) || height) + BLOCKS_AHEAD
     return height <= last ? last : undefined
   }
 
-  /** Whether a lost journal can have seen this block, and signed something because of it. */
+  /** Whether a lost journal may have seen this block, and signed a transaction in response to it. */
   mayLackAnswerTo(block: number): boolean {
     return this.isCopy && block <= (Number(this.counter(`firstBlock/${this.journalId}`)) || block)
   }
 
-  /** Takes the block of bytes that this process has signed. All bytes that the journal lacks were signed before that block. */
+  /**
+   * Records the block of a transaction that this process has signed. Every transaction that the journal lacks was signed before the
+   * first such block.
+   */
   noteOwnBlock(block: number): void {
     const { copyId } = this.#journal
     if (copyId === undefined || this.#hasOwnBlock) return
@@ -248,8 +263,9 @@ export class OperationStore {
   }
 
   /**
-   * Operations with their places in a list: `list` by the time of the request, `committed` by the position of the transaction, and
-   * `ended`, for those without one, by the time of the outcome.
+   * Yields operations with their sort keys from one of three listings. `list` is ordered by the time of the request, and
+   * `committed` by the position of the transaction. `ended` has the operations that finished without a transaction, by the time of
+   * the outcome.
    */
   async *list(
     name: 'list' | 'committed' | 'ended',
@@ -266,7 +282,7 @@ export class OperationStore {
     }
   }
 
-  /** A number that is stored beside the operations. */
+  /** Reads a named number from the journal, such as a daily total or a scan height. A missing one is 0. */
   counter(name: string): bigint {
     return numberIn(this.#journal.get(`counter/${this.#group}/${name}`))
   }
@@ -275,7 +291,7 @@ export class OperationStore {
     this.#setNumber(`counter/${this.#group}/${name}`, value)
   }
 
-  /** A text that the service can work out again from the chain. */
+  /** Reads a named text from the journal. Notes hold only what the service can work out again from the chain. */
   note(name: string): string | undefined {
     return this.#journal.get(`note/${this.#group}/${name}`)
   }
@@ -284,7 +300,7 @@ export class OperationStore {
     void this.#journal.write([[`note/${this.#group}/${name}`, text]])
   }
 
-  /** The place of the latest operation in the list `ended`. */
+  /** The sort key of the latest operation that has finished without a transaction. */
   get lastEnded(): number {
     return this.#endedMs
   }
@@ -294,7 +310,10 @@ export class OperationStore {
     void this.#journal.write([[key, `${value}${fence}`]])
   }
 
-  /** These changes stop the service of 0.2.0, if it would not find this row of a list. */
+  /**
+   * Returns the changes that append {@link FENCE} to the scan heights, if a legacy service would not find this row of a list and
+   * would pay it again.
+   */
   #fenceFor({ terms }: OperationRecord): readonly Change[] {
     if (terms.list?.formerContents === undefined) return []
     const senders = this.#senders().filter((sender) => !this.#fenced.has(sender))
@@ -326,7 +345,7 @@ export class OperationStore {
     return `${this.#group}/${padded(block)}${padded(index)}`
   }
 
-  /** The changes of the time of an operation, and of the list of the unfinished ones. */
+  /** Returns the changes that keep the time index and the list of unfinished operations in step with a record. */
   #listed(record: OperationRecord, before: OperationRecord | undefined): readonly Change[] {
     const [{ id }, isOver] = [record, isFinished(record)]
     const unfinished: Change = [`unfinished/${this.#place(record)}`, isOver ? undefined : id]
@@ -341,7 +360,10 @@ export class OperationStore {
     return [...former, [`time/${this.#group}/${id}`, String(record.timeMs)], unfinished]
   }
 
-  /** Times are the places, so that a position in this list stays valid with a new journal. */
+  /**
+   * Adds an operation to the listing `ended`. The sort key is a time, so that a cursor into this listing stays valid with a new
+   * journal.
+   */
   #ended(id: string): readonly Change[] {
     this.#endedMs = Math.max(this.#endedMs + 1, Math.floor(this.#clock.nowMs()))
     return [

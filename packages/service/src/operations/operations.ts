@@ -1,5 +1,6 @@
 /**
- * The entrance for all writes in one group: idempotency keys, the second person, and the wait for an outcome.
+ * The entry point for all writes in one group. It handles idempotency keys, approval by a second person, and the wait for an
+ * outcome.
  * @module
  */
 import { messageOf, sleep } from '@bcos-ts/common'
@@ -38,13 +39,16 @@ const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
 const VOTE_MS = 7 * 86_400_000
 
 export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'> {
-  /** Stores the operation unless its key is known, and resolves when that is durable. Throws `SERVICE_KEY_REUSED` and `SERVICE_BUSY`. */
+  /**
+   * Stores the operation unless its idempotency key is known, and resolves when that is durable. Throws `SERVICE_KEY_REUSED` and
+   * `SERVICE_BUSY`.
+   */
   start(): Promise<void>
 }
 
 interface OperationsParts extends Omit<RunnerParts, 'scanner'> {
   readonly hostedGroups: () => Promise<readonly number[]>
-  /** Throws if the own links forbid a request. */
+  /** Throws if a request would spend money reserved for transfers, or would use a stopped link of this member. */
   readonly checkLinks: (
     request: Pick<OperationRecord, 'kind' | 'terms' | 'payload'>,
   ) => Promise<void>
@@ -57,12 +61,12 @@ export class Operations {
   readonly #slices = new Slices()
   readonly #ruleChanges = new KeyedQueue()
 
-  /** It continues the operations that were unfinished at the last stop. */
+  /** Resumes the operations that were unfinished when the service last stopped. */
   constructor(parts: OperationsParts) {
     this.#parts = parts
     this.scanner = new Scanner(parts)
     this.#runner = new Runner({ ...parts, scanner: this.scanner })
-    // The transactions that are on their way come first, because later proofs depend on them.
+    // Start the transactions in flight first, because the proofs of later payments depend on them.
     for (const state of ['sent', 'preparing'])
       for (const record of parts.store.unfinished())
         if (record.state === state) this.#runner.start(record.id)
@@ -77,7 +81,7 @@ export class Operations {
     return settings.ruleOf(scope.group.number)
   }
 
-  /** It starts nothing. Throws `SERVICE_KEY_REUSED`, and the error of a wrong request. */
+  /** Validates a request without starting it. Throws `SERVICE_KEY_REUSED`, or the error of an invalid request. */
   async check(submission: Submission): Promise<CheckedSubmission> {
     const { store } = this.#parts
     const { kind, key, request, upload } = submission
@@ -87,12 +91,12 @@ export class Operations {
     const height = isNeeded() ? this.scanner.height() : undefined
     if (height instanceof Promise) {
       await height
-      // The scan may have found the key in another spelling, or under a former secret.
+      // The scan may have found an operation for the key in another spelling, or under an earlier secret.
       id = this.idOf(key)
     }
     const checked = isNeeded()
       ? await this.#resolve(submission).catch(async (error: unknown) => {
-          // What the request needs may be gone because it has had its effect, before a restore.
+          // After a restore, the request may be invalid only because it has already taken effect. A scan finds that out.
           await this.scanner.scan()
           if (isNeeded()) throw error
         })
@@ -111,8 +115,8 @@ export class Operations {
   }
 
   /**
-   * Checks a row of a batch. The result stores its operation at once, and asks no second person. Call that only while the key has
-   * no operation that may take effect.
+   * Validates a row of a batch, and returns a function that stores its operation at once, without asking a second person. Call that
+   * function only while the row's key has no operation that may take effect.
    */
   async checkRow(
     row: Pick<Submission, 'kind' | 'key' | 'request' | 'auditor' | 'list'>,
@@ -156,7 +160,10 @@ export class Operations {
     return this.#parts.checkLinks({ kind: 'pay', terms })
   }
 
-  /** Stores an operation of the service itself, unless its key has one that may take effect. That is visible when this returns. */
+  /**
+   * Stores an operation that the service itself requests, unless its key has one that may take effect. The store shows it as soon
+   * as this returns, before it is durable.
+   */
   order(
     own: Pick<OperationRecord, 'key' | 'terms' | 'counted'> & { readonly kind: Kind },
   ): Promise<void> {
@@ -171,7 +178,10 @@ export class Operations {
     })
   }
 
-  /** Stores an operation that only asks two people for their consent. It is visible when this returns. */
+  /**
+   * Stores an operation that has no transaction, and only asks two people for their consent. The store shows it as soon as this
+   * returns.
+   */
   requestConsent(
     asked: Pick<OperationRecord, 'id' | 'digest' | 'terms'>,
     actor: Actor,
@@ -187,13 +197,19 @@ export class Operations {
     return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
   }
 
-  /** Declines such an operation unless it is decided, or cancels a delivery. That is visible when this returns. */
+  /**
+   * Declines an undecided request for consent, or cancels the delivery of a transfer. The store shows the change as soon as this
+   * returns.
+   */
   async withdraw(id: string, reason: string): Promise<void> {
     const record = this.#parts.store.getUnfinished(id)
     if (record !== undefined) await this.#end(record, declined(reason), Infinity)
   }
 
-  /** Waits for the outcome, but not for people. With the `digest` of a request, it throws if the chain has another one for its key. */
+  /**
+   * Returns an operation after waiting up to `waitSeconds` for its outcome. Does not wait for an approval. With `digest`, it throws
+   * `SERVICE_KEY_REUSED` if the chain shows another request under the same key.
+   */
   async outcome(id: string, waitSeconds: number, digest?: string): Promise<Operation> {
     const { store, timers } = this.#parts
     if (this.#get(id).block !== undefined) await this.scanner.seenBlocks.assertNoneLost()
@@ -220,9 +236,11 @@ export class Operations {
   }
 
   /**
-   * Call it before an ending without effect is reported. A lost journal may have signed a further round, which this cancels.
-   * Lists check only the endings that were `rebuilt` from the chain, so that a moved folder does not cancel all its past.
-   * Resolves with the ids that are unfinished again.
+   * Makes sure that operations which have ended without effect stay so. Call this before such an ending is reported: a lost journal
+   * may have signed a retry, which this cancels. Resolves with the ids that are unfinished again.
+   *
+   * Listings pass `rebuilt`, which checks only endings read from the chain, so that a moved folder does not send a cancellation for
+   * every past failure.
    */
   async checkEndings(
     ids: readonly string[],
@@ -246,7 +264,7 @@ export class Operations {
     return store.isCopy && hasForeignEnding(record, store.journalId)
   }
 
-  /** A repeated approval changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+  /** Approves a waiting operation. A repeated approval changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
   async approve(id: string, decision: Decision, version: string | undefined): Promise<void> {
     const height = await this.#readChain()
     return this.#inTurn(id, (record) => {
@@ -259,7 +277,7 @@ export class Operations {
     })
   }
 
-  /** A repeated refusal changes nothing. Throws as {@link approve} does. */
+  /** Declines a waiting operation. Declining it again changes nothing. Throws as {@link approve} does. */
   async decline(id: string, actor: Actor): Promise<void> {
     const height = await this.#readChain()
     return this.#inTurn(id, (record) => {
@@ -284,7 +302,10 @@ export class Operations {
     await Promise.all(found.map(({ id }) => this.#inTurn(id, end)))
   }
 
-  /** The operation by which two people allow a vote of the member. It is requested unless it waits, or its approval still holds. */
+  /**
+   * Returns the operation by which two people allow a vote of the member. Creates a new one unless one is waiting, or has an
+   * approval that still holds.
+   */
   async requestVote({ digest, text, knownActors }: Vote, actor: Actor): Promise<Operation> {
     const { store, marks, scope } = this.#parts
     const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
@@ -293,7 +314,7 @@ export class Operations {
       store.counter(`cast/${vote.id}`) === 0n &&
       isStillApproved(vote, this.rule, { actor, knownActors })
     for (let count = 0; ; count++) {
-      // No idempotency key has a blank.
+      // A caller's idempotency key cannot contain a blank, so this id cannot collide with that of another operation.
       const id = marks.idOf(group, `vote ${digest} ${actor.name} ${actor.credential} ${count}`)
       const known = store.get(id)
       if (known?.state === 'succeeded' && !stillHolds(known)) continue
@@ -303,13 +324,13 @@ export class Operations {
     }
   }
 
-  /** Uses the approval of a vote up. */
+  /** Records that an approved vote was cast, so that its approval cannot be used again. */
   noteCast(id: string): Promise<void> {
     this.#parts.store.setCounter(`cast/${id}`, 1)
     return this.#parts.store.durable()
   }
 
-  /** The id of the operation that a key has, or would get. */
+  /** Returns the id of the operation that has this idempotency key, or the id that a new one would get. */
   idOf(key: string): string {
     const { store, marks, scope } = this.#parts
     const group = scope.group.number
@@ -368,7 +389,10 @@ export class Operations {
     }
   }
 
-  /** After a restore, the chain can have a payment that still waits for approval in the journal. Resolves with the height. */
+  /**
+   * Scans up to the latest block, and resolves with the scanned height. After a restore, the chain can have a payment that still
+   * awaits approval in the journal.
+   */
   async #readChain(): Promise<number> {
     for (let tries = 1; !(await this.scanner.catchUp()); tries++) {
       if (tries === CATCH_UP_TRIES) fail('SERVICE_UNAVAILABLE', 'the index lacks the latest block')
@@ -377,7 +401,7 @@ export class Operations {
     return this.scanner.height()
   }
 
-  /** A change of the rule waits for its backup. Meanwhile, no other change is decided. */
+  /** Runs a decision on an operation. Decisions on the approval rule run one at a time, because each change waits for its backup. */
   #inTurn(id: string, decide: (record: OperationRecord) => Promise<void>): Promise<void> {
     const run = () => decide(this.#get(id))
     return this.#get(id).kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, run) : run()
@@ -402,10 +426,13 @@ export class Operations {
     return this.#parts.store.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
   }
 
-  /** Whether a request starts something. */
+  /**
+   * Whether a request must start an operation, given the one that its key already has. Throws `SERVICE_KEY_REUSED` if that one has
+   * other content.
+   */
   #isNeeded(known: OperationRecord | undefined, digest: string, isRetry: boolean): boolean {
     if (known === undefined) return true
-    // The service gives all decisions on a transfer one key, and people can decide anew.
+    // All decisions on one transfer share a key, so a retry after a declined decision may have other content.
     if (known.kind === 'endTransfer' && known.state === 'declined') return isRetry
     if (known.digest === digest || known.digest === '')
       return isRetry && isFinished(known) && known.state !== 'succeeded'
@@ -452,7 +479,10 @@ export class Operations {
     })
   }
 
-  /** Without a change of the rule, the new record is visible when this returns. */
+  /**
+   * Applies an event to an operation, and saves the result. Unless the event changes the approval rule, the store shows the new
+   * record as soon as this returns.
+   */
   async #apply(id: string, event: OperationEvent): Promise<void> {
     const { store } = this.#parts
     const { record, effects = [] } = step(store.get(id), event) ?? {}
@@ -463,7 +493,7 @@ export class Operations {
     await saved
   }
 
-  /** A change succeeds only when the backup has it, because a recovery would otherwise undo it unnoticed. */
+  /** Stores a new approval rule, and undoes that if the backup fails. A recovery would otherwise bring the old rule back unnoticed. */
   async #changeRule(record: OperationRecord): Promise<void> {
     const { settings, scope, hostedGroups } = this.#parts
     const hosted = await hostedGroups()

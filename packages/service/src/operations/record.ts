@@ -20,10 +20,10 @@ import { TRANSFERS } from '../transfers/actions.ts'
 
 const ARGUMENTS_SHOWN = 2000
 
-/** What the transaction of an operation also carries, so that the chain can replace a lost journal. */
+/** The part of an operation that its transaction carries in encrypted form, so that a lost journal can be rebuilt from the chain. */
 export interface OnChainRequest {
   readonly key: string
-  /** Of the request. It is empty if no key of the member can decrypt it from a transaction. */
+  /** The digest of the request. Empty if the operation was read from a transaction that no key of the member can decrypt. */
   readonly digest: string
   readonly kind: Exclude<Operation['kind'], 'payList'>
   readonly terms: Terms
@@ -37,19 +37,19 @@ export interface OnChainRequest {
 export interface RecordBase extends OnChainRequest {
   readonly id: string
   readonly group: number
-  /** How many of its transactions are in a block without an effect. */
+  /** The number of the current attempt, from 0. It counts the operation's transactions that are in a block but had no effect. */
   readonly round: number
-  /** How many nonces of this round other transactions have taken, and the last block for the following ones. */
+  /** How many nonces of this round other transactions have used first, and the highest block limit for the following nonces. */
   readonly taken?: { readonly count: number; readonly lastBlock: number } | undefined
-  /** The round up to which a failure starts the next one by itself. */
+  /** The last round that the service starts by itself after a failure. */
   readonly lastRound?: number | undefined
-  /** The last block that can have bytes of this round which are no longer sent. */
+  /** The last block that can contain a transaction of this round which was signed, but is no longer being sent. */
   readonly signedUntil?: number | undefined
-  /** The journal that has signed or ended it last. It is empty if only the chain has shown the ending. */
+  /** The id of the journal that last signed or ended the operation. Empty if the ending was only read from the chain. */
   readonly journal?: string | undefined
-  /** The version of the first request with this id. An approval that names no version means this one. */
+  /** The content version of the first request with this id. An approval that names no version refers to this one. */
   readonly firstVersion?: string | undefined
-  /** What it adds to the sum of a day, until it has ended without effect. */
+  /** The daily counter that the operation adds to, and its amount. The amount is released if the operation ends without effect. */
   readonly counted?: { readonly counter: string; readonly units: string } | undefined
   readonly payload?: Payload | undefined
   readonly problem?: Problem | undefined
@@ -61,17 +61,17 @@ export interface Ending {
   readonly problem: Problem
 }
 
-/** The members that only some states have. */
+/** The fields of an operation that only some states have. */
 interface StateMembers {
-  /** The caller who has requested it, and then the people who have approved it. */
+  /** The caller who requested the operation, followed by the people who have approved it. */
   readonly signers: readonly Actor[]
-  /** The new approval rule. */
+  /** The new approval rule, for an operation that sets one. */
   readonly rule?: StoredRule | undefined
-  /** Set when the transaction is a cancellation: it only uses up the nonce, and then the operation ends in this way. */
+  /** Set when the transaction is a cancellation, which only uses up the nonce. The operation then ends in this way. */
   readonly ending?: Ending | undefined
-  /** The signed bytes in Base64. */
+  /** The signed transaction in Base64. */
   readonly raw: string
-  /** The time after which those bytes are not sent again. */
+  /** The time after which the signed transaction is not sent again. */
   readonly validUntilMs?: number | undefined
   readonly transaction?: string | undefined
   readonly block?: number | undefined
@@ -95,7 +95,7 @@ export type OperationRecord =
   | InState<'failed', 'transaction' | 'block'>
   | InState<'declined' | 'refused'>
 
-/** The rule is stored by `operations.ts`, and needs no transaction. */
+/** The action that sets the approval rule. It needs no transaction, because `operations.ts` stores the rule in the settings. */
 const SET_RULE: Action<'setApprovalRule'> = {
   approval: 'always',
   check: ({ people, limits, exemptAccounts }) => ({ rule: { people, limits, exemptAccounts } }),
@@ -143,15 +143,18 @@ const OUTCOMES: Readonly<Record<State, Operation['outcome']>> = {
 
 export const isFinished = ({ state }: OperationRecord): boolean => OUTCOMES[state] !== 'unknown'
 
-/** Its money is returned in another group when it has ended without effect. So only a block ends it, and every journal reads that. */
+/**
+ * Whether the operation is the delivery of a transfer. A failed delivery triggers a refund in the payer's group. So only an
+ * on-chain result, which every copy of the journal sees, may finish a delivery.
+ */
 export const endsOnlyInBlock = ({ terms }: RecordBase): boolean =>
   terms.transfer?.role === 'delivery'
 
-/** It has had its effect, or can still have it. */
+/** Whether the operation has succeeded, or may still succeed. */
 export const mayTakeEffect = (record: OperationRecord | undefined): boolean =>
   record !== undefined && (record.state === 'succeeded' || !isFinished(record))
 
-/** It changes with everything that an approval agrees to. */
+/** Returns a digest of everything that an approval agrees to, so that an approver can name the content that they have read. */
 export function versionOf({ id, digest, terms, rule }: OperationRecord): string {
   return hash('sha256', JSON.stringify([id, digest, terms, rule])).slice(0, 32)
 }
@@ -163,7 +166,10 @@ function textOf(kind: OnChainRequest['kind'], terms: Terms): string {
   return ACTIONS[kind].text(terms) + (terms.isReset ? ' (reset by the owner of the folder)' : '')
 }
 
-/** The name of a function does not tell a second person who gets how much. */
+/**
+ * Describes the address or code and the arguments of a call or deployment. The name of a function alone does not tell an approver
+ * who gets how much.
+ */
 function codeText(
   kind: Operation['kind'],
   { address, contract, arguments: values = [] }: Terms,
@@ -197,7 +203,7 @@ export function shownOperation(record: OperationRecord): Operation {
   return {
     id,
     key: key || undefined,
-    // Earlier releases fail on an unknown kind, so the journal has the consent to a batch as that to a vote.
+    // The journal stores the consent to a batch with the kind `vote`, because older releases fail on an unknown kind.
     kind: terms.batch === undefined ? kind : 'payList',
     outcome: OUTCOMES[state],
     state,

@@ -1,17 +1,20 @@
 /**
- * When two requests are the same: the spellings of an idempotency key, and the digest of the content.
+ * Decides when two requests are the same, by the spellings of an idempotency key and the digest of the content.
  * @module
  */
 import { hash } from 'node:crypto'
 import type { Kind, Requests } from '../api/types.ts'
 
-/** The IETF draft for the header writes a key as a string of RFC 8941, in quotes. They are no part of the key. */
+/** Removes the quotes around an idempotency key. The IETF draft for the header writes a key as a quoted string of RFC 8941. */
 export function bareKey(key: string): string {
   const [, inner] = /^"((?:[^"\\]|\\["\\])+)"$/.exec(key) ?? []
   return inner?.replaceAll(/\\(.)/g, '$1') ?? key
 }
 
-/** The given spelling first. Up to 0.2.0 the quotes were part of the id, so each spelling can have its own operation. */
+/**
+ * Returns a key with and without quotes, the given spelling first. Up to 0.2.0 the quotes were part of the id, so each spelling can
+ * have its own operation.
+ */
 export function spellingsOf(key: string): readonly string[] {
   const bare = bareKey(key)
   return [key, bare === key ? JSON.stringify(key) : bare]
@@ -20,7 +23,10 @@ export function spellingsOf(key: string): readonly string[] {
 const bareAmount = (text: string): string =>
   (text.includes('.') ? text.replace(/\.?0*$/, '') : text).replace(/^0+(?=\d)/, '')
 
-/** An asset in a key or a digest. Up to 0.2.0, commands have sent the exact name of a hidden asset in place of its id. */
+/**
+ * Normalises an asset for keys and digests, by removing the prefix `hidden:`. Commands up to 0.2.0 sent the exact name of a hidden
+ * asset in place of its id.
+ */
 export const bareAsset = (text: string): string =>
   text.replace(/^hidden:(?!0[xX][\da-fA-F]{40}$)(?=[\w.\u4000-\u9FFF-]+$)/, '')
 
@@ -29,7 +35,7 @@ const sorted = (_: string, value: unknown): unknown =>
     ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
     : value
 
-/** Neither the order of the members of an object counts, nor the zeros around an amount. */
+/** Computes the digest of a request. It ignores the order of an object's fields, and leading and trailing zeros of the amount. */
 export function digestOf(
   kind: Kind,
   given: Requests[Kind],

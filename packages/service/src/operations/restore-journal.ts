@@ -1,6 +1,6 @@
 /**
- * Makes a new journal from the backup of a lost one. It gets only what a scan of the chain would find too.
- * An open request or the approval of a vote must not come back, because it may have been declined or used since.
+ * Builds a new journal from the backup of a lost one. It copies only what a scan of the chain would find too. An open request or
+ * the approval of a vote must not come back, because it may have been declined or used since.
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
@@ -10,7 +10,7 @@ import { OperationStore } from './operation-store.ts'
 
 const WRITTEN_AT_ONCE = 500
 
-/** The folders of two journals that no service uses. */
+/** What to restore. `from` and `to` are the folders of two journals that no service has open. */
 export interface JournalRestore {
   readonly from: string
   readonly to: string
@@ -19,7 +19,10 @@ export interface JournalRestore {
   readonly onCount: (operations: number) => void
 }
 
-/** These keys come only from the chain. Saving the operations gives the index of lists and the sums of each day. */
+/**
+ * The key prefixes that are copied as they are, because their values come only from the chain. The index of lists and the daily
+ * totals are rebuilt by saving the operations.
+ */
 const keptPrefixes = (group: number): readonly string[] => [
   `counter/${group}/scanned`,
   `counter/${group}/confirmed/`,
@@ -41,7 +44,10 @@ async function withJournal(path: string, work: (journal: Journal) => Promise<voi
   }
 }
 
-/** Resolves with the number of operations. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`. */
+/**
+ * Restores the journal, and resolves with the number of operations. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and
+ * `SERVICE_UNAVAILABLE`.
+ */
 export async function restoreJournal(request: JournalRestore): Promise<number> {
   let count = 0
   const onOperation = (): void => {
@@ -68,12 +74,13 @@ async function copyOperations(
   let count = 0
   for await (const position of lost.positions('transaction')) {
     const record = lost.committedAt(position)
-    // An earlier round or a cancellation has used up a nonce, which its operation must still know.
+    // This transaction is an earlier round or a cancellation. The next scan reads it again, because its operation must know that
+    // its nonce is used.
     if (record?.block === undefined) store.setUnread(position, true)
     else {
-      // A later retry counts towards the limit of its own day.
+      // A failed operation loses its daily counter, because a later retry counts towards the limit of its own day.
       const counted = record.state === 'succeeded' ? record.counted : undefined
-      // The lost journal may have repeated a failed operation, so its ending counts as one from the chain.
+      // The lost journal may have retried a failed operation, so its ending is marked as only read from the chain.
       void store.save({ ...record, counted, journal: '' }, position)
       if (record.transaction === position.hash) onOperation()
     }

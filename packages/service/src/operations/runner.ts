@@ -2,9 +2,10 @@
  * Prepares, signs and sends operations until the chain shows their outcome (protocol/service §4).
  *
  * Invariants:
- * - Signed bytes are durable before they are sent.
+ *
+ * - A signed transaction is durable before it is sent.
  * - A block limit is less than 1,000 blocks above the scanned height. A transaction of the operation that the scan has not seen is
- *   in a later block, so nodes still remember its nonce, and refuse this one.
+ *   in a later block, so nodes still remember its nonce, and refuse a second one.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -40,20 +41,29 @@ import type { Scanner, ScannerParts } from './scanner.ts'
 import { type OperationEvent, type SignedBytes, step, type Transition } from './step.ts'
 
 const GAS = 300_000_000n
-/** Public payments do not depend on each other. All else of an account keeps its order, because a proof needs the last balance. */
+/**
+ * How many public payments run in parallel. They do not depend on each other. All other operations of an account keep their order,
+ * because a proof needs the latest balance.
+ */
 const PAYMENTS_AT_ONCE = 2000
 const PAUSE_MS = 1000
 const REFUSED_PAUSE_MS = 15_000
-/** How often an operation waits for another member, or for a node that refuses a preparing step or is behind. */
+/**
+ * How often an operation retries its preparation while it waits for another member, or for a node that refuses a preparing step or
+ * is behind.
+ */
 const TRIES_MAX = 30
-/** A pool refuses bytes that it has dropped. More replacements could make it pause the account. */
+/**
+ * How often a refused transaction is signed again with other bytes. A pool refuses bytes that it has dropped, but more replacements
+ * could make it pause the account.
+ */
 const REPLACEMENTS_MAX = 3
 
-/** What a restart forgets. */
+/** The in-memory state of a running operation, which is lost at a restart. */
 interface Progress {
   tries: number
   replacements: number
-  /** Whether this process has just signed the bytes, so that no node has them. */
+  /** Whether this process has just signed the transaction, so that no node has it yet. */
   isUnsent: boolean
   isRefused: boolean
   /** Whether the receiver was looked up again after a refusal. */
@@ -63,9 +73,9 @@ interface Progress {
 export interface RunnerParts extends ScannerParts {
   readonly scanner: Scanner
   readonly timers: Timers
-  /** Throws while the guards of the member may be old. */
+  /** Throws while the member's access policy (users, API tokens and approval rules) may be out of date. */
   readonly assertGuards: () => Promise<void>
-  /** Throws unless the operation leaves the money of open transfers alone. It can be repeated. */
+  /** Throws if the operation would spend money that is reserved for open transfers. Calling it again is harmless. */
   readonly claimStock: (record: OperationRecord) => Promise<void>
 }
 
@@ -79,7 +89,7 @@ export class Runner {
     this.#parts = parts
   }
 
-  /** For an operation that runs already, it allows further replacements. */
+  /** Runs an operation in the background. If it is running already, this resets its counts of tries and replacements. */
   start(id: string): void {
     const known = this.#running.get(id)
     if (known !== undefined) return void Object.assign(known, { tries: 0, replacements: 0 })
@@ -103,7 +113,7 @@ export class Runner {
     return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
   }
 
-  /** An operation that must wait leaves the queue, so that it delays no other. */
+  /** Drives an operation until it has finished. While it must wait, it leaves its account's queue, so that it delays no other. */
   async #run(id: string, progress: Progress): Promise<void> {
     const { timers, scope } = this.#parts
     for (let record; (record = this.#current(id)) !== undefined;) {
@@ -131,7 +141,10 @@ export class Runner {
     this.#running.delete(id)
   }
 
-  /** An old copy of the folder also has operations and batches that were accepted under its guards. */
+  /**
+   * Whether an operation may proceed. Nothing is signed while the access policy may be out of date, because an old copy of the
+   * folder also has operations that were accepted under its old policy.
+   */
   #isAllowed({ id, state }: OperationRecord): Promise<boolean> | boolean {
     if (state !== 'preparing') return true
     return this.#parts.assertGuards().then(
@@ -149,12 +162,15 @@ export class Runner {
           : this.#prepare(next, progress))
     } catch (error) {
       store.noteProblem(id, problemOf(error))
-      // During an outage, the operations behind this one need not try it too.
+      // During an outage, pause while holding the queue, so that the operations behind this one do not all fail too.
       if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
     }
   }
 
-  /** A link has the nonce and the states of any other transaction, so the journal need not know its chain. */
+  /**
+   * Prepares a hidden payment as one link of a chain of payments, or returns `undefined` if it cannot be one. A link has the nonce
+   * and the states of any other transaction, so the journal need not know its chain.
+   */
   async #asLink(
     id: string,
     progress: Progress,
@@ -170,7 +186,7 @@ export class Runner {
     const prepare: LinkablePayment['prepare'] = async (call) => {
       try {
         const bytes = await this.#sign(basis, await link.planOf(call), prepared.account)
-        // A link can fail because of another one, so its round does not count.
+        // A link can fail because an earlier link has failed, so this round does not count against the retries.
         const lastRound = (basis.lastRound ?? basis.round) + 1
         if (await this.#apply({ type: 'signed', basis, bytes: { ...bytes, lastRound } }))
           Object.assign(progress, { isUnsent: true, isRefused: false })
@@ -203,7 +219,10 @@ export class Runner {
     return { terms, payload, account, round, store, ...scope, operation: { key, timeMs } }
   }
 
-  /** The scanner can settle an operation while this class waits, and then the event changes nothing. */
+  /**
+   * Applies an event to an operation, and saves the result. The event changes nothing if the scanner has settled the operation
+   * meanwhile.
+   */
   async #apply(
     event: OperationEvent & { readonly basis: OperationRecord },
   ): Promise<Transition | undefined> {
@@ -240,7 +259,10 @@ export class Runner {
     return undefined
   }
 
-  /** A preparing step can spend money, except that of a delivery, which must not hold the stock while its receiver is not ready. */
+  /**
+   * Plans the transaction, and claims its amount from the stock of transfers. The claim comes first, because a preparing step can
+   * spend money. A delivery claims last, so that it does not hold the stock while its receiver is not ready.
+   */
   async #plan(basis: PreparingRecord, prepared: Step): Promise<Plan | undefined> {
     const isDelivery = basis.terms.transfer?.role === 'delivery'
     if (!isDelivery) await this.#parts.claimStock(basis)
@@ -249,7 +271,10 @@ export class Runner {
     return plan
   }
 
-  /** An empty transaction of the account to itself. Its mark may have a hidden amount. */
+  /**
+   * Plans a cancellation: an empty transaction of the account to itself. It gets a viewing key, because its mark may contain a
+   * hidden amount.
+   */
   #cancellation({ address }: SigningAccount): Plan {
     const viewingKey = [...this.#parts.scope.group.keys.viewingKeys().values()].at(-1)
     return { to: address, data: EMPTY_BYTES, viewingKey }
@@ -279,7 +304,10 @@ export class Runner {
     return bytesOf(signed, next)
   }
 
-  /** The address of a name is kept for a moment, in which its key can be replaced. Returns whether to prepare again at once. */
+  /**
+   * After the first refusal, drops the cached address of the receiver, whose key may just have been replaced. Returns whether to
+   * prepare again at once.
+   */
   #forgetReceiver({ terms }: PreparingRecord, error: unknown, progress: Progress): boolean {
     const isRefused = terms.to !== undefined && problemOf(error).code === 'SERVICE_REFUSED'
     if (!isRefused || progress.hasFreshReceiver) return false
@@ -289,7 +317,10 @@ export class Runner {
     return true
   }
 
-  /** Whether a failed preparation ends the operation. The cause can be its own earlier transaction, so the chain is read first. */
+  /**
+   * Whether a failed preparation ends the operation. The cause can be the operation's own earlier transaction, so the chain is
+   * scanned first.
+   */
   async #isFinal(error: unknown, progress: Progress): Promise<boolean> {
     const { scanner, scope } = this.#parts
     const { client } = scope.group
@@ -322,7 +353,7 @@ export class Runner {
     if (!isUnsent) await store.durable()
     if (this.#current(record.id)?.raw !== record.raw) return undefined
     assert(store.isDurable(record), 'signed bytes are durable before they are sent')
-    // People can withdraw a delivery while the client waits for it.
+    // People can withdraw a delivery while the client waits for its receipt, and it must not be resent then.
     const beforeResend = async (): Promise<void> => {
       if (record.ending === undefined && this.#current(record.id)?.ending !== undefined)
         fail('SERVICE_REFUSED', 'it is being cancelled')
@@ -343,7 +374,10 @@ export class Runner {
     return undefined
   }
 
-  /** Throws the error again, unless it proves that no block will have the bytes. */
+  /**
+   * Handles an error of sending. Rethrows it, unless it proves that no block will contain the transaction, or the signing key was
+   * replaced.
+   */
   async #afterError(record: SentRecord, error: unknown, progress: Progress): Promise<void> {
     if (isNeverCommitted(error)) return this.#afterNever(record, error, progress)
     const isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
@@ -354,7 +388,7 @@ export class Runner {
     throw error
   }
 
-  /** Whether `account replace` has given the account another key since these bytes were signed. */
+  /** Whether `account replace` has given the account another key since this transaction was signed. */
   async #hasRetiredSigner({ raw, terms }: SentRecord): Promise<boolean> {
     const { group } = this.#parts.scope
     const present = await group.present(terms.account ?? '').catch(unlessOutage)
@@ -362,7 +396,7 @@ export class Runner {
     return present !== undefined && present.address !== signer
   }
 
-  /** The new transaction has the same nonce, so at most one of the two is executed. */
+  /** Sends an operation back to preparation. The new transaction has the same nonce, so at most one of the two is executed. */
   async #prepareAgain(basis: SentRecord): Promise<void> {
     await this.#parts.scanner.scan()
     const { suite } = this.#parts.scope.group
@@ -370,7 +404,10 @@ export class Runner {
     await this.#apply({ type: 'expired', basis, taken: basis.taken, signedUntil })
   }
 
-  /** The same nonce and block limit in other bytes. No group charges the price of gas in them. */
+  /**
+   * Signs the transaction again with another gas price, so that its bytes differ but its nonce and block limit stay. No group
+   * charges that price.
+   */
   async #replace(record: SentRecord, progress: Progress): Promise<void> {
     const { group } = this.#parts.scope
     const old = new Transaction(Buffer.from(record.raw, 'base64'), group.suite)
@@ -408,7 +445,8 @@ export class Runner {
     if (usedBy !== undefined) {
       if ((await scanner.adopt(usedBy)) === record.id) return undefined
       const { blockNumber } = await scope.group.client.waitForReceipt(usedBy)
-      // A restored service begins with the first nonce again. Until this block, the chain proves to it that this one is taken.
+      // Limit the next nonces to `lastBlock`. A restored service begins with the first nonce again, and until that block the chain
+      // proves to it that the nonce is taken.
       taken = {
         count: (taken?.count ?? 0) + 1,
         lastBlock: taken?.lastBlock ?? blockNumber + BLOCKS_AHEAD,
@@ -427,7 +465,10 @@ export class Runner {
     return undefined
   }
 
-  /** A cancellation that cannot be signed waits until the bytes that it excludes have expired. */
+  /**
+   * Ends an operation as refused, through a cancellation if a signed transaction may still reach a block. If the cancellation
+   * itself cannot be signed, this waits until that transaction has expired.
+   */
   async #refuse(basis: OperationRecord, cause: unknown, progress: Progress): Promise<void> {
     const { scanner, store, scope } = this.#parts
     const height = await scanner.height()
@@ -436,7 +477,7 @@ export class Runner {
       basis.signedUntil ?? 0,
       isFixed ? 0 : (store.unknownBytesUntil(height) ?? 0),
     )
-    // An account gets its label before its first signature.
+    // An account gets its label before its first signature, so a member without a labelled account has signed nothing.
     const hasSigned = async () =>
       (await scope.group.parties.self()).accounts.some(
         (one) => one.group === basis.group && (one.label ?? one.removedLabel) !== undefined,

@@ -1,7 +1,7 @@
 /**
- * Reads the outcomes of operations from the chain. It also finds those that the journal lacks, after a restore or its loss.
+ * Reads the outcomes of operations from the chain. It also finds the operations that the journal lacks after a restore or a loss.
  *
- * Invariant: the journal has every transaction of the service up to the block `height`.
+ * Invariant: the journal has every transaction of the service up to the scanned height.
  * @module
  */
 import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'
@@ -43,7 +43,7 @@ const failed = (reason: string): Outcome => ({
   problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
 })
 
-/** The chain does not have the reason. */
+/** Builds the ending for a cancellation that was found on the chain, which does not record the original reason. */
 const endedBefore = (as: Ending['as'] = 'refused'): Ending => ({
   as,
   problem: problemOf(
@@ -77,7 +77,7 @@ export class Scanner {
     this.seenBlocks = new SeenBlocks(parts.scope.group, parts.store, parts.timers)
   }
 
-  /** Stores that an account signs for the service, before its first signature. */
+  /** Records that an account signs for the service, so that scans cover it. Call this before its first signature. */
   addSender(address: string): void {
     const { settings } = this.#parts
     const { senders } = settings.content
@@ -85,19 +85,23 @@ export class Scanner {
     settings.change({ senders: [...senders, address] })
   }
 
-  /** The height of a scan that has ended within the last two seconds. Throws `SERVICE_UNAVAILABLE` and `SERVICE_DAMAGED`. */
+  /**
+   * Returns the scanned height, and scans first if the last scan is older than two seconds. Throws `SERVICE_UNAVAILABLE` and
+   * `SERVICE_DAMAGED`.
+   */
   height(): Promise<number> | number {
     const last = this.#last
     const ageMs = this.#parts.scope.group.clock.nowMs() - (last?.atMs ?? -Infinity)
     if (last?.senders !== this.#parts.settings.content.senders || ageMs >= FRESH_MS)
       return this.scan()
-    // A stream of payments need not stop for the next scan. After its failure, the next caller scans and gets the cause.
+    // Start the next scan early, so that a stream of payments need not stop for it. If it fails, the next caller scans and gets the
+    // error.
     if (ageMs >= FRESH_MS / 2 && this.#running === undefined)
       this.scan().catch(() => (this.#last = undefined))
     return last.height
   }
 
-  /** The same for a scan that begins after this call. */
+  /** Resolves with the height of a scan that begins after this call. */
   scan(): Promise<number> {
     if (this.#running !== undefined)
       return (this.#next ??= this.#running
@@ -113,7 +117,10 @@ export class Scanner {
     return (await this.scan()) >= latest
   }
 
-  /** Stores the outcome that a transaction of the service shows. Resolves with the id of its operation, if it has a mark. */
+  /**
+   * Reads a transaction of the service from the chain, and stores its outcome. Resolves with the id of its operation, if it has a
+   * valid mark.
+   */
   async adopt(hash: string): Promise<string | undefined> {
     const { scope, marks, store, settings } = this.#parts
     const { client, keys, number: group } = scope.group
@@ -140,13 +147,16 @@ export class Scanner {
     return id
   }
 
-  /** Stores the outcome of a transaction that the service has sent. The receipts of a block arrive in a burst. */
+  /**
+   * Stores the outcome of a transaction that the service has sent. The receipts of a block arrive in a burst, so they are handled
+   * in slices.
+   */
   async takeReceipt(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
     await this.#receipts.enter()
     await this.#settle(record, receipt, record.ending?.as)
   }
 
-  /** The record may be older than the journal. */
+  /** Stores the outcome that a receipt shows. `signed` is the operation as it was signed, and may be older than the journal's record. */
   async #settle(
     signed: RecordBase,
     receipt: TransactionReceipt,
@@ -161,7 +171,7 @@ export class Scanner {
     const isAwaited = store.getUnfinished(signed.id)?.transaction === hash
     if (!isAwaited && store.knows({ hash, block, index })) return store.durable()
     this.seenBlocks.note(receipt)
-    // Only an operation that the runner drives already can return to its preparation.
+    // No run needs to be started here. Only an operation that the runner already drives can return to its preparation.
     const next = step(store.get(signed.id), {
       type: 'committed',
       signed,
@@ -187,12 +197,15 @@ export class Scanner {
       return { is: 'success', result: found ?? result }
     } catch (error) {
       if (isBcosError(error, 'SERVICE_FAILED')) return failed(messageOf(error))
-      // The output does not fit the published ABI.
+      // The transaction has succeeded, even if its output does not fit the published ABI.
       return { is: 'success', result: unlessOutage(error) }
     }
   }
 
-  /** The thief of a key can have signed any mark. Throws `SERVICE_DAMAGED` for one that may belong to a missing secret. */
+  /**
+   * Whether a mark can be trusted, given that the thief of a key can have signed any mark. Throws `SERVICE_DAMAGED` for a mark that
+   * may belong to a missing secret.
+   */
   async #counts(
     { fingerprint, hasSecret }: Mark,
     { from, hash, blockNumber }: MinedTransaction,
@@ -213,7 +226,10 @@ export class Scanner {
     return this.#refuseSecret(fingerprint, `transaction ${hash}`)
   }
 
-  /** The nonces of a former secret do not exclude new ones, so all its transactions must be known. */
+  /**
+   * Throws unless the index has all blocks in which the accounts of an earlier root key could pay. Their secret gave other nonces,
+   * so only knowing all their transactions prevents a double payment.
+   */
   #assertTakenOver(height: number): void {
     const { scope, settings } = this.#parts
     const last = settings.content.former?.heights[scope.group.number]
@@ -236,7 +252,10 @@ export class Scanner {
     )
   }
 
-  /** With another secret, the journal would find none of its idempotency keys. */
+  /**
+   * Throws `SERVICE_DAMAGED` if the journal was written with another secret. The service would then find none of its idempotency
+   * keys.
+   */
   #assertSameSecret(): void {
     const { store, marks, settings } = this.#parts
     const stored = store.counter('fingerprint')
@@ -254,7 +273,7 @@ export class Scanner {
     const { client, keys, parties, suite, clock } = scope.group
     for (const name of keys.accountNames()) {
       const account = await keys.accountUnlessLost(name, suite)
-      // An account gets its label before its first signature.
+      // If the key is lost, find its addresses by the label, which an account gets before its first signature.
       const addresses = account ? [`0x${account.address}`] : await parties.namedAddresses(name)
       for (const address of addresses) this.addSender(address)
     }
@@ -265,7 +284,7 @@ export class Scanner {
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
     this.#assertTakenOver(height)
     if (this.#mayHaveUnread) await this.#adoptUnread()
-    // A further secret opens marks that an earlier scan has passed.
+    // Each added secret starts a new scan from block 1, because it decrypts marks that earlier scans have skipped.
     const prefix = `scanned${former?.secrets.length || ''}`
     const starts = new Map<number, string[]>()
     for (const sender of senders) {
@@ -281,7 +300,7 @@ export class Scanner {
     return height
   }
 
-  /** A restored journal lacks some transactions below its scanned height, and lists them. */
+  /** Reads the transactions that a restored journal lists as unread. They lie below its scanned height, so no scan would find them. */
   async #adoptUnread(): Promise<void> {
     const { store } = this.#parts
     for await (const position of store.positions('unread')) {
@@ -309,7 +328,7 @@ export class Scanner {
         limit: 1000,
       })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
-      // The receipts that have arrived come first, so that they need not be requested.
+      // Let the receipts that have already arrived be stored first, so that they need not be requested.
       await this.#receipts.enter()
       const unknown = page.items.filter(
         ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>

@@ -1,6 +1,6 @@
 /**
- * Notices that the node no longer has the blocks which the journal has seen: its data are an old copy, or a branch was abandoned.
- * The journal would then report payments that are on no chain, and miss those of the other branch.
+ * Detects that the node no longer has blocks which the journal has seen, because its data are an old copy or a branch was
+ * abandoned. The journal would otherwise report payments that are on no chain, and miss those of the other branch.
  * @module
  */
 import { isBcosError, messageOf, type Timers } from '@bcos-ts/common'
@@ -15,9 +15,12 @@ import type { OperationStore } from './operation-store.ts'
 
 const NOTE = 'seenBlocks'
 const OWN_MAX = 100
-/** No node restarts with other data in this time. */
+/** How long a comparison with the node is cached. No node restarts with other data in this time. */
 const VALID_MS = 1000
-/** Each wait takes two seconds, and the peers of a restarted node dial every ten. */
+/**
+ * How often to wait for a node that is behind the journal. Each wait takes two seconds, and the peers of a restarted node dial
+ * every ten.
+ */
 const WAITS = 8
 const REMEDY =
   'save the output of "bcos-ts operations --all", stop the member, move service/local/journal away, and start the member. Then repeat the requests with their keys: only those that the chain lacks take effect'
@@ -27,7 +30,10 @@ type Block = readonly [number: number, hash: string]
 interface Seen {
   /** The latest block at the last scan. */
   readonly head?: Block
-  /** Blocks with transactions of the service or with orders that it delivers, ascending: the last one that a scan has compared, and those noted since. */
+  /**
+   * Blocks with transactions of the service or with orders that it delivers, in ascending order. Only the last one that a scan has
+   * compared, and those noted since, are kept.
+   */
   readonly own: readonly Block[]
 }
 
@@ -49,20 +55,23 @@ export class SeenBlocks {
     this.#needsLastTransaction = this.#seen.own.length === 0
   }
 
-  /** Call it before the outcome of a receipt is saved. */
+  /** Remembers the block of a receipt. Call this before its outcome is saved. */
   note({ blockNumber, blockHash }: Pick<TransactionReceipt, 'blockNumber' | 'blockHash'>): void {
     if (this.#seen.own.some(([, hash]) => hash === blockHash)) return
     const own = [...this.#seen.own, [blockNumber, blockHash] as const]
     this.#save({ ...this.#seen, own: own.toSorted(([a], [b]) => a - b).slice(-OWN_MAX) })
   }
 
-  /** Call it before a stored outcome is reported. While the node does not answer, the last comparison counts. */
+  /**
+   * Throws if the node has lost a block with an operation. Call this before a stored outcome is reported. While the node does not
+   * answer, the last comparison counts.
+   */
   async assertNoneLost(): Promise<void> {
     await this.#comparisons.get('', () => this.#compare().catch(() => {}))
     if (this.#loss !== undefined) throw this.#loss
   }
 
-  /** After a loss of blocks, an operation that the node does not confirm is shown without an outcome. */
+  /** After a loss of blocks, removes the outcome from each operation whose block the node does not confirm. */
   async corrected(operations: readonly Operation[]): Promise<readonly Operation[]> {
     if (this.#loss === undefined) return operations
     const problem = problemOf(
@@ -78,7 +87,7 @@ export class SeenBlocks {
     let isAnswering = true
     for (const one of operations) {
       const hash = one.block === undefined ? undefined : one.transaction
-      // The remedy begins with this list, so it must also work without the node or its archive.
+      // The user's first step after a loss is to save this listing, so it must work even without the node or its archive.
       const receipt =
         hash !== undefined && isAnswering
           ? await this.#client.getTransactionReceipt(hash).catch(() => void (isAnswering = false))
@@ -91,8 +100,8 @@ export class SeenBlocks {
   }
 
   /**
-   * Call it before each scan. Replaced blocks without a transaction of the service are only scanned again. For other ones it throws
-   * `SERVICE_DAMAGED`, or `SERVICE_UNAVAILABLE` while the node may still fetch them.
+   * Compares the seen blocks with the node. Call this before each scan. Replaced blocks without a transaction of the service are
+   * just scanned again. For other blocks it throws `SERVICE_DAMAGED`, or `SERVICE_UNAVAILABLE` while the node may still fetch them.
    */
   async follow(): Promise<void> {
     const { height, own: compared } = await this.#compare()
@@ -101,7 +110,7 @@ export class SeenBlocks {
     if (head === undefined) await this.#store.rewindScans(height)
     else if (head[0] > height || !(await this.#has(head)))
       await this.#store.rewindScans(compared.at(-1)?.[0] ?? 0)
-    // The hash of a block covers all earlier ones.
+    // Keep only the last compared block, because its hash covers all earlier ones.
     const covered = new Set(compared.slice(0, -1))
     this.#save({ head: [height, hash], own: this.#seen.own.filter((one) => !covered.has(one)) })
   }
@@ -118,7 +127,7 @@ export class SeenBlocks {
     return { height, own }
   }
 
-  /** A journal of 0.2.0 has no hashes of blocks. */
+  /** Checks and remembers the block of the journal's last transaction. A journal of 0.2.0 has stored no block hashes. */
   async #noteLastTransaction(): Promise<void> {
     for await (const last of this.#store.positions('transaction', { reverse: true, limit: 1 })) {
       await this.#heightFrom(last.block)
@@ -131,7 +140,10 @@ export class SeenBlocks {
     }
   }
 
-  /** An archive that fails or hangs must not stop payments. The node then still answers with the hash of the block. */
+  /**
+   * Turns a failure to read an archived block into a warning, because a failing archive must not stop payments. The node must still
+   * know the hash of the block.
+   */
   async #unlessArchived(block: number, error: unknown): Promise<undefined> {
     if (isBcosError(error, 'SDK_RPC_ERROR') && !hasWording(error, 'aboutArchive')) throw error
     await this.#client.getBlockHashByNumber(block)
@@ -141,7 +153,10 @@ export class SeenBlocks {
     return undefined
   }
 
-  /** The height of the node, which must reach this block. Only the first comparison that misses the block waits for it. */
+  /**
+   * Returns the height of the node, and throws if it is below `block`. Only the first comparison that misses the block waits for
+   * the node to catch up.
+   */
   async #heightFrom(block: number): Promise<number> {
     const read = (): Promise<number> => this.#client.getBlockNumber()
     let height = await read()

@@ -21,7 +21,10 @@ import {
   versionOf,
 } from './record.ts'
 
-/** A transaction also fails when the account has changed since its proof. The next preparation shows a lasting cause. */
+/**
+ * How often a failed transaction is retried automatically. It can fail just because the account has changed since its proof. A
+ * permanent cause shows in the next preparation.
+ */
 const REPEATS = 3
 const REPEATED: ReadonlySet<string> = new Set([
   'pay',
@@ -31,7 +34,7 @@ const REPEATED: ReadonlySet<string> = new Set([
   'acceptOffer',
   'repayReceivable',
 ])
-/** These kinds have no transaction of their own. */
+/** The kinds of operation that have no transaction of their own. */
 const OFF_CHAIN: ReadonlySet<string> = new Set(['setApprovalRule', 'vote', 'openAccount'])
 
 /** A checked request. */
@@ -56,32 +59,32 @@ interface Requested {
   readonly operation: NewOperation
   readonly actor: Actor
   readonly needsApproval: boolean
-  /** The people who have approved the batch of a row. */
+  /** For a row of a list, the people who have approved its batch. */
   readonly approvedBy?: readonly string[]
 }
 
 interface Committed {
   readonly type: 'committed'
-  /** What the transaction was signed for. It can be older than the journal, or unknown to it. */
+  /** The operation as it was when the transaction was signed. The journal may have a newer record, or none. */
   readonly signed: RecordBase
   readonly outcome: Outcome
   readonly transaction: string
   readonly block: number
 }
 
-/** What the journal knows when an operation ends. */
+/** What the journal knows about signed transactions at the moment when an operation ends. */
 interface Knowledge {
   readonly journal: string
-  /** Up to this block, a leader can commit bytes that are not being sent. `undefined` if there are none. */
+  /** Up to this block, a leader can still commit a signed transaction that is no longer being sent. `undefined` if there is none. */
   readonly signedUntil: number | undefined
 }
 
-/** A caller is about to learn that the operation has ended. */
+/** The event that a caller is about to be told that the operation has ended. */
 interface Reported extends Knowledge {
   readonly type: 'reported'
 }
 
-/** The result of work on the record `basis`. It has no effect if the operation has moved on meanwhile. */
+/** An event that results from work on the record `basis`. It has no effect if the operation has moved on meanwhile. */
 type Progress = { readonly basis: OperationRecord } & (
   | {
       readonly type: 'approved'
@@ -90,7 +93,7 @@ type Progress = { readonly basis: OperationRecord } & (
     }
   | { readonly type: 'signed'; readonly bytes: SignedBytes }
   | { readonly type: 'doneWithoutTransaction'; readonly result: Result }
-  /** The bytes are not sent again. The next ones have the same nonce, unless `taken` has grown. */
+  /** The signed transaction is not sent again. The next one has the same nonce, unless `taken` has grown. */
   | {
       readonly type: 'expired'
       readonly taken: RecordBase['taken']
@@ -101,7 +104,7 @@ type Progress = { readonly basis: OperationRecord } & (
 
 export type OperationEvent = Requested | Committed | Reported | Progress
 
-/** The caller does them in their order. `send` waits until `save` is durable. */
+/** What the caller must do after a transition, in the given order. `send` must wait until `save` is durable. */
 type Effect = 'setRule' | 'save' | 'prepare' | 'send'
 
 export interface Transition {
@@ -155,7 +158,7 @@ const isStill = (present: OperationRecord, basis: OperationRecord): boolean =>
   present.signers === basis.signers &&
   present.ending === basis.ending
 
-/** Clears the members that belong to one state. */
+/** Spread into a record to clear the fields that belong to a single state. */
 const CLEARED = {
   signers: undefined,
   rule: undefined,
@@ -174,7 +177,8 @@ function afterRequest(
   if (before !== undefined && !isFinished(before)) return undefined
   const { id, group, key, digest, kind, terms, payload, rule, timeMs, counted } = operation
   const { round, taken } = before?.state === 'failed' ? nextRound(before) : (before ?? { round: 0 })
-  // With every member, all copies have one hidden class. On Node.js 20, a copy that adds one gets its own.
+  // List every field, so that all copies of the record share one hidden class in V8. On Node.js 20, a copy that adds a field gets
+  // its own.
   const record: Required<AwaitingRecord> = {
     id,
     group,
@@ -257,7 +261,10 @@ function afterProgress(before: OperationRecord, event: Progress): OperationRecor
   }
 }
 
-/** The outcome "never" is true only if no signed bytes can reach a block. So a cancellation uses up their nonce first. */
+/**
+ * Ends an operation without effect. The outcome "never" is true only if no signed transaction can reach a block. If one still can,
+ * a cancellation first uses up its nonce.
+ */
 function ended(
   before: OperationRecord,
   ending: Ending,
@@ -270,7 +277,7 @@ function ended(
     : { ...before, ...CLEARED, state: 'preparing', ending: first, signedUntil }
 }
 
-/** Whether it has ended without effect in another journal, which may have signed a further round since. */
+/** Whether the operation has ended without effect in another journal, which may have signed a retry since. */
 export function hasForeignEnding(record: OperationRecord, journal: string): boolean {
   const hasEnded = isFinished(record) && record.state !== 'succeeded'
   return hasEnded && (record.journal ?? journal) !== journal && !OFF_CHAIN.has(record.kind)

@@ -30,7 +30,10 @@ export type Resolved = Pick<OperationRecord, 'terms' | 'payload' | 'rule'> & {
   readonly asset: KnownAsset | undefined
 }
 
-/** `present` is the approval rule of the group. Throws the error of a wrong request. */
+/**
+ * Validates a request, and resolves its names. `present` is the current approval rule of the group. Throws the error of an invalid
+ * request.
+ */
 export async function resolveSubmission(
   {
     kind,

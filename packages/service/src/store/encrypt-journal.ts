@@ -9,7 +9,7 @@ import { exchangeFoldersOf, Journal, STAMP } from './journal.ts'
 
 const ALL = { gt: '', lt: '\u{10FFFF}' }
 const WRITTEN_AT_ONCE = 2000
-/** They describe the files of a journal, and not its content. */
+/** The keys that are not copied, because they describe the files of a journal and not its content. */
 const OWN_KEYS: ReadonlySet<string> = new Set(['format', 'original', STAMP])
 
 const remove = (folder: string): void => rmSync(folder, { recursive: true, force: true })
@@ -28,7 +28,7 @@ async function withJournal<T>(folder: string, work: (journal: Journal) => Promis
   }
 }
 
-/** Throws `SERVICE_UNAVAILABLE` while a program has the journal open, and `SERVICE_DAMAGED`. */
+/** Encrypts the journal in `folder`. Throws `SERVICE_UNAVAILABLE` while a program has the journal open, and `SERVICE_DAMAGED`. */
 export async function encryptJournal(
   folder: string,
   onCount: (records: number) => void,
@@ -37,7 +37,7 @@ export async function encryptJournal(
   if (!existsSync(folder) && !existsSync(former)) return remove(draft)
   const isCopied = await withJournal(folder, async (plain) => {
     if (plain.isEncrypted) return false
-    // Without this order, a half copy beside an old folder would look like a finished one.
+    // Remove the old plain folder first. A half-written copy beside it would otherwise look like a finished one.
     for (const one of [former, draft]) remove(one)
     await withJournal(draft, (copy) => copyRecords(plain, copy, onCount))
     await withJournal(draft, (copy) => compare(plain, copy, draft))
@@ -47,7 +47,7 @@ export async function encryptJournal(
     moveFile(folder, former)
     moveFile(draft, folder)
   }
-  // An interrupted recovery leaves the last two.
+  // The folders `.copy` and `.restoring` are left by an interrupted recovery.
   for (const one of [draft, former, `${folder}.copy`, `${folder}.restoring`]) remove(one)
 }
 
@@ -64,7 +64,7 @@ async function copyRecords(
     await written
     onCount(count)
   }
-  // The copy has all that the service has signed, so it need not wait for unknown transactions.
+  // The copy of an original journal has everything that the service has signed, so it counts as the original too.
   await (plain.copyId === undefined ? copy.markAsOriginal() : copy.write([]))
 }
 

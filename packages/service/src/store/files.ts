@@ -14,7 +14,7 @@ export function makePrivateFolder(folder: string): void {
   makeFolder(folder, 0o700)
 }
 
-/** A text that changes when the file is written, replaced or removed. */
+/** Returns a text that changes when the file is written, replaced or removed. */
 export function stampOf(file: string): string {
   try {
     const stats = statSync(file, { throwIfNoEntry: false })
@@ -30,7 +30,10 @@ export function writeDurably(file: string, content: string | Uint8Array): void {
   inPrivateFolder(file, () => replaceFile(file, stored, OWNER_ONLY))
 }
 
-/** The same, but an existing file stays, also one that another process writes at the same time. Returns whether it is new. */
+/**
+ * Creates a file like {@link writeDurably}, but keeps an existing one, even one that another process writes at the same time.
+ * Returns whether the file is new.
+ */
 export function createDurably(file: string, content: string | Uint8Array): boolean {
   const stored = sealSecret(file, content)
   return inPrivateFolder(file, () => createFile(file, stored, OWNER_ONLY))

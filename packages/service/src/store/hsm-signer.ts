@@ -12,19 +12,22 @@ import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { fail } from '../errors.ts'
 import { writeDurably } from './files.ts'
 
-/** A call of the HSM blocks the thread of the service. */
+/** The timeout for one signature. It is short, because a call of the HSM blocks the thread of the service. */
 const SIGNATURE_DEADLINE_MS = 5000
-/** After a key has failed to open, the next attempt waits for this multiple of the time that it has lost. */
+/** After a key has failed to open, the next attempt waits this many times as long as the failed attempt took. */
 const PAUSE_FACTOR = 10
 
-/** Whether the token has answered, and lacks the key. A token that is missing has the same code, but another process may reach it. */
+/**
+ * Whether the HSM has answered that it lacks the key. A missing HSM has the same error code, but does not count, because another
+ * process may reach it.
+ */
 export const isMissingKey = (error: unknown): boolean =>
   isBcosError(error, 'CRYPTO_KEY_NOT_FOUND') &&
   String(error.details['reason']).startsWith('no key has')
 
 /**
- * It remembers the public key in `folder`. Throws the error of an HSM that has never answered, because the service cannot find
- * the payments of an account whose address it does not know.
+ * Returns a signer for a key in an HSM, and caches its public key in `folder`. Throws if the HSM has never answered, because the
+ * service cannot find the payments of an account whose address it does not know.
  */
 export function hsmSigner(
   uri: string,

@@ -8,9 +8,9 @@ import type { MemberCipher } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 
 /**
- * Keys keep their order, so they are not encrypted as a whole. Each pattern finds a part that has an amount, a
- * number of an invoice or a row, or a digest that guesses would find. Add a pattern for each new key of that kind.
- * A range can cover all keys before such a part, or those with the same part.
+ * Finds the confidential part of a journal key: an amount, the number of an invoice or a row, or a digest that could be guessed.
+ * Only that part is hidden, because keys must keep their order. Add a pattern for each new key of that kind. A range can cover all
+ * keys before such a part, or those with the same part.
  */
 const SECRET_PART = new RegExp(
   [
@@ -25,10 +25,10 @@ const MARK = '#'
 export interface JournalForm {
   /** The stored form of a key, or of the bound of a range. */
   keyOf(key: string): string
-  /** Whether only the value tells the original of this stored key. */
+  /** Whether this stored key has a hidden part, so that only its value contains the original key. */
   isHidden(key: string): boolean
   seal(key: string, value: string): string
-  /** Takes either form of the key. Throws `SERVICE_DAMAGED`. */
+  /** Decrypts a record, given its key in original or stored form. Throws `SERVICE_DAMAGED`. */
   open(key: string, stored: string): readonly [key: string, value: string]
 }
 
@@ -39,7 +39,10 @@ export const PLAIN: JournalForm = {
   open: (key, stored) => [key, stored],
 }
 
-/** A value contains its key, so it cannot stand in for another one. */
+/**
+ * Returns the form of an encrypted journal. Each encrypted value includes its key, so that it cannot be swapped with the value of
+ * another key.
+ */
 export function encryptedForm(cipher: MemberCipher, folder: string): JournalForm {
   const keyOf = (key: string): string =>
     key.replace(SECRET_PART, (part) => MARK + cipher.hide(part))

@@ -1,8 +1,8 @@
 /**
- * Tells a journal whose owner or modes have changed from a copy of it. Both change the `ctime` of its files.
+ * Distinguishes a journal whose owner or file modes have changed from a copy of the journal. Both change the `ctime` of its files.
  *
- * The journal creates a file anew from time to time, and stores the inode and the birth time of that file. A change of metadata
- * keeps both. A copy has others, also one that is written over the files of a later state.
+ * From time to time the journal recreates the file `STAMP`, and stores its inode and birth time. A change of metadata keeps both. A
+ * copy has other values, even a copy that is written over the files of a later state.
  * @module
  */
 // oxlint-disable-next-line no-restricted-imports -- a lost stamp is harmless, so it is not worth a sync
@@ -11,7 +11,10 @@ import { join } from 'node:path'
 
 const FILE = 'STAMP'
 
-/** `undefined` without the file, and on a file system without birth times, where a copy can get the same inode. */
+/**
+ * Returns the inode and the birth time of the stamp file. `undefined` without the file, and on a file system without birth times,
+ * where a copy can get the same inode.
+ */
 export function readStamp(folder: string): string | undefined {
   const stats = statSync(join(folder, FILE), { bigint: true, throwIfNoEntry: false })
   return stats?.birthtimeNs ? `${stats.ino}-${stats.birthtimeNs}` : undefined
@@ -24,7 +27,8 @@ export function renewStamp(folder: string): string | undefined {
     renameSync(`${file}.new`, file)
     return readStamp(folder)
   } catch {
-    // The next write reports a full disk. Without a stamp, a change of metadata only counts as a copy.
+    // The error can be ignored: the next write reports a full disk, and without a stamp, a change of metadata merely counts as a
+    // copy.
     return undefined
   }
 }

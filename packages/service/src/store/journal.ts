@@ -16,19 +16,22 @@ import { encryptedForm, type JournalForm, PLAIN } from './journal-form.ts'
 import { readStamp, renewStamp } from './journal-stamp.ts'
 
 const KEYS_AT_ONCE = 1000
-/** The stamp of the folder, and the id of the copy that has it. */
+/** The journal key that stores the stamp of the folder, and the id of this copy of the journal. */
 export const STAMP = 'stamp'
-/** A write renews the stamp if that is older. */
+/** A write renews the stamp if it is older than this. */
 const STAMP_MS = 1000
 // oxlint-disable-next-line no-restricted-properties -- it only limits how often a file is created
 const nowMs = (): number => monotonicClock.nowMs()
-/** A release raises it in the same write as the first record that its predecessors would misread. Without the key `format`, it is 1. */
+/**
+ * The highest journal format that this release reads. A release raises the stored format in the same write as the first record that
+ * older releases would misread. A journal without the key `format` has format 1.
+ */
 const FORMAT = 2
 /** Only an encrypted journal has this key. Its value is the id of the data key. */
 const ENCRYPTED = 'encrypted'
 const ENCRYPTED_FORMAT = '2'
 
-/** A value of `undefined` removes its key. */
+/** One change of the journal. A value of `undefined` removes the key. */
 export type Change = readonly [key: string, value: string | undefined]
 
 export interface KeyRange {
@@ -38,13 +41,16 @@ export interface KeyRange {
   readonly limit?: number
 }
 
-/** Numbers in keys sort as text. */
+/** Pads a number with zeros, so that keys sort in numeric order. */
 export const padded = (number: number): string => String(number).padStart(16, '0')
 
-/** All keys that begin with this text. */
+/** Returns the range of all keys that begin with this prefix. */
 export const below = (prefix: string): KeyRange => ({ gt: prefix, lt: `${prefix}~` })
 
-/** Changes are visible at once, and go to the disk together. After a failed write, no later one succeeds. */
+/**
+ * A key-value store with group commit: changes are visible at once, and go to the disk together. After a failed write, no later one
+ * succeeds.
+ */
 export class Journal {
   readonly #db: ClassicLevel
   readonly #files: StrictFolder
@@ -68,7 +74,8 @@ export class Journal {
     this.#files = files
     this.#form = form
     this.#onFailure = onFailure
-    // LevelDB never writes this file, so only a copy, a new journal or a change of metadata changes these values.
+    // LevelDB never writes the file `LOCK`, so its inode and `ctime` change only with a copy, a new journal or a change of
+    // metadata.
     const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
     this.#lockStamp = stampOf(join(db.location, 'LOCK'))
     this.#lockId = `${ino}-${ctimeNs}`
@@ -77,7 +84,10 @@ export class Journal {
     if (this.get('original') !== this.#lockId) this.#copyId = isSame ? copyId : this.#lockId
   }
 
-  /** `undefined` for the first journal of a service. Any other one is new or a copy, and may lack what was signed before. */
+  /**
+   * The id of this copy of the journal, or `undefined` for the first journal of a service. Any other journal is a copy or a
+   * replacement, and may lack transactions that were signed before.
+   */
   get copyId(): string | undefined {
     return this.#copyId
   }
@@ -86,12 +96,15 @@ export class Journal {
     return this.#form !== PLAIN
   }
 
-  /** False after the folder was moved, removed or replaced. Its lock then keeps no other process out. */
+  /** False after the journal's folder was moved, removed or replaced. Its lock then no longer keeps other processes out. */
   get isInPlace(): boolean {
     return stampOf(join(this.#db.location, 'LOCK')) === this.#lockStamp
   }
 
-  /** For a service that has never signed. */
+  /**
+   * Marks this journal as the original, which has every signed transaction. Use it only if that is certain, as for a service that
+   * has never signed.
+   */
   markAsOriginal(): Promise<void> {
     const isCopy = this.#copyId !== undefined
     this.#copyId = undefined
@@ -99,8 +112,8 @@ export class Journal {
   }
 
   /**
-   * `undefined` while another service has it open. A new journal of an encrypted member is encrypted. Throws `CLI_MEMBER_LOCKED`,
-   * `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`.
+   * Opens a journal, or resolves with `undefined` while another process has it open. A new journal of an encrypted member is
+   * encrypted. Throws `CLI_MEMBER_LOCKED`, `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`.
    */
   static async open(
     folder: string,
@@ -112,7 +125,8 @@ export class Journal {
     try {
       finishExchange(folder)
       makePrivateFolder(folder)
-      // A journal that has lost records would still count as the original, which knows all that the service has signed.
+      // Check the files for damage first. A journal that has silently lost records would still count as the original, which knows
+      // every signed transaction.
       if (!(await files.check())) return undefined
       db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
@@ -165,7 +179,7 @@ export class Journal {
     else for await (const [key, value] of stored) yield this.#form.open(key, value)
   }
 
-  /** Many at a time. */
+  /** Yields the keys of a range in chunks. */
   async *keys(range: KeyRange): AsyncGenerator<readonly string[]> {
     await this.#last
     const iterator = this.#db.keys(this.#stored(range))
@@ -177,7 +191,7 @@ export class Journal {
     }
   }
 
-  /** Removes keys that are no longer written, and rewrites the files that had their values. */
+  /** Removes a range of obsolete keys, and compacts the files so that their values leave the disk too. */
   async erase({ gt, lt }: KeyRange): Promise<void> {
     if ((await this.#db.keys({ gt, lt, limit: 1 }).all()).length === 0) return
     await this.#db.clear({ gt, lt })
@@ -185,7 +199,8 @@ export class Journal {
   }
 
   async close(): Promise<void> {
-    // A copy from within the last second must not have the final stamp. A journal that was only read stays unchanged.
+    // Renew the stamp, so that a copy made within the last second does not have the final one. A journal that was only read stays
+    // unchanged.
     const isWritten = this.#stampedAtMs > -Infinity && this.#db.status === 'open'
     if (isWritten && this.isInPlace) void this.write(this.#identity())
     await this.#last.catch(() => {})
@@ -205,7 +220,10 @@ export class Journal {
     })
   }
 
-  /** The records by which the next start knows this journal. Releases up to 0.4.0 read only `original`. */
+  /**
+   * Renews the stamp, and returns the records by which the next start recognises this journal. Releases up to 0.4.0 read only
+   * `original`.
+   */
   #identity(): readonly Change[] {
     const copyId = this.#copyId
     this.#stampedAtMs = nowMs()
@@ -246,7 +264,10 @@ const damaged = (folder: string, reason: unknown): ServiceError =>
       'the service reads its operations from the chain again. Repeat unfinished requests with their keys',
   )
 
-/** A plain journal with records stays plain until `bcos-ts encrypt` copies it. */
+/**
+ * Works out whether a journal is plain or encrypted. An empty journal of an encrypted member becomes encrypted, but one with
+ * records stays plain until `bcos-ts encrypt` copies it.
+ */
 async function formOf(
   db: ClassicLevel,
   files: StrictFolder,
@@ -267,13 +288,16 @@ async function formOf(
   return encryptedForm(cipher, db.location)
 }
 
-/** The folders of the encrypted copy of a journal, and of the plain one until it is deleted. */
+/** The two temporary folders of `bcos-ts encrypt`: the encrypted copy of the journal, and the plain journal until it is deleted. */
 export const exchangeFoldersOf = (folder: string): readonly [draft: string, former: string] => [
   `${folder}.encrypting`,
   `${folder}.plain`,
 ]
 
-/** `bcos-ts encrypt` may have ended between its two renames. The copy was read back before the first one. */
+/**
+ * Completes `bcos-ts encrypt` if it was interrupted between its two renames. That is safe, because the copy was verified before the
+ * first rename.
+ */
 function finishExchange(folder: string): void {
   const [draft, former] = exchangeFoldersOf(folder)
   if (existsSync(former) && existsSync(draft) && !existsSync(join(folder, 'CURRENT')))

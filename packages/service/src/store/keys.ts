@@ -35,9 +35,9 @@ const SECRET_BYTES = 32
 const RECOVERED_VIEWING_KEY = /-viewing\.pem$/
 
 interface KeyOrigin {
-  /** The file of an existing key. */
+  /** The file of an existing key to import. */
   readonly source?: string | undefined
-  /** For the successor of a key in an HSM: what to say if no HSM creates it. */
+  /** Set for the successor of a key in an HSM: the error message if no HSM can create the new key. */
   readonly refusal?: string | undefined
 }
 
@@ -45,10 +45,13 @@ export class Keys {
   readonly #init: ServiceInit
   readonly #accounts: string
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
-  /** The new files whose backup has not ended. Nothing uses or lists them, and no other key waits for them. */
+  /**
+   * The new key files whose backup is still running. They are neither used nor listed until it ends, and other keys do not wait for
+   * them.
+   */
   readonly #unsaved = new Map<string, Promise<unknown>>()
   readonly #creations = new SerialQueue()
-  /** The keys in an HSM that have opened, and the folder of the accounts when all of them had. */
+  /** The HSM keys that have opened once, and the stamp of the accounts' folder at the time when all of them had. */
   readonly #reached = { uris: new Set<string>(), stamp: '' }
 
   constructor(init: ServiceInit) {
@@ -66,12 +69,15 @@ export class Keys {
     return this.#open(file, suite)
   }
 
-  /** The same, but `undefined` if its HSM has lost the key and the service does not remember its address. */
+  /**
+   * Opens an account like {@link account}, but returns `undefined` if its HSM has lost the key and the service has not cached its
+   * address.
+   */
   accountUnlessLost(name: string, suite: CryptoSuite): Promise<SigningAccount | undefined> {
     return this.account(name, suite).catch(unlessMissing)
   }
 
-  /** The keys of the console without a password, by their addresses. */
+  /** Returns the console's key files that need no password, by their addresses. */
   async consoleFiles(suite: CryptoSuite): Promise<ReadonlyMap<string, string>> {
     const folders = ['../account', 'account', MEMBER_FOLDER.accounts.path].flatMap((folder) =>
       [SUITE_FOLDERS[suite.name], ''].map((inner) => join(this.#init.folder, folder, inner)),
@@ -85,7 +91,7 @@ export class Keys {
       if (this.#unsaved.has(resolve(file))) continue
       const { address = '', format } = readAccountFileName(file) ?? {}
       const text = format === 'pem' ? await readText(file).catch(() => '') : ''
-      // An address names a library to load, so it counts only in the member's own folder.
+      // A PKCS#11 URI names a library to load, so it is accepted only from the member's own folder.
       const isInHsm = isPkcs11Uri(text) && file.startsWith(own)
       if (isInHsm || (text.includes('PRIVATE KEY') && !text.includes('ENCRYPTED')))
         found.set(address, file)
@@ -103,7 +109,7 @@ export class Keys {
     return file === undefined ? undefined : this.#open(file, suite).catch(unlessMissing)
   }
 
-  /** Creates an account unless it exists, with the key of `source` or a new one. The console gets a new `main` too. */
+  /** Creates an account unless it exists, with the key of `source` or a new one. A new key for `main` is also saved for the console. */
   async createAccount(
     name: string,
     suite: CryptoSuite,
@@ -122,14 +128,17 @@ export class Keys {
         const note = `${lock}.partial`
         const isNew = source === undefined && !existsSync(file)
         if (isNew) await this.#assertNotLost(file)
-        // With the copy of the console first, no other process can use the key before its backup.
+        // Save the console's copy first, so that no other process can use the key before it is backed up.
         await this.#create(file, isNew ? await this.#consoleCopy(note, suite, refusal) : content)
         rmSync(note, { force: true })
       }),
     )
   }
 
-  /** Resolves with the text of a key that the console has. `note` keeps its address, so that the next call after a kill takes the same key. */
+  /**
+   * Creates a key in the console's folder, and resolves with its text. The file `note` keeps its address, so that the next call
+   * after a crash takes the same key.
+   */
   async #consoleCopy(note: string, suite: CryptoSuite, refusal?: string): Promise<string> {
     const address = existsSync(note) ? await readText(note) : ''
     const earlier = (await this.consoleFiles(suite)).get(address)
@@ -153,8 +162,8 @@ export class Keys {
   }
 
   /**
-   * Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes.
-   * An HSM that lacks the key is reached: no other process could sign with it either.
+   * Throws `SERVICE_UNAVAILABLE` until this process has reached the HSM of each account once. It is cheap while no file changes. An
+   * HSM that lacks the key counts as reached, because no other process could sign with it either.
    */
   assertHsmsReached(): void {
     const stamp = stampOf(this.#accounts)
@@ -180,7 +189,10 @@ export class Keys {
     )
   }
 
-  /** For references to an account that had no viewing key. `undefined` if the key is missing, or in an HSM. */
+  /**
+   * Returns the signing key of an account, which decrypts the references that were sent while it had no viewing key. `undefined` if
+   * the key is missing, or in an HSM.
+   */
   async secretKeyAt(address: string, suite: CryptoSuite): Promise<Uint8Array | undefined> {
     const found = await this.accountAt(address, suite)
     const [file] =
@@ -189,13 +201,13 @@ export class Keys {
     return file === undefined ? undefined : secretKeyIn(file, suite)
   }
 
-  /** It still reads the payments from before a new root key, and opens no account. */
+  /** Saves a viewing key from before a new root key. It still decrypts the earlier payments, but no new account is opened with it. */
   keepFormerViewingKey(text: string): Promise<void> {
     const name = `former-${hash('sha256', text).slice(0, 16)}.pem`
     return this.#create(join(memberPath(this.#init.folder, 'keys'), name), text)
   }
 
-  /** The key with which new hidden accounts are opened. */
+  /** Returns the viewing key with which new hidden accounts are opened, and creates it if it is missing. */
   async firstViewingKey(): Promise<Uint8Array> {
     const file = memberPath(this.#init.folder, 'viewingKey')
     await this.#create(file, privateKeyToPem(generateAccountKey('secp256k1')))
@@ -204,7 +216,7 @@ export class Keys {
     )
   }
 
-  /** All viewing keys in `keys`, and those that a recovery has found beside a later one, by their public keys as hexadecimal digits. */
+  /** Returns all viewing keys in the folder `keys`, and those that a recovery has set aside, by their public keys in hexadecimal. */
   viewingKeys(): ReadonlyMap<string, Uint8Array> {
     const folder = memberPath(this.#init.folder, 'keys')
     const recovered = memberPath(this.#init.folder, 'recoveredKeys')
@@ -218,14 +230,17 @@ export class Keys {
     return new Map(keys.map((key) => [toHex(publicViewingKey(key)), key]))
   }
 
-  /** Whether the service has run before. Throws `SERVICE_DAMAGED` if only the backup has its secret. */
+  /**
+   * Whether the service's secret exists, which means that the service has run before. Throws `SERVICE_DAMAGED` if only the backup
+   * has the secret.
+   */
   async hasSecret(): Promise<boolean> {
     const file = memberPath(this.#init.folder, 'serviceSecret')
     if (!existsSync(file)) await this.#assertNotLost(file)
     return existsSync(file)
   }
 
-  /** From it come the ids and the nonces of all operations. */
+  /** Returns the service's secret, and creates it if it is missing. The ids and the nonces of all operations are derived from it. */
   async secret(): Promise<Uint8Array> {
     const file = memberPath(this.#init.folder, 'serviceSecret')
     await this.#create(file, `${toHex(systemRandom.bytes(SECRET_BYTES))}\n`)
@@ -239,13 +254,16 @@ export class Keys {
     await this.#init.host.backUp()
   }
 
-  /** A new file in the place of a lost one would hide the loss from `recover`. */
+  /**
+   * Throws `SERVICE_DAMAGED` if the backup has a file that the folder has lost. Creating a new one in its place would hide the loss
+   * from `recover`.
+   */
   async #assertNotLost(file: string): Promise<void> {
     if ((await this.#init.host.backUp()).includes(resolve(file)))
       fail('SERVICE_DAMAGED', `${file} is lost, and the backup has it`)
   }
 
-  /** Never replaces a file, also when another process writes one at the same time. */
+  /** Creates a key file and backs it up. Never replaces a file, even if another process writes one at the same time. */
   async #create(
     file: string,
     content: string | (() => Promise<string | Uint8Array>),
@@ -283,7 +301,7 @@ export class Keys {
   }
 }
 
-/** `undefined` for a key that is in an HSM, or has a password. */
+/** Returns the address for the text of a key file. `undefined` for a key that is in an HSM, or has a password. */
 export function addressOfKey(text: string, suite: CryptoSuite): string | undefined {
   try {
     return `0x${toHex(suite.address(openKeyFile(utf8(text), { curve: curveOf(suite.name) }).open().publicKey))}`
@@ -297,7 +315,7 @@ function unlessMissing(error: unknown): undefined {
   throw error
 }
 
-/** Damage of an encrypted file has the same remedy as that of a plain one. */
+/** Reads a key file. A damaged encrypted file gives `SERVICE_DAMAGED`, because it has the same remedy as a damaged plain one. */
 async function ownText(file: string): Promise<string> {
   return readText(file).catch((error: unknown) => {
     if (isLocked(error) || !existsSync(file)) throw error
@@ -305,7 +323,7 @@ async function ownText(file: string): Promise<string> {
   })
 }
 
-/** The PKCS#11 address in the file of an account, if it has one. */
+/** Returns the PKCS#11 URI in the file of an account, if it has one. */
 function uriIn(file: string): string | undefined {
   try {
     const text = readFileSync(file, 'utf8').trim()
@@ -336,7 +354,7 @@ function secretKeyIn(file: string, suite: CryptoSuite): Uint8Array {
   }
 }
 
-/** `undefined` for another file. The operation that needs the key says that it is missing. */
+/** Reads a viewing key, or returns `undefined` if the file has none. The operation that needs the key then reports it as missing. */
 function viewingKeyIn(file: string): Uint8Array | undefined {
   try {
     const { curve, secretKey } = openKeyFile(readSecret(file), { curve: 'secp256k1' }).open()

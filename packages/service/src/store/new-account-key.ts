@@ -1,5 +1,5 @@
 /**
- * The key of a new account: in the HSM of the root key if there is one, and otherwise in a file.
+ * Creates the key of a new account: in the HSM of the root key if there is one, and otherwise as a file.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -13,14 +13,14 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
 
 export interface NewKey {
-  /** The content of its file. */
+  /** The content of the key file: a private key, or a PKCS#11 URI. */
   readonly text: string
   readonly address: string
 }
 
 /**
- * `refusal` is for the successor of a key in an HSM, which must not become a file. Throws `SERVICE_REFUSED` with it, and
- * `SERVICE_UNAVAILABLE` while the HSM is down.
+ * Creates a key. Pass `refusal` if the key succeeds one in an HSM, and so must not become a file: without an HSM, this then throws
+ * `SERVICE_REFUSED` with that text. Throws `SERVICE_UNAVAILABLE` while the HSM is down.
  */
 export async function newAccountKey(
   folder: string,
@@ -38,7 +38,10 @@ export async function newAccountKey(
   return { text: privateKeyToPem(key), address: addressOf(key.publicKey) }
 }
 
-/** `undefined` for an HSM that works but creates no keys, such as a smart card. Its member must still be able to pay. */
+/**
+ * Creates a key in the HSM of the root key, and returns its URI. Returns `undefined` for an HSM that works but cannot create keys,
+ * such as a smart card, so that its member can still pay with a key file.
+ */
 function generateInHsm(root: string): string | undefined {
   for (let isFirst = true; ; isFirst = false) {
     try {
@@ -46,7 +49,7 @@ function generateInHsm(root: string): string | undefined {
     } catch (error) {
       if (!isBcosError(error)) throw error
       assertSigns(root)
-      // The HSM may have come back only now.
+      // The HSM signs, but may have come back only after the failure, so try once more.
       if (isFirst) continue
       process.emitWarning(`The HSM of the root key creates no key for an account: ${error.message}`)
       return undefined

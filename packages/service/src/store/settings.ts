@@ -1,5 +1,5 @@
 /**
- * What the service must not forget, and cannot read from the chain. Backups have this file.
+ * The settings file of the service: what it must not forget, and cannot read from the chain. Backups include this file.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -23,9 +23,9 @@ export interface StoredRule {
   readonly exemptAccounts: readonly string[]
 }
 
-/** What a name has stood for when the member first used it. */
+/** What the name of an asset or contract meant when the member first used it. The name keeps that meaning. */
 export interface Pin {
-  /** The exact name of a hidden asset, if it is another one. */
+  /** The exact name of a hidden asset, if it differs from the name that was used. */
   readonly id?: string | undefined
   readonly address?: string | undefined
   readonly decimals?: number | undefined
@@ -33,22 +33,28 @@ export interface Pin {
   readonly deployedAt?: string | undefined
 }
 
-/** The services that the member has had with earlier root keys. */
+/** What the service knows about the member's services under earlier root keys. */
 export interface FormerService {
   readonly rootKeys: readonly string[]
-  /** In hexadecimal digits. */
+  /** The secrets of those services, in hexadecimal. */
   readonly secrets: readonly string[]
   readonly senders: readonly string[]
-  /** For each group, a block at which those senders were retired. `null` until they are. */
+  /** For each group, a block by which the earlier `senders` were retired. `null` until they are. */
   readonly heights: Readonly<Record<string, number | null>>
-  /** The owner of the folder has accepted that some earlier idempotency keys may be unknown. */
+  /** Set if the owner of the folder has accepted that some earlier idempotency keys may be unknown. */
   readonly hasGaps?: true | undefined
 }
 
-/** The last version of the guards that this folder has made or accepted (protocol/service §9). */
+/**
+ * The last version of the access policy (users, API tokens and approval rules) that this folder has made or accepted
+ * (protocol/service §9).
+ */
 export interface StoredVersion {
   readonly number: number
-  /** The guards can change again before the log has this number, so it can get any of these tags. */
+  /**
+   * The digests that this version may have in the alliance's log. There can be several, because the policy can change again before
+   * the log has this number.
+   */
   readonly tags: readonly string[]
   /** The fingerprints of the logins, by their file or folder. */
   readonly logins: Readonly<Record<string, readonly string[]>>
@@ -61,9 +67,9 @@ export interface StoredVersion {
 export interface SettingsContent {
   /** All accounts that have ever signed for the service. */
   readonly senders: readonly string[]
-  /** By `GROUP/asset/NAME` and `GROUP/contract/NAME`. */
+  /** The pinned meanings of names, by `GROUP/asset/NAME` and `GROUP/contract/NAME`. */
   readonly pins: Readonly<Record<string, Pin>>
-  /** By the number of the group. */
+  /** The approval rule of each group, by group number. */
   readonly approvalRules: Readonly<Record<string, StoredRule>>
   /** Groups without a rule of their own inherit that of the group `from`, unless they are in `except`. */
   readonly inheritance?: { readonly from: number; readonly except: readonly number[] } | undefined
@@ -71,7 +77,7 @@ export interface SettingsContent {
   readonly lostSecrets: readonly string[]
   /** Set until it is certain that no earlier folder of the member has idempotency keys or rules that this one lacks. */
   readonly isNew?: true | undefined
-  /** What was taken over after a new root key. */
+  /** What was taken over from the folders of earlier root keys. */
   readonly former?: FormerService | undefined
   readonly version?: StoredVersion | undefined
 }
@@ -126,14 +132,17 @@ const FORM: z.ZodType<SettingsContent> = z.object({
     .optional(),
 })
 
-/** Throws if the service cannot run with this text. Backups and recovery judge the file by it too. */
+/**
+ * Parses the settings file, and throws if the service cannot run with it. Backups and recovery validate the file with this function
+ * too.
+ */
 export function parseSettings(text: string): SettingsContent {
   const { data, error } = FORM.safeParse(JSON.parse(text))
   if (error !== undefined) throw new Error(z.prettifyError(error).replaceAll(/\s+/g, ' '))
   return data
 }
 
-/** The digits of `keys/service.secret`, or `undefined` for a damaged file. */
+/** Returns the digits in the text of `keys/service.secret`, or `undefined` for a damaged file. */
 export const parseSecret = (text: string): string | undefined => SECRET.exec(text.trim())?.[0]
 
 export const NO_SETTINGS: SettingsContent = {
@@ -148,7 +157,10 @@ export class Settings {
   #content: SettingsContent = NO_SETTINGS
   #stamp: string
 
-  /** Only a service that has never run may lack the file, because it could have an approval rule. Throws `SERVICE_DAMAGED`. */
+  /**
+   * Reads the settings. A missing file throws `SERVICE_DAMAGED` unless the service has never run, because the file may have had an
+   * approval rule.
+   */
   constructor(folder: string, hasRun: boolean) {
     this.file = memberPath(folder, 'serviceSettings')
     this.#stamp = stampOf(this.file)
@@ -173,7 +185,10 @@ export class Settings {
     return stampOf(this.file) === this.#stamp
   }
 
-  /** A new group has the people of the first rule until it gets its own. Limits belong to the assets of one group, so it has none. */
+  /**
+   * Returns the approval rule of a group. A new group inherits the people of the first rule until it gets its own. It inherits no
+   * limits, because those belong to the assets of one group.
+   */
   ruleOf(group: number): StoredRule | undefined {
     const { approvalRules, inheritance } = this.#content
     const own = approvalRules[group]
@@ -182,7 +197,7 @@ export class Settings {
     return first && { ...first, limits: [] }
   }
 
-  /** A rule without people ends the rule of the group. No other `hosted` group gains or loses a rule. */
+  /** Sets the approval rule of a group. A rule without people removes it. No other `hosted` group gains or loses a rule by this. */
   setRule(group: number, rule: StoredRule | undefined, hosted: readonly number[]): void {
     const { from: before = group, except = [] } = this.#content.inheritance ?? {}
     const { [group]: _, ...approvalRules }: Record<string, StoredRule> = this.#content.approvalRules
@@ -193,13 +208,17 @@ export class Settings {
       if (present === undefined) free.add(number)
       else if (!(before in approvalRules)) approvalRules[number] = present
     }
-    // One administrator sets the first rule of a group, so that must not become the rule of other groups.
+    // Keep inheriting from the same group. A single administrator sets the first rule of a group, so that rule must not spread to
+    // other groups.
     const from = before in approvalRules ? before : Number(Object.keys(approvalRules)[0] ?? group)
     const inheritance = { from, except: [...free].filter((one) => !(one in approvalRules)) }
     this.change({ approvalRules, inheritance })
   }
 
-  /** These people have a new password or token from the owner of the folder, which then counts in every rule that names them. */
+  /**
+   * Updates the credentials of these people in every rule that names them, after the owner of the folder has given them a new
+   * password or token.
+   */
   renewPeople(renewed: readonly Actor[]): void {
     const present = (person: Actor): Actor =>
       renewed.find(({ name }) => name === person.name) ?? person
@@ -209,7 +228,10 @@ export class Settings {
     this.change({ approvalRules: Object.fromEntries(rules) })
   }
 
-  /** Settings of 0.2.0 do not say which groups the member has had when it set its rules. */
+  /**
+   * Adds `inheritance` to settings of release 0.2.0, which do not say which groups existed when the rules were set. The present
+   * groups without a rule stay without one.
+   */
   async noteGroups(hosted: () => Promise<readonly number[]>): Promise<void> {
     const [first] = Object.keys(this.#content.approvalRules)
     if (first === undefined || this.#content.inheritance !== undefined) return

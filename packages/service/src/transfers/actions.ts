@@ -1,5 +1,5 @@
 /**
- * The operations that link an asset, order a transfer, and end one by the decision of people.
+ * The operations for transfers between groups: link an asset, order a transfer, and end a stuck transfer by the decision of people.
  * @module
  */
 import { publishedData } from '@bcos-ts/sdk'
@@ -23,7 +23,7 @@ import { type CurrentLink, linkAt, openLinksOf, reportCall } from './links.ts'
 import { returnTermsOf } from './payouts.ts'
 import { findPart } from './status.ts'
 
-/** Throws `SERVICE_REFUSED` unless this member has made the asset with `asset create`. */
+/** Throws `SERVICE_REFUSED` unless this member has created the asset with `asset create`. */
 async function assertOwn({ group }: ActionScope, asset: KnownAsset): Promise<void> {
   const where = `${asset.name} in ${await group.name()}`
   if (!asset.issuer.isOwn)
@@ -32,7 +32,10 @@ async function assertOwn({ group }: ActionScope, asset: KnownAsset): Promise<voi
     fail('SERVICE_REFUSED', `"asset create" has not made ${where}, so it cannot be linked`)
 }
 
-/** The own asset of the same name in the other group. Throws `SERVICE_REFUSED` unless amounts mean the same in both. */
+/**
+ * Finds this member's asset of the same name in the other group. Throws `SERVICE_REFUSED` unless both have the same decimals, and
+ * both are hidden or both public.
+ */
 async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<KnownAsset> {
   const name = shortNameIn(asset.name)
   const where = await there.group.name()
@@ -57,7 +60,10 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
   return other
 }
 
-/** The names of accounts are kept for a moment, in which an issuer can make its link. So a refusal needs a fresh look. */
+/**
+ * Finds the open link to a group, and tries once more with fresh names before it refuses. Names of accounts are cached for a
+ * moment, in which the issuer may have created the link.
+ */
 function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name = text) {
   return knownLink(scope, asset, text, name).catch(async (error: unknown) => {
     unlessOutage(error)
@@ -67,7 +73,10 @@ function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name 
   })
 }
 
-/** The open link to a group, by its name or number. Only the issuer says the name of a group that this member is not in. */
+/**
+ * Finds the open link of an asset to a group, given by name or number. For a group that this member is not in, the name is the one
+ * that the issuer has written into the link.
+ */
 async function knownLink(scope: ActionScope, asset: KnownAsset, text: string, name: string) {
   const known = (await scope.otherScope(text))?.group.number
   const links = await openLinksOf(scope, asset)
@@ -142,7 +151,10 @@ async function planLink(step: Step): Promise<Plan | undefined> {
   }
 }
 
-/** A member of the other group checks the receiver there. Any other knows only the names of the members. */
+/**
+ * Checks the receiver of a transfer, and returns its name or address. A member of the other group looks the account up there. Any
+ * other member can check only the member's name.
+ */
 async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string): Promise<string> {
   const there = await scope.otherScope(String(link.otherGroup))
   if (there !== undefined) return partyName(await there.group.parties.checked(text))
@@ -154,7 +166,7 @@ async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string
   return [member.name, ...rest].join('/')
 }
 
-/** Throws unless the link takes this order now. */
+/** Throws unless the amount is within the link's daily limit, and the link's account can receive the asset. */
 async function assertTakes(scope: ActionScope, link: CurrentLink, units: bigint): Promise<void> {
   const { asset, limit, account } = link
   if (units > limit)
@@ -190,7 +202,10 @@ async function checkOrder(request: Requests['transfer'], scope: ActionScope): Pr
   }
 }
 
-/** The receiver can have invoices in the other group too. The number of a receivable there means another one in this group. */
+/**
+ * Checks an order against the receiver's invoices in the other group. A refusal omits the number of the receivable, which would
+ * mean another one in this group.
+ */
 async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: Terms) {
   const there = await scope.otherScope(String(link.otherGroup))
   if (there === undefined) return
@@ -207,7 +222,7 @@ async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: 
   )
 }
 
-/** The link can have changed while the order was waiting for a second person. */
+/** Plans the payment of an order. The link is checked again, because it can have changed while the order was waiting for approval. */
 async function planOrder(step: Step): Promise<Plan> {
   const { terms } = step
   const { group = 0 } = terms.transfer ?? {}

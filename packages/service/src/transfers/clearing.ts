@@ -1,5 +1,5 @@
 /**
- * The part of an issuer's service that ends the transfers of its links, without an order of a person.
+ * The background task of an issuer's service that delivers or returns the transfers of its links, without a request from a person.
  * @module
  */
 import { every, messageOf } from '@bcos-ts/common'
@@ -21,20 +21,20 @@ import { findPart } from './status.ts'
 import { type ScannedLinks, type Spender, Stock } from './stock.ts'
 
 const LOOK_MS = 250
-/** Without a block or an order, links and groups are read this often. */
+/** How often links and groups are read while nothing happens. */
 const IDLE_MS = 10_000
 const RETRY_MS = 2000
-/** The orders of one moment share a comparison of their groups. */
+/** How long the result of comparing two groups is cached, so that the orders of one moment share it. */
 const COMPARED_MS = 1000
 
-/** When a group or a link is looked at. */
+/** When a periodic task is due next, and its current run. */
 interface Schedule {
   dueMs: number
   running?: Promise<unknown> | undefined
 }
 
 interface WatchedGroup extends Schedule {
-  /** When its links are searched again. */
+  /** When the group is next searched for new links. */
   searchMs: number
   readonly links: Map<string, WatchedLink>
   readonly scans: SerialQueue
@@ -43,13 +43,16 @@ interface WatchedGroup extends Schedule {
 
 interface WatchedLink extends Schedule {
   readonly clearing: LinkClearing
-  /** When its groups are compared and its stock is read, and what that has found. */
+  /** The periodic task that compares the link's two groups and reads its stock, with its latest result. */
   readonly inspection: Schedule & { lost: readonly LostHalf[]; isLow: boolean }
 }
 
 const pairOf = ({ asset, otherGroup }: Link): string => `${assetIdOf(asset)} ${otherGroup}`
 
-/** A new link says that people have corrected the transfers of the earlier ones, so only the latest link of a pair is compared. */
+/**
+ * Returns the latest link for each asset and other group. Only those are compared, because a new link declares that people have
+ * corrected the transfers of the earlier ones.
+ */
 function latestOf(links: readonly Link[]): readonly Link[] {
   const inOrder = links.toSorted((a, b) => a.creation.blockNumber - b.creation.blockNumber)
   return [...new Map(inOrder.map((link) => [pairOf(link), link])).values()]
@@ -72,7 +75,7 @@ export class Clearing {
   #awakeUntilMs = -Infinity
   #isStopped = false
 
-  /** It begins at once. */
+  /** Starts polling at once. */
   constructor(connection: Connection, parts: ClearingParts) {
     this.#connection = connection
     this.#parts = parts
@@ -85,7 +88,7 @@ export class Clearing {
     this.#cancel()
   }
 
-  /** Call it when a link may be new. The index shows it a moment later, so the search is repeated for some time. */
+  /** Polls more often for a while. Call this when a link may have been created, because the index shows it only a moment later. */
   wake(): void {
     this.#awakeUntilMs = this.#connection.clock.nowMs() + IDLE_MS
     for (const schedule of [this.#survey, ...this.#groups.values()]) schedule.dueMs = 0
@@ -100,7 +103,10 @@ export class Clearing {
     return links.map(({ clearing }) => clearing.problemOf(transfer)).find(Boolean)
   }
 
-  /** Throws `SERVICE_REFUSED` if a request would spend the money of open orders, or use a stopped link of this member. */
+  /**
+   * Throws `SERVICE_REFUSED` if a request would spend money that is reserved for open orders, or would use a link of this member
+   * that is stopped.
+   */
   async check(here: GroupContext, request: Spender): Promise<void> {
     const { account, asset = '', transfer } = request.terms
     if (account === LINK_ACCOUNT) await this.#stockOf(here).check(request)
@@ -112,7 +118,10 @@ export class Clearing {
     if (stop !== undefined) fail('SERVICE_REFUSED', stop)
   }
 
-  /** A new link ends the comparison of the earlier one, in each direction. A recovery can have taken one of the two. */
+  /**
+   * Refuses a new link while the earlier one is stopped in either direction, unless people have corrected its transfers. A new link
+   * would end the comparison that shows them.
+   */
   async #checkNewLink(here: GroupContext, terms: Terms): Promise<void> {
     const { asset = '', limit = '', transfer, isCorrected } = terms
     if (isCorrected === true || !/[1-9]/.test(limit) || !this.#hasAccount) return
@@ -133,12 +142,15 @@ export class Clearing {
     return (await this.#lostHalvesOf(scope, link)).map((one) => lostHalfText(one, link, name))
   }
 
-  /** See {@link Stock.claim}. */
+  /** Claims the amount of an operation from the stock if the account `transfers` pays it. See {@link Stock.claim}. */
   async claimStock(here: GroupContext, record: OperationRecord): Promise<void> {
     if (record.terms.account === LINK_ACCOUNT) await this.#stockOf(here).claim(record)
   }
 
-  /** Why own links of this group, or those that lead back, have stopped. It leaves out what cannot be compared now. */
+  /**
+   * Returns a message for each lost transaction that stops one of this member's links in the group, or the link in the opposite
+   * direction. Links that cannot be compared now are left out.
+   */
   async stopsIn(
     here: GroupContext,
     isWanted: (link: Link) => boolean = () => true,
@@ -157,7 +169,10 @@ export class Clearing {
     return (await Promise.all(links.map((link) => ofBothEnds(link).catch(() => [])))).flat()
   }
 
-  /** Throws `SERVICE_REFUSED` unless people must decide on this transfer, and `deliveredBy` can be its delivery. */
+  /**
+   * Hands a transfer over to people, who end it by hand. Throws `SERVICE_REFUSED` if the service can end it itself, or if
+   * `deliveredBy` cannot be its delivery.
+   */
   async handOver(group: number, transfer: string, deliveredBy: string | undefined): Promise<void> {
     const { link, part } = await findPart(await this.#parts.contextOf(group), transfer)
     if (!link.asset.issuer.isOwn || part.role !== 'order')
@@ -183,7 +198,10 @@ export class Clearing {
     }
   }
 
-  /** A stock is low when it cannot pay the limits of one day. */
+  /**
+   * Compares the two groups of a link, and checks whether its stock is low. A stock is low when it cannot cover one day's limits of
+   * all links of the asset.
+   */
   async #inspect(number: number, watched: WatchedGroup, { clearing, inspection }: WatchedLink) {
     const { link } = clearing
     const latest = latestOf(linksIn(watched))
@@ -204,7 +222,7 @@ export class Clearing {
     return this.#publish()
   }
 
-  /** For the doctor and the metrics. */
+  /** Writes the alarms of all links into the status file that `doctor` and the metrics read. */
   async #publish(): Promise<void> {
     const hosted = await this.#connection.hostedGroups()
     const alarms = hosted.flatMap(({ number, name }) =>
@@ -215,7 +233,10 @@ export class Clearing {
     if (writeLinkAlarms(this.#connection.init.folder, alarms)) this.#published = text
   }
 
-  /** A group that this member has left cannot be compared. */
+  /**
+   * Returns the transfers of a link whose order or delivery the other group has lost. Returns none if this member has left that
+   * group, and so cannot read it.
+   */
   #lostHalvesOf(here: GroupContext, link: Link): Promise<readonly LostHalf[]> {
     return this.#comparisons.get(`${here.group.number} ${link.address}`, async () => {
       const there = await here.otherScope(String(link.otherGroup))
@@ -235,7 +256,10 @@ export class Clearing {
     return this.#connection.keys.accountNames().includes(LINK_ACCOUNT)
   }
 
-  /** A group that is down delays no other. */
+  /**
+   * Starts `work` in the background if it is due and not running. Each schedule runs independently, so a group that is down delays
+   * no other.
+   */
   #run(schedule: Schedule, periodMs: number, work: () => Promise<unknown>): void {
     const { clock } = this.#connection
     if (this.#isStopped || schedule.running !== undefined || clock.nowMs() < schedule.dueMs) return
@@ -256,7 +280,7 @@ export class Clearing {
     return group
   }
 
-  /** A member that has never linked an asset lacks the account, and asks nobody. */
+  /** Updates the set of watched groups. A member that has never linked an asset lacks the account `transfers`, and skips this. */
   async #findGroups(): Promise<void> {
     if (!this.#hasAccount) return
     const hosted = (await this.#connection.hostedGroups()).map(({ number }) => number)
@@ -278,7 +302,7 @@ export class Clearing {
     if (mustSearch || this.#isAwake || nowMs >= watched.searchMs) {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
-        // A key outside the service can have the label too.
+        // Skip a link whose key the service does not hold. A key outside the service can have the label `transfers` too.
         const holder = (await lineOf(group, link.account)).at(-1) ?? ''
         if ((await group.keys.accountAt(holder, group.suite)) === undefined) continue
         const parts = { ...this.#parts, lostHalvesOf: this.#lostHalvesOf.bind(this) }

@@ -1,6 +1,6 @@
 /**
- * Compares the two groups of a link. A recovery or a restore can take blocks from one group and leave the other as it is.
- * Each delivery names its order, and each report names its delivery, so a transfer that has lost one half shows in the other.
+ * Compares the two groups of a link. A recovery or a restore can remove blocks from one group and leave the other as it is. Each
+ * delivery names its order, and each report names its delivery, so the surviving half of a transfer reveals the lost one.
  * @module
  */
 import { everyItem } from '@bcos-ts/sdk'
@@ -10,7 +10,10 @@ import { LINK_ACCOUNT } from '../host.ts'
 import { type Link, reportOf, TRANSFER_ENDED } from './links.ts'
 import { deliveryKey, returnKey } from './payouts.ts'
 
-/** A transfer of which the group of the link has one half, while the other group lacks the transaction `hash`. */
+/**
+ * A transfer whose order or delivery, the transaction `hash`, is missing in the other group, while the link's own group has the
+ * other half.
+ */
 export interface LostHalf {
   readonly transfer: string
   readonly lost: 'order' | 'delivery'
@@ -19,7 +22,7 @@ export interface LostHalf {
 
 type Block = readonly [number: number, hash: string]
 
-/** What the journal keeps. It counts only while both groups still have their block. */
+/** The stored result of the last comparison. It is valid only while both groups still have the block that it names. */
 interface Compared {
   readonly here: Block
   readonly there: Block
@@ -47,7 +50,7 @@ function succeeded({ store, operations }: GroupContext, key: string) {
   return record?.state === 'succeeded' ? record : undefined
 }
 
-/** The orders that the deliveries of the link name. */
+/** Yields the orders that the link's deliveries in these blocks refer to. */
 async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
   const filter = { ...blocks, from: link.account, order: 'oldest', limit: 1000 } as const
   for await (const one of everyItem(here.group.client.index.transfers, filter)) {
@@ -62,7 +65,10 @@ async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
   }
 }
 
-/** The deliveries that the reports of the link name. The scanner compares those of the journal with the chain already. */
+/**
+ * Yields the deliveries that the link's reports in these blocks refer to. Payments that the journal has as succeeded are skipped,
+ * because the scanner already checks them against the chain.
+ */
 async function* namedDeliveries(
   here: GroupContext,
   there: GroupContext,
@@ -79,7 +85,10 @@ async function* namedDeliveries(
   }
 }
 
-/** Both nodes must be current. It reads only the blocks since the last comparison. */
+/**
+ * Returns the transfers of a link that have lost one half. Reads only the blocks since the last comparison. The caller must make
+ * sure that the node is up to date in both groups.
+ */
 export async function lostHalvesOf(
   here: GroupContext,
   there: GroupContext,
@@ -117,7 +126,7 @@ export async function lostHalvesOf(
   return lost
 }
 
-/** What has happened, and the way on. `group` is the name of the group of the link. */
+/** Explains why a link is stopped, and how to correct the transfer. `group` is the name of the link's group. */
 export function lostHalfText({ transfer, lost }: LostHalf, link: Link, group: string): string {
   const { asset, otherGroupName: other } = link
   const correction =

@@ -1,22 +1,25 @@
 /**
- * What an issuer does next with a transfer, as a pure function (ADR 0056).
+ * Decides what an issuer does next with a transfer between groups, as a pure function (ADR 0056).
  *
- * Invariant: money is returned only when no block can have its delivery. The nonce of the delivery proves that: the other group
- * executes either the payment or its cancellation. So each copy of the service, however old, comes to the same end.
+ * Invariant: money is returned only when no block can contain its delivery. The nonce of the delivery proves that, because the
+ * other group executes either the payment or its cancellation. So every copy of the service, however old, reaches the same result.
  * @module
  */
 import type { ReturnReason } from '../api/types.ts'
 import { isFinished, type OperationRecord } from '../operations/record.ts'
 
 export interface Situation {
-  /** The operation in the other group. */
+  /** The operation that pays the receiver in the other group. */
   readonly delivery: OperationRecord | undefined
   /** The operation that returns the money, or by which people end the transfer. */
   readonly ending: OperationRecord | undefined
-  /** False if the link was made with a secret that the service has lost. It cannot find those two operations then. */
+  /**
+   * False if the link was created with a secret that the service has lost. The service then cannot find the delivery or the return
+   * by their idempotency keys.
+   */
   readonly knowsKeys: boolean
   readonly writesInOtherGroup: boolean
-  /** Whether a lost journal can have signed a delivery, or a further round of a failed one. */
+  /** Whether a lost journal may have signed a delivery that this journal lacks, or a retry of a failed one. */
   readonly mayLackDelivery: boolean
 }
 

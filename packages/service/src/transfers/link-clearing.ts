@@ -1,5 +1,6 @@
 /**
- * Finds the orders of one own link, and drives each until the link has its report. `decision.ts` has the rules.
+ * Finds the orders of one of this member's links, and drives each until it is delivered or returned, and reported in the link
+ * contract. `decision.ts` has the rules.
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
@@ -24,49 +25,49 @@ import { sealedNoteOf } from './notes.ts'
 import { deliveryKey, deliveryOf, isUnpayable, returnKey, returnTermsOf } from './payouts.ts'
 import { checkReport, indexedPaymentsOf, OVERDUE_MS, type PartPayment } from './status.ts'
 
-/** So many orders are worked on together. Those that pause do not count. */
+/** The most orders that one round works on. Orders that are pausing after a failure do not count. */
 const ACTIVE_MAX = 200
 const AT_ONCE = 16
 const BACKOFF = { firstMs: 1000, maxMs: 60_000 }
 
-/** What the service gives its links. */
+/** What the clearing of links needs from the service. */
 export interface ClearingParts {
   contextOf(group: number): Promise<GroupContext>
   writesIn(group: number): Promise<boolean>
-  /** Throws while the guards of the member, or its list of groups, may be old. */
+  /** Throws while the member's access policy, or its view of the group, may be out of date. */
   assertCurrent(context: GroupContext): Promise<void>
 }
 
 interface LinkParts extends ClearingParts {
-  /** The transfers of a link of this group that have lost their other half. */
+  /** Returns the transfers of a link whose order or delivery the other group has lost. */
   lostHalvesOf(context: GroupContext, link: Link): Promise<readonly LostHalf[]>
 }
 
 /** An order whose money the issuer may have to return. */
 interface OwedOrder {
   readonly units: bigint
-  /** Whether its return is signed, and so may have left the balance. */
+  /** Whether the return of the order is signed, so that its money may already have left the balance. */
   isBeingReturned(): boolean
 }
 
-/** A payment to the account of the link, which has no report yet. */
+/** A payment to the link's account for which the link contract has no report yet. */
 interface OpenOrder {
   readonly id: string
   readonly key: string
   readonly block: number
   readonly payer: string
-  /** The time of its block. For an order that 0.4.0 has listed, that of the start. */
+  /** The time of the order's block. An order that release 0.4.0 has stored has none, and gets the time at which the service started. */
   readonly timeMs: number
-  /** Set when it was read. */
+  /** The amount in smallest units. It is set once the payment has been read. */
   units?: bigint
-  /** Set when the link has had no report on it since the start of the service. */
+  /** Set once the service has checked, since its start, that the link contract has no report on this order. */
   isUnreported?: true
   problem?: string | undefined
   backoff?: Backoff
   dueMs?: number
 }
 
-/** What all orders of one round share. */
+/** The state that all orders share during one round, which is one call of `advance`. */
 interface Round {
   readonly state: LinkState
   readonly there: GroupContext
@@ -75,7 +76,7 @@ interface Round {
   readonly ended: (readonly [OpenOrder, Report])[]
 }
 
-/** The payers take turns, so that a flood of one delays no other. */
+/** Sorts orders so that their payers take turns. A flood of orders from one payer then delays no other. */
 function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
   const counts = new Map<string, number>()
   const ranked = orders.map((order) => {
@@ -88,9 +89,9 @@ function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
 
 export class LinkClearing {
   readonly link: Link
-  /** False once a round has found the link closed. */
+  /** False once a round has found that the link is closed. */
   isOpen = true
-  /** Why the last round has failed. */
+  /** The error message of the last round, if it has failed. */
   problem: string | undefined
   readonly #parts: LinkParts
   readonly #here: GroupContext
@@ -124,7 +125,7 @@ export class LinkClearing {
     return order && (this.problem ?? order.problem)
   }
 
-  /** The ids of the orders that a working issuer would have ended. */
+  /** Returns the ids of the orders that have waited longer than a working issuer would need to end them. */
   overdueOrders(): readonly string[] {
     const dueMs = this.#here.group.nowMs() - OVERDUE_MS
     return [...this.#open.values()]
@@ -132,7 +133,7 @@ export class LinkClearing {
       .map(({ id }) => id)
   }
 
-  /** The orders up to this block that are neither delivered nor returned. It works also while the other group is down. */
+  /** Returns the orders up to this block that are neither delivered nor returned. Works even while the other group is down. */
   async owedOrders(toBlock: number): Promise<readonly OwedOrder[]> {
     const there = await this.#parts.contextOf(this.link.otherGroup).catch(() => {})
     const reader = new PaymentReader(this.#here)
@@ -142,11 +143,11 @@ export class LinkClearing {
       const delivery = there?.store.get(this.#deliveryId({ there }, id))
       if (delivery?.state === 'succeeded' || this.#endingOf(id)?.state === 'succeeded') return
       if (!(await this.#isUnreported(order))) return
-      // A restored chain that has lost an order has lost its money too.
+      // Read the amount only if the chain still has the order. A restored chain that has lost an order has lost its money too.
       if (order.units === undefined && (await this.#here.group.client.getTransactionReceipt(id)))
         if ((await this.#read(order, { reader })) === undefined) return this.#drop(order)
       const isBeingReturned = () => ['sent', 'succeeded'].includes(this.#endingOf(id)?.state ?? '')
-      // No service can pay an order whose amount it cannot read.
+      // An order whose amount is unreadable reserves nothing, because no service can pay it.
       owed.push({ units: order.units ?? 0n, isBeingReturned })
     }
     const orders = [...this.#open.values()].filter(({ block }) => block <= toBlock)
@@ -155,14 +156,17 @@ export class LinkClearing {
     return owed
   }
 
-  /** Closes the link if one of its transfers has lost a half. Resolves with those transfers. */
+  /**
+   * Compares the link's two groups, and closes the link if a transfer has lost its order or its delivery. Resolves with those
+   * transfers.
+   */
   async compare(): Promise<readonly LostHalf[]> {
     const lost = await this.#parts.lostHalvesOf(this.#here, this.link)
     if (lost.length > 0 && this.isOpen) await this.#close()
     return lost
   }
 
-  /** Lists the payments that the account has got up to this block. */
+  /** Stores as open orders the payments that the link's account has received up to this block. */
   async scan(toBlock: number): Promise<void> {
     const { group, store, journal } = this.#here
     const { account: to, asset, creation } = this.link
@@ -186,7 +190,7 @@ export class LinkClearing {
     store.setCounter(this.#cursor, toBlock)
   }
 
-  /** One round: it closes a link that cannot work, takes the next step of each order, and reports those that have ended. */
+  /** Runs one round: closes the link if it cannot work, takes the next step of each order, and reports the orders that have ended. */
   async advance(): Promise<void> {
     const nowMs = this.#here.group.clock.nowMs()
     const due = [...this.#open.values()].filter(({ dueMs = 0 }) => dueMs <= nowMs)
@@ -200,7 +204,10 @@ export class LinkClearing {
     })
   }
 
-  /** Throws `SERVICE_REFUSED` unless the transfer needs the decision of people. Afterwards the service does not send its delivery again. */
+  /**
+   * Hands a transfer over to people: the service no longer sends its delivery. Throws `SERVICE_REFUSED` if the service can end the
+   * transfer itself.
+   */
   async handOver(id: string, deliveredBy: string | undefined): Promise<void> {
     const order = this.#open.get(id) ?? fail('SERVICE_REFUSED', 'the transfer has ended')
     const round = await this.#beginRound(true)
@@ -211,7 +218,10 @@ export class LinkClearing {
     await operations.withdraw(this.#deliveryId(round, id), 'people decide on this transfer')
   }
 
-  /** A report is final. Without the other group, only the journal can tell which transactions may be the delivery. */
+  /**
+   * Refuses a transaction that cannot be the delivery of this order, because a report cannot be corrected later. If the other group
+   * is unreadable, the transaction is checked against those that the journal has signed.
+   */
   async #assertDeliveredBy(payment: string, order: OpenOrder, round: Round): Promise<void> {
     const here = this.#here
     const refuse = (why: string): never =>
@@ -249,7 +259,10 @@ export class LinkClearing {
     return { state, there, writesThere, reader: new PaymentReader(here), ended: [] }
   }
 
-  /** Payers then refuse new orders, and no later copy of the service delivers the open ones. It does not wait for the block. */
+  /**
+   * Orders the closing of the link, without waiting for its block. Payers then refuse new orders, and no later copy of the service
+   * delivers the open ones.
+   */
   async #close(): Promise<void> {
     const { address, asset, otherGroup: group, otherGroupName: toGroup } = this.link
     const { operations, store } = this.#here
@@ -268,7 +281,10 @@ export class LinkClearing {
     }
   }
 
-  /** The operation that has created the link has its id from a secret that the service still has. */
+  /**
+   * Whether the service still has the secret with which it created the link. Only then can it find earlier deliveries and returns
+   * by their idempotency keys.
+   */
   #knowsKeys(): boolean {
     const { store, operations } = this.#here
     const {
@@ -305,7 +321,7 @@ export class LinkClearing {
     })
   }
 
-  /** An order that fails pauses, so that it delays no other. */
+  /** Takes the next step of one order. If that fails, the order pauses, so that it delays no other. */
   async #advanceOne(order: OpenOrder, round: Round): Promise<void> {
     try {
       if (await this.#isUnreported(order))
@@ -315,7 +331,7 @@ export class LinkClearing {
     }
   }
 
-  /** It drops an order that has its report. */
+  /** Whether the link contract has no report on the order yet. An order with a report is dropped from the open ones. */
   async #isUnreported(order: OpenOrder): Promise<boolean> {
     if (order.isUnreported === true) return true
     const { state } = await reportOf(this.#here.group, this.link, order.id)
@@ -347,13 +363,13 @@ export class LinkClearing {
     if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
     const id = this.#deliveryId(round, order.id)
     const reopened = await round.there.operations.checkEndings([id], 'all')
-    // The bytes of the lost journal have expired.
+    // If nothing was reopened, all transactions that the lost journal may have signed have expired, so the money can be returned.
     return reopened.has(id) ? undefined : this.#return(found, 'unpaid', round)
   }
 
   /**
-   * It asks the chain again, because a restored chain can have lost the order. `undefined` for a payment that is no order.
-   * That ends the work on it, so it follows only from facts of the payment, and never from a read that has found nothing.
+   * Reads an order from the chain again, because a restored chain can have lost it. Returns `undefined` for a payment that is not
+   * an order. The caller then drops it for good, so a read that finds nothing throws instead.
    */
   async #read(
     order: OpenOrder,
@@ -381,7 +397,8 @@ export class LinkClearing {
       ...(await this.#parts.lostHalvesOf(this.#here, this.link)),
       ...(back === undefined ? [] : await this.#parts.lostHalvesOf(there, back)),
     ]
-    // A restored chain that lacks a paid order then stops the service, as it does for a lost operation.
+    // Remember the order's block. If a restored chain later lacks this paid order, the service stops, as it does for a lost
+    // operation.
     this.#here.operations.scanner.seenBlocks.note(await receiptOf(this.#here.group, order.part.id))
     const key = deliveryKey(this.#here.group.number, order.part.id)
     const timeMs = there.group.nowMs()
@@ -407,7 +424,10 @@ export class LinkClearing {
     await this.#here.operations.order({ key: returnKey(order.part.id), kind: 'pay', terms })
   }
 
-  /** The issuer may have had too little money, or the payer may have a new key since. */
+  /**
+   * Retries a return that has failed, with fresh terms. The issuer may have had too little money, or the payer may have a new key
+   * by now.
+   */
   async #repeatEnding(order: OpenOrder, found: PartPayment): Promise<void> {
     const ending = this.#endingOf(order.id)
     const { reason = 'unpaid', payment } = ending?.terms.transfer ?? {}
@@ -418,7 +438,10 @@ export class LinkClearing {
     this.#pause(order, `its return fails: ${ending?.problem?.message}`)
   }
 
-  /** A report can be repeated, so it is no operation. */
+  /**
+   * Writes the reports of ended transfers into the link contract. Repeating a report is harmless, so it needs no operation in the
+   * journal.
+   */
   async #report(ended: Round['ended']): Promise<void> {
     const { group } = this.#here
     const { address, account } = this.link

@@ -1,5 +1,6 @@
 /**
- * Reads the links of a group. A link is a contract that the account `transfers` of an issuer has created for its own asset.
+ * Reads the links of a group. A *link* is a contract by which an issuer promises to pay out its asset in another group. The
+ * issuer's account `transfers` creates it.
  * @module
  */
 import { fromHex, to0x } from '@bcos-ts/common'
@@ -17,7 +18,7 @@ import { creationOf, inputOf } from '../business/shipped.ts'
 import { unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT, type NamedMember } from '../host.ts'
 
-/** Readers look at so many of the latest links of each member. */
+/** How many of the latest links of another member are read. */
 const LINKS_MAX = 200
 const TERMS = ['string', 'uint32', 'string', 'string', 'uint256', 'uint64']
 export const TRANSFER_ENDED = 'TransferEnded(bytes32,address)'
@@ -26,25 +27,28 @@ const STATES = ['waiting', 'delivered', 'returned'] as const
 export interface Link {
   readonly address: string
   readonly creation: ChainPosition
-  /** The address that orders must pay. */
+  /** The address of the issuer's account `transfers`, which orders must pay. */
   readonly account: string
   readonly asset: KnownAsset
   readonly otherGroup: number
   readonly otherGroupName: string
-  /** The `assetId` in the other group. */
+  /** The `assetId` of the linked asset in the other group. */
   readonly otherAsset: string
 }
 
 export interface LinkState {
   readonly limit: bigint
   readonly closedInBlock: number | undefined
-  /** A thief can have signed with a retired key, so its link ends with it. */
+  /**
+   * False if the link is closed, or if its account is retired. A thief may have signed with a retired key, so the link ends with
+   * that key.
+   */
   readonly isOpen: boolean
 }
 
 export type CurrentLink = Link & LinkState
 
-/** What the issuer says about a transfer. */
+/** What the issuer has written into the link contract about a transfer: its state, and the hash of the payment that ended it. */
 export interface Report {
   readonly state: (typeof STATES)[number]
   readonly payment: string
@@ -53,7 +57,7 @@ export interface Report {
 export const isLinkAccount = (party: Party | undefined): party is Party =>
   party?.name.endsWith(`/${LINK_ACCOUNT}`) === true
 
-/** The addresses that this account of the members has or had. */
+/** Returns the present and earlier addresses of these members' accounts `transfers` in the group. */
 export function linkAccountsOf(group: Group, members: readonly NamedMember[]): readonly string[] {
   return members.flatMap(({ accounts }) =>
     accounts
@@ -78,7 +82,7 @@ async function originOf(group: Group, address: string): Promise<LinkOrigin | und
   return origin
 }
 
-/** `undefined` for any other address. */
+/** Reads the link at an address. `undefined` unless it is a link contract that the asset's issuer has created. */
 export async function linkAt({ group, names }: Scope, address: string): Promise<Link | undefined> {
   const origin = await originOf(group, address).catch(unlessOutage)
   if (origin === undefined) return undefined
@@ -143,7 +147,7 @@ export async function reportOf(group: Group, link: Link, transfer: string): Prom
   }
 }
 
-/** The call by which the account of a link reports on transfers. */
+/** Builds the contract call by which the link's account reports how transfers have ended. */
 export function reportCall(
   ended: readonly (Report & Record<'id' | 'payer', string>)[],
 ): NativeCall {
@@ -158,7 +162,7 @@ export function reportCall(
   }
 }
 
-/** The latest link of each asset to each group. */
+/** Lists the latest link of each asset to each other group. */
 export async function listLinks(scope: Scope): Promise<Page<AssetLink>> {
   const { group } = scope
   const members = (await group.parties.members()).filter(({ isFormer }) => !isFormer)

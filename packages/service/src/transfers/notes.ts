@@ -1,5 +1,6 @@
 /**
- * The note that makes a payment a part of a transfer (protocol/service §10). It is encrypted as a reference is.
+ * Reads the note that marks a payment as the order, the delivery or the return of a transfer (protocol/service §10). The note is
+ * encrypted in the same way as a reference.
  * @module
  */
 import { bareHex, equalBytes, fromUtf8, recordOf } from '@bcos-ts/common'
@@ -28,12 +29,15 @@ function membersIn(extraData: Uint8Array): Readonly<Record<string, unknown>> {
   try {
     return extraData.length > EXTRA_BYTES_MAX ? {} : recordOf(JSON.parse(fromUtf8(extraData)))
   } catch {
-    // A payer can have written any bytes.
+    // A payer can write any bytes into `extraData`, so invalid JSON just means that there is no note.
     return {}
   }
 }
 
-/** Only a direct call of the asset has a note, so that its transaction has exactly one payment. */
+/**
+ * Returns the link and the encrypted note of a payment. Only a direct call of the asset can have a note, so that its transaction
+ * contains exactly one payment.
+ */
 export async function sealedNoteOf(
   group: Group,
   payment: IndexedTransfer,
@@ -53,8 +57,8 @@ export async function sealedNoteOf(
 }
 
 /**
- * What a payment is in a transfer. Every member recognises an order, and only its readers find its receiver.
- * Only the issuer's own payments can name a real payer.
+ * Works out whether a payment is the order, the delivery or the return of a transfer. Every member recognises an order, but only
+ * those who can decrypt its note learn the receiver. A delivery or a return counts only if the issuer has paid it.
  */
 export async function partOf(
   scope: Scope,

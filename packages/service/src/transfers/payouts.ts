@@ -1,5 +1,5 @@
 /**
- * The two payments by which an issuer ends a transfer, and their idempotency keys.
+ * The terms and the idempotency keys of the two payments by which an issuer ends a transfer: the delivery and the return.
  * @module
  */
 import type { ReturnReason, Terms, TransferTerms } from '../api/types.ts'
@@ -15,7 +15,7 @@ import type { PartPayment } from './status.ts'
 
 type PayoutTerms = Terms & { readonly transfer: TransferTerms }
 
-/** No caller can use these keys, because they have blanks. */
+/** The idempotency key of a delivery. Like that of a return, it contains blanks, which the key of a caller cannot. */
 export const deliveryKey = (group: number, transfer: string): string =>
   `delivery ${group} ${transfer}`
 export const returnKey = (transfer: string): string => `return ${transfer}`
@@ -43,7 +43,10 @@ export async function returnTermsOf(
   }
 }
 
-/** The open link of the other group that leads back. The issuer's approval rule of that group has allowed it. */
+/**
+ * Finds this issuer's open link in the other group that leads back to this one. A delivery needs that link, because the approval
+ * rule of that group has allowed it.
+ */
 async function linkBack(here: Scope, there: Scope, { link }: PartPayment) {
   const asset = await there.names.asset(link.otherAsset).catch(unlessOutage)
   const links = asset?.issuer.isOwn === true ? await openLinksOf(there, asset) : []
@@ -71,7 +74,7 @@ async function reasonAgainst(
   return to === undefined || isLinkItself ? 'receiver' : undefined
 }
 
-/** Whether the receiver of a delivery that was not paid cannot get money, for example because it was removed from that group. */
+/** Whether the receiver of a failed delivery cannot receive money at all, for example because it was removed from the other group. */
 export async function isUnpayable(there: Scope, { link, part }: PartPayment): Promise<boolean> {
   const { parties } = there.group
   const asset = await there.names.asset(link.otherAsset)
@@ -83,7 +86,10 @@ export async function isUnpayable(there: Scope, { link, part }: PartPayment): Pr
   return address === undefined
 }
 
-/** A delivery that must not be paid has a reason. `back` is the link whose limit it counts against. */
+/**
+ * Builds the terms of the delivery of an order. If the delivery must not be paid, `terms.transfer.reason` says why. `back` is the
+ * link in the other group, whose daily limit the delivery counts against.
+ */
 export async function deliveryOf(
   here: Scope,
   there: Scope,

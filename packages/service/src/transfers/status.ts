@@ -19,27 +19,30 @@ import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './link
 
 const LOOK_MS = 250
 const LAG_LOOKS = 20
-/** A working issuer needs a few blocks. */
+/** A transfer that waits longer than this is overdue. A working issuer needs only a few blocks. */
 export const OVERDUE_MS = 20_000
 
 export interface TransferScope extends ScopeWithOperations {
   readonly freshness: Freshness
-  /** `undefined` unless this member is in that group. */
+  /** Returns the scope of another group, or `undefined` if this member is not in that group. */
   otherScope(group: string): Promise<TransferScope | undefined>
-  /** What keeps the own service from ending a transfer. */
+  /** Returns what keeps this member's service, as the issuer, from ending a transfer. */
   problemOf(transfer: string): string | undefined
-  /** Why own links of this group have stopped. */
+  /** Returns the reasons why links of this member in this group are stopped. */
   linkStops(): Promise<readonly string[]>
 }
 
-/** A payment that is a part of a transfer. */
+/** A payment that is the order, the delivery or the return of a transfer. */
 export interface PartPayment {
   readonly link: Link
   readonly part: TransferPart
   readonly payment: Payment
 }
 
-/** The first payments of a transaction; `undefined` while the node or its index lacks it. */
+/**
+ * Returns the first payment of a transaction from the index, as a list. `undefined` while the node or its index lacks the
+ * transaction.
+ */
 export async function indexedPaymentsOf(
   { group: { client } }: Scope,
   transaction: string,
@@ -57,7 +60,7 @@ async function withLink(scope: Scope, payment: Payment | undefined) {
   return payment && part && link && { payment, link, part }
 }
 
-/** `undefined` unless the payment is a part of a transfer. */
+/** Reads a payment with its link. `undefined` unless it is the order, the delivery or the return of a transfer. */
 export async function readPart(
   scope: Scope,
   reader: PaymentReader,
@@ -71,7 +74,10 @@ type Ending = Pick<Transfer, 'state' | 'payment' | 'isVerified' | 'reason' | 'pr
 const isSameName = (first: string, second: string): boolean =>
   partyName(first) === partyName(second)
 
-/** Whether the reported payment has the right asset, payer and receiver. All members of its group see these. */
+/**
+ * Whether the payment that the issuer has reported has the right asset, payer and receiver. All members of its group can see these
+ * three.
+ */
 async function reachesParty(there: Scope, order: PartPayment, state: string, paid: Payment) {
   const { link, part, payment } = order
   const [assetId, wanted] =
@@ -80,21 +86,24 @@ async function reachesParty(there: Scope, order: PartPayment, state: string, pai
   if (paid.assetId !== assetId || !isOfIssuer || paid.to === undefined) return false
   if (wanted === undefined) return true
   if (!isAddress(wanted)) return isSameName(paid.to.name, wanted)
-  // A new root key gives all former accounts one successor.
+  // Compare the last successors of both addresses, because a new root key gives all old accounts one successor.
   const [ofWanted, ofPaid] = await Promise.all(
     [wanted, paid.to.address].map((one) => lineOf(there.group, one)),
   )
   return ofWanted?.at(-1) === ofPaid?.at(-1)
 }
 
-/** Without its note, one payment could be reported for many transfers. Only its receiver and the auditor read that. */
+/**
+ * Whether the reported payment has the note of this transfer. Otherwise one payment could be reported for many transfers. A member
+ * that cannot decrypt the note accepts the payment.
+ */
 function hasRightNote({ link, part }: PartPayment, paid: Payment): boolean {
   if (paid.transfer !== undefined) return paid.transfer.id === part.id
   const isReader = link.asset.isHidden ? paid.smallestUnits !== undefined : paid.to?.isOwn === true
   return !isReader
 }
 
-/** Gives a node or an index that is behind so many further looks. */
+/** Reads the payments of a transaction. While the node or its index lacks the transaction, it polls up to `polls` more times. */
 async function paymentsSoon(scope: Scope, hash: string, looks: number) {
   let payments = await indexedPaymentsOf(scope, hash)
   for (let left = looks; payments === undefined && left > 0; left--) {
@@ -104,14 +113,17 @@ async function paymentsSoon(scope: Scope, hash: string, looks: number) {
   return payments
 }
 
-/** Throws if the node lacks the payment while it is behind. */
+/** Reads the payment that a report names, or `undefined` if there is none. Throws if the payment is missing while the node is behind. */
 async function reportedPayment(there: TransferScope, hash: string, looks: number) {
   const [indexed] = (await paymentsSoon(there, hash, looks)) ?? []
   if (indexed === undefined) await there.freshness.assertCurrent()
   return indexed && new PaymentReader(there).show(indexed)
 }
 
-/** The state that a report proves. It stays `waiting` if this member can see that the report is wrong. */
+/**
+ * Checks an issuer's report against the chain, and returns the state of the transfer. The state stays `waiting` if this member can
+ * see that the report is wrong.
+ */
 export async function checkReport(
   scope: TransferScope,
   order: PartPayment,
@@ -126,7 +138,7 @@ export async function checkReport(
     problem: `reports it as ${state} by ${hash}, but ${text}`,
   })
   const paid = await reportedPayment(there, hash, looks).catch((error: unknown) => {
-    // That group is down or behind on this node, which says nothing about the issuer.
+    // The other group is down or behind on this node. That says nothing about the issuer, so the report stays unverified.
     if (there === scope) throw error
     return null
   })
@@ -150,7 +162,7 @@ function waitingText(scope: TransferScope, { part, payment }: PartPayment): stri
     : undefined
 }
 
-/** The transfer of an order, as it was before its end. */
+/** Describes the transfer of an order in the state `waiting`, whether or not it has ended since. */
 export async function orderOf({ group }: Scope, found: PartPayment): Promise<Transfer> {
   const { link, part, payment } = found
   const { amount, asset, reference, time } = payment
@@ -169,7 +181,10 @@ export async function orderOf({ group }: Scope, found: PartPayment): Promise<Tra
   }
 }
 
-/** For an order or a delivery. With `awaitsNode`, the node gets a moment to reach a reported delivery. */
+/**
+ * Describes the transfer of an order or a delivery, with its present state. With `awaitsNode`, the node gets a moment to receive
+ * the block of a reported delivery.
+ */
 export async function shownTransfer(
   scope: TransferScope,
   found: PartPayment,
@@ -193,7 +208,10 @@ export async function shownTransfer(
   return { ...order, ...(await checkReport(scope, found, report, awaitsNode ? LAG_LOOKS : 0)) }
 }
 
-/** Throws `SERVICE_NOT_FOUND`, and `SERVICE_UNAVAILABLE` while the index lacks the transaction. */
+/**
+ * Finds the order or the delivery with this transaction hash. Throws `SERVICE_NOT_FOUND`, and `SERVICE_UNAVAILABLE` while the index
+ * lacks the transaction.
+ */
 export async function findPart(scope: Scope, hash: string): Promise<PartPayment> {
   const { client } = scope.group
   const isKnown = (await client.getTransactionReceipt(hash)) !== undefined

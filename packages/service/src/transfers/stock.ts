@@ -1,9 +1,10 @@
 /**
- * Reserves the money of open orders. The *stock* of the account `transfers` is its balance less the open orders of all its links.
+ * Reserves the money of open orders, which the issuer may have to return. The *stock* of the account `transfers` is its balance
+ * minus the open orders of all its links.
  *
- * Invariant: every spending of that account but a return has claimed its amount from the stock before it is signed.
- * An order and its return change the balance and the reserve alike, so only claims lower the stock. An old reading of the stock,
- * less the claims since, is therefore never too high, and only a refusal needs a new reading.
+ * Invariant: every spending of that account, except a return, claims its amount from the stock before it is signed. An order and
+ * its return change the balance and the reserve alike, so only claims lower the stock. An old reading of the stock, minus the
+ * claims since, is therefore never too high, and only a refusal needs a new reading.
  * @module
  */
 import { SerialQueue } from '@bcos-ts/common/internal'
@@ -20,9 +21,9 @@ import { LINK_ACCOUNT } from '../host.ts'
 import { ACTIONS, isKind, type OperationRecord } from '../operations/record.ts'
 import type { LinkClearing } from './link-clearing.ts'
 
-/** After this time a reading is repeated, because a console can sign with the key of the account too. */
+/** How long a reading of the stock is used. It must expire, because a console can spend with the account's key too. */
 const VALID_MS = 1000
-/** The functions of a token whose last argument is all that they spend. */
+/** The token functions whose last argument is the whole amount that they spend. */
 const SPENDING_CALLS: ReadonlySet<string> = new Set([
   'transfer(address,uint256)',
   'redeem(uint256)',
@@ -31,7 +32,7 @@ const SPENDING_CALLS: ReadonlySet<string> = new Set([
 /** An operation, or a request for one. */
 export type Spender = Pick<OperationRecord, 'kind' | 'terms' | 'payload'>
 
-/** The own links of a group, which have listed their orders up to `block`. */
+/** This member's links in a group, whose orders have been scanned up to `block`. */
 export interface ScannedLinks {
   readonly block: number
   readonly links: readonly LinkClearing[]
@@ -42,7 +43,10 @@ interface Spending {
   readonly units: bigint
 }
 
-/** The stock before claims. Blocks arrive while it is read, so it lies between `least` and `most`. */
+/**
+ * One reading of the stock, before claims are subtracted. Blocks arrive during the reading, so the true value lies between `least`
+ * and `most`.
+ */
 interface Reading {
   readonly least: bigint
   readonly most: bigint
@@ -51,16 +55,16 @@ interface Reading {
 
 /** What the service knows about the stock of one asset. */
 interface Holding {
-  /** The spendings that the last reading may lack, by {@link claimKey}. */
+  /** The claimed amounts that the last reading may not include yet, by {@link claimKey}. */
   readonly claims: Map<string, Pick<OperationRecord, 'id' | 'timeMs'> & { readonly units: bigint }>
   claimed: bigint
   readonly turns: SerialQueue
   begunReadings: number
-  /** It has no `reading` for an asset without a link. */
+  /** The last reading of the stock. Its `reading` is `undefined` for an asset without a link. */
   last?: { readonly number: number; readonly atMs: number; readonly reading: Reading | undefined }
 }
 
-/** A retry has the same id, and needs a claim of its own. */
+/** Identifies a claim. The time is included because a retry has the same id, and needs a claim of its own. */
 const claimKey = ({ id, timeMs }: OperationRecord): string => `${id} ${timeMs}`
 
 const sum = (all: readonly { readonly units: bigint }[]): bigint =>
@@ -87,7 +91,7 @@ export class Stock {
     this.#scan = scan
   }
 
-  /** For a request. Throws `SERVICE_REFUSED` if it would spend reserved money. */
+  /** Checks a new request without claiming anything. Throws `SERVICE_REFUSED` if it would spend reserved money. */
   async check(request: Spender): Promise<void> {
     const spending = await this.#spendingOf(request)
     if (spending === undefined) return
@@ -98,7 +102,10 @@ export class Stock {
     if (reading !== undefined && units > reading.most) refuse(asset, reading)
   }
 
-  /** Call it before a signature. It throws as {@link check} does, and `SERVICE_UNAVAILABLE` while the answer depends on payments in flight. */
+  /**
+   * Claims the amount of an operation from the stock. Call this before signing. Throws `SERVICE_REFUSED` if the stock is too low,
+   * and `SERVICE_UNAVAILABLE` while the answer depends on payments in flight.
+   */
   async claim(record: OperationRecord): Promise<void> {
     const spending = await this.#spendingOf(record)
     if (spending === undefined) return
@@ -143,22 +150,28 @@ export class Stock {
     return last.reading === undefined || units <= last.reading.least - claimed
   }
 
-  /** `undefined` for what takes nothing from a stock. Throws `SERVICE_REFUSED` if the amount cannot be known. */
+  /**
+   * Returns what an operation takes from a stock, or `undefined` if it takes nothing. Throws `SERVICE_REFUSED` if the amount cannot
+   * be known.
+   */
   async #spendingOf({ kind, terms, payload }: Spender): Promise<Spending | undefined> {
     const { account, transfer, asset: name = '', amount = '' } = terms
-    // A return spends its own reserve, and a delivery with a reason is cancelled. Only these two have a reason.
+    // Only a return and a cancelled delivery have a `reason`. The first spends its own reserve, and the second spends nothing.
     if (account !== LINK_ACCOUNT || transfer?.reason !== undefined) return undefined
     if (kind === 'call') return this.#spendingOfCall({ kind, terms, payload })
     const spends = isKind(kind) && ACTIONS[kind].spendsOwnBalance === true
     if (!spends && kind !== 'issue') return undefined
     const asset = await this.#here.names.asset(name)
     if (spends) return asset.issuer.isOwn ? { asset, units: unitsOf(amount, asset) } : undefined
-    // An issue of a backed asset deposits its token.
+    // Issuing a hidden asset that is backed by a token deposits that token, which may be linked.
     const backing = asset.isHidden ? await findVault(this.#here.group.hidden, asset.id) : undefined
     return backing && this.#refuseUnknownAmount(`deposits for ${asset.name}`)
   }
 
-  /** Any other call could move the money, or allow another account to move it later. */
+  /**
+   * Returns what a contract call spends. Only the known functions of a linked token are allowed while links are open, because any
+   * other call could move the money, or let another account move it later.
+   */
   async #spendingOfCall({ terms, payload }: Spender): Promise<Spending | undefined> {
     const { address = '', function: signature = '' } = terms
     const units = String(payload?.arguments?.at(-1))
@@ -178,7 +191,7 @@ export class Stock {
     )
   }
 
-  /** A reading that begins after this call. The callers that wait together share it. */
+  /** Returns a reading of the stock that began after this call. Callers that wait at the same time share one reading. */
   #readAnew(asset: KnownAsset, holding: Holding): Promise<Reading | undefined> {
     const { store, group } = this.#here
     const tooOld = holding.begunReadings
@@ -199,7 +212,7 @@ export class Stock {
     })
   }
 
-  /** The bytes from before a restart can still reach a block. */
+  /** Claims the amounts of the operations that were signed before a restart, because their transactions can still reach a block. */
   async #claimSigned(asset: KnownAsset, holding: Holding): Promise<void> {
     for (const record of this.#here.store.unfinished()) {
       if (record.state !== 'sent' && record.signedUntil === undefined) continue
@@ -208,7 +221,10 @@ export class Stock {
     }
   }
 
-  /** The orders are read before the balance, so that no return is missing in the balance and in the reserve. */
+  /**
+   * Reads the stock of an asset. The orders are read before the balance, so that a return in between cannot make the stock seem too
+   * high.
+   */
   async #read(asset: KnownAsset): Promise<Reading | undefined> {
     const { group } = this.#here
     const { block, links } = await this.#scan()
@@ -223,7 +239,10 @@ export class Stock {
     return { least: balance - reserved - arrived, most: balance - reserved + returning, reserved }
   }
 
-  /** What the account has got since the scan. The balance may have it, and it may be an order. */
+  /**
+   * Sums what the account has received since the scanned block. The balance may include these payments, and they may be orders that
+   * are not reserved yet.
+   */
   async #receivedAfter(block: number, asset: KnownAsset, to: string): Promise<bigint> {
     const { client } = this.#here.group
     const toBlock = await client.getBlockNumber()

@@ -1,5 +1,5 @@
 /**
- * What notes, messages, statements and commands say about a transfer.
+ * The texts that notes, messages, statements and commands use for a transfer.
  * @module
  */
 import type { ReturnReason, Terms, Transfer, TransferPart } from '../api/types.ts'
@@ -14,14 +14,14 @@ export const REASONS: Readonly<Record<ReturnReason, string>> = {
   decided: 'people of the issuer have decided it',
 }
 
-/** The text that `notes.ts` reads. */
+/** Builds the note of an order, a delivery or a return. `notes.ts` parses this text. */
 export function noteText({ to, transfer }: Terms): string | undefined {
   if (transfer === undefined) return undefined
   const { role, id, reason = 'none', party = '' } = transfer
   return role === 'order' ? `order ${to}` : `${role} ${id} ${reason} ${party}`
 }
 
-/** The sentence of a delivery or a return; `undefined` for another payment. */
+/** Describes a delivery or a return in one sentence. `undefined` for any other payment. */
 export function payoutText({
   amount,
   asset,
@@ -35,7 +35,7 @@ export function payoutText({
   )
 }
 
-/** For a line of a statement. */
+/** Describes the role of a payment in a transfer, for a line of a statement. */
 export function partText({ role, group, party, reason }: TransferPart): string {
   const place = `${party === undefined ? '' : `${party} in `}the group ${group}`
   if (role === 'return')

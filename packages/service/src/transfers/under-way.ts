@@ -1,5 +1,5 @@
 /**
- * The transfers that a statement shows as under way, and the news of their end.
+ * Finds the transfers that a statement shows as in flight, and builds the messages about transfers that have ended.
  * @module
  */
 import { everyItem } from '@bcos-ts/sdk'
@@ -20,7 +20,10 @@ interface Holder extends Scope {
   readonly reader: PaymentReader
 }
 
-/** The payments to the links that have no report by this block. It goes on from the last statement of these addresses. */
+/**
+ * Returns the payments to the links that have no report by this block. It continues from the cached result of the last statement
+ * for these addresses.
+ */
 async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: number) {
   const { group, asset, addresses } = holder
   const { client, shipped } = group
@@ -52,7 +55,7 @@ async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: num
   return open
 }
 
-/** The orders from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
+/** Returns the transfers from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
 export async function underWayAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
   const { group, asset, reader } = holder
   const issuer = await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
@@ -69,7 +72,7 @@ export async function underWayAt(holder: Holder, toBlock: number): Promise<reado
   return found
 }
 
-/** An entry for each transfer of this member whose end its issuer has reported in these blocks. */
+/** Yields a message entry for each transfer of this member whose end the issuer has reported in these blocks. */
 export async function* transferNews(
   scope: TransferScope,
   blocks: { readonly fromBlock: number; readonly toBlock: number },

@@ -1,8 +1,9 @@
 /**
- * The commands of releases 0.2.0 and 0.3.0 order the rows of a list themselves, one by one. This keeps them from repeating a row.
+ * Serves the commands of releases 0.2.0 and 0.3.0, which order the rows of a list themselves, one by one, and keeps them from
+ * repeating a row.
  *
- * A *run* of 0.3.0 reads earlier payments, and then orders its open rows. It is *outdated* once somebody else has ordered a row.
- * Its command then starts a new run.
+ * A *run* of the 0.3.0 command reads earlier payments, and then orders its unpaid rows. The run is *outdated* once somebody else
+ * has ordered a row. The command then starts a new run.
  * @module
  */
 import type { Operation, Page } from '../../api/types.ts'
@@ -13,7 +14,7 @@ import type { OperationStore } from '../../operations/operation-store.ts'
 import type { Operations } from '../../operations/operations.ts'
 import { mayTakeEffect, shownOperation } from '../../operations/record.ts'
 
-/** The command of 0.3.0 recognises this text. */
+/** The command of 0.3.0 recognises this error text and starts a new run, so the text must not change. */
 const OUTDATED = 'the list must be compared with the earlier payments again'
 const LISTED_AT_ONCE = 500
 
@@ -62,7 +63,7 @@ export class FormerCommands {
     return { items, next: listed.length === LISTED_AT_ONCE ? listed.at(-1)?.id : undefined }
   }
 
-  /** Calls `start` unless the row may repeat another. Throws `SERVICE_REFUSED`. */
+  /** Admits a row that a legacy command orders: calls `start`, or throws `SERVICE_REFUSED` if the row may repeat another one. */
   admit({ key = '', run, list, input }: ServiceCall, start: () => Promise<void>): Promise<void> {
     const { store, operations, exclusively, hasBatch } = this.#parts
     const account = typeof input['account'] === 'string' ? input['account'] : MAIN

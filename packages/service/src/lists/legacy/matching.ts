@@ -54,7 +54,7 @@ export function misreadPaymentFinder(
 export const continuesLegacyList = (paired: Iterable<Row>, ageMs: number): boolean =>
   ageMs < SAME_DAY_MS && [...paired].every((row) => row.serial + row.period === '')
 
-/** What the journal has for a file, and how to read the rest. */
+/** The journal's entries for a file, and a function that reads all legacy payments. */
 interface LegacySources {
   /** The payments that have the key of a row of the file. */
   readonly byKey: readonly Entry[]

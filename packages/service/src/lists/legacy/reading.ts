@@ -39,9 +39,9 @@ export interface LegacyCells {
 /** What 0.2.0 would have paid for one row. Both lists are empty if it read the same receiver, amount and asset as the present release. */
 export interface LegacyReading {
   readonly reference: string
-  /** Each payment that 0.2.0 may have made for the row, in any asset of the group. They serve to find such a payment in the journal. */
+  /** Each payment that 0.2.0 may have made for the row, in any asset of the group. The journal is searched for these payments. */
   readonly inAnyAsset: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
-  /** The same payments in the asset that 0.2.0 would choose for this request. They serve to compute the keys that it would use. */
+  /** The possible payments of the row in the one asset that 0.2.0 would choose. They give the idempotency keys that it would use. */
   readonly inChosenAsset: readonly RowContent[]
 }
 

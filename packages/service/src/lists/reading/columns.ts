@@ -8,12 +8,12 @@ import { LEGACY_REFERENCE_HEADERS, type LegacyColumns, legacyColumnsOf } from '.
 import { deniesDebt, isDecisive } from './doubts.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
-/** A header is among this many rows at the top. */
+/** The header must be among this many lines at the top of the file. */
 export const TITLES_MAX = 30
-/** The first four are in the order of a list without a header. */
+/** The columns that are read. A list without a header has the first four, in this order. */
 export const COLUMNS = ['receiver', 'amount', 'asset', 'reference', 'serial'] as const
 export type Column = (typeof COLUMNS)[number]
-/** The cells of a `detail` and of an `unknown` column must not name another receiver or currency. */
+/** What a column means. A `detail` or `unknown` column is not read, but its cells must not name another receiver or currency. */
 type Role = Column | 'date' | 'ignore' | 'detail' | 'unknown'
 export type Refuse = (reason: string) => never
 type NamedRole = Column | 'invoice' | 'ignore'
@@ -24,7 +24,10 @@ export const NAME_THEM =
 
 const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(...patterns)}$`)
 
-/** Headers without spaces and punctuation. Of several columns for one role, the one with the earliest pattern is read. */
+/**
+ * Patterns for headers, which are matched without spaces and punctuation. If several columns fit one role, the one with the
+ * earliest pattern is read.
+ */
 const HEADERS: readonly (readonly [Role, RegExp])[] = [
   [
     'receiver',
@@ -104,25 +107,31 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
   ],
 ]
 
-/** The header of the column that repays invoices. Exports have the longer headers also for invoices outside the chain. */
+/**
+ * The header of the column with invoice numbers. It takes precedence over the longer headers below, which exports also use for
+ * invoices outside the chain.
+ */
 const INVOICE = /^(?:invoice|发票)$/
 const INVOICE_NUMBER =
   /^(?:(?:vendor|supplier)?inv(?:oice)?(?:no|nr|num|number|id|ref|reference)|发票(?:编?号|号码)|rechnungs?(?:nr|nummer)|(?:numero|no?)(?:de)?facture)$/
 
-/** What templates say in a header about filling in its column. */
+/** Words in a header that only tell how to fill in the column, such as "required". */
 const INSTRUCTIONS =
   /必[填输]项?|选填|小写|单位|(?:保留|精确到)?(?:小数点后[两二2]位|[两二2]位小数)|\b(?:required|mandatory|optional|pflichtfeld|units?|in|en)\b|[,;:*()[\]【】]/g
 
 const lettersOf = (text: string): string => plain(text).replaceAll(/[^\p{L}\p{N}]/gu, '') || text
 
-/** Splits a header such as `Amount (CNY)`, `金额（万元）` or `金额/元`. */
+/** Splits a header such as `Amount (CNY)`, `金额（万元）` or `金额/元` into its name and the remark after it. */
 function splitHeader(header: string): readonly [name: string, remark: string] {
   const text = plain(header).replace(/^[([【](?:必填|选填)[)\]】]/, '')
   const at = text.search(/(?<!^s)\/|(?<=.)[([【]/s)
   return at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-/** The place of a header in {@link HEADERS}, or -1. A header in two languages counts by its Chinese half. */
+/**
+ * Returns the index of the first pattern in {@link HEADERS} that fits a header, or -1. A header in two languages counts by its
+ * Chinese half.
+ */
 function rankOf(header: string): number {
   const [name] = splitHeader(header)
   const rank = (text: string): number => HEADERS.findIndex(([, form]) => form.test(lettersOf(text)))
@@ -152,11 +161,11 @@ export function namedColumns(option: string | undefined): NamedColumns {
   })
 }
 
-/** 0 for `A`, and 26 for `AA`. */
+/** Converts the letters of a spreadsheet column to its index: 0 for `A`, and 26 for `AA`. */
 export const indexOfLetters = (letters: string): number =>
   letters.split('').reduce((sum, one) => 26 * sum + one.charCodeAt(0) - 64, 0) - 1
 
-/** The columns that a header, a letter or a number means. */
+/** Returns the indexes of the columns that the user means by a header text, a column letter or a column number. */
 export function indexesOf(column: string, header: readonly string[]): readonly number[] {
   const found = header.flatMap((one, at) => (lettersOf(one) === lettersOf(column) ? [at] : []))
   if (found.length > 0) return found
@@ -177,13 +186,16 @@ export interface Layout {
   readonly roles: readonly Role[]
   /** The columns that release 0.2.0 would read from this file. */
   readonly legacy: LegacyColumns
-  /** The columns that are not read, except for those that number the rows. */
+  /** The indexes of the columns that are not read, except for those that only number the rows. */
   readonly unread: readonly number[]
   /** What the header says about the unit of the amounts. */
   readonly units: readonly string[]
-  /** The user has named the columns of receiver and amount. */
+  /** Whether the user has named the columns of receiver and amount with `--columns`. */
   readonly isNamed: boolean
-  /** The column with the numbers of invoices, or -1. It also keeps its role, because the keys of the rows depend on the roles. */
+  /**
+   * The index of the column with invoice numbers, or -1. That column keeps its other role too, because the keys of the rows depend
+   * on the roles.
+   */
   readonly invoice: number
 }
 
@@ -243,7 +255,10 @@ function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse)
   return header.map((_, at) => chosen.get(at) ?? 'unknown')
 }
 
-/** For a column whose role another one has. The bank of a payee is no second receiver. */
+/**
+ * Returns the role for a column whose natural role another column already has. The bank of a payee is ignored, because it is not a
+ * second receiver.
+ */
 const spareRole = (role: Role, header = ''): Role =>
   role === 'serial' || /[款收]行/.test(header)
     ? 'ignore'
@@ -251,7 +266,10 @@ const spareRole = (role: Role, header = ''): Role =>
       ? 'detail'
       : 'unknown'
 
-/** Refuses a list whose other columns could change what is paid. `rows` are the cells below the header. */
+/**
+ * Assigns a role to each column. Refuses a list whose unread columns could change what is paid. `rows` are the cells below the
+ * header.
+ */
 export function layoutOf(
   header: readonly string[] | undefined,
   rows: readonly (readonly string[])[],
@@ -279,7 +297,7 @@ export function layoutOf(
     refuse(
       `the column "${doubtful.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
     )
-  // A header without cells below it can be a note on the unit.
+  // The header of an empty column can be a note on the unit of the amounts.
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
   const headers = (header ?? COLUMNS).map((name) => lettersOf(splitHeader(name)[0]))
   const read = COLUMNS.map((one) => roles.indexOf(one))
@@ -295,7 +313,10 @@ export function layoutOf(
   }
 }
 
-/** Banks call a date "Value". Five or more bare digits can be a date in some order, or a spreadsheet's count of days. */
+/**
+ * Whether a cell under the header "Value" may be a date, which banks call the value date. Five or more bare digits can be a date,
+ * or a spreadsheet's count of days.
+ */
 const mayBeValueDate = (header: string, cell = ''): boolean =>
   /^\W*value/i.test(header) &&
   (isDate(cell) ||
@@ -310,7 +331,7 @@ function isDoubtful(
   const role = roles[at] ?? 'unknown'
   if (role === 'reference') return !isNamed && rows.some((row) => deniesDebt(row[at] ?? ''))
   if (COLUMNS.some((one) => one === role)) return false
-  // A copy of the amount changes nothing, unless it says how much is settled.
+  // A column that repeats the amount is harmless, unless its header says that this amount is already settled.
   const isSettled = /paid|settled|cleared|credit|zahlt|已|扣/i.test(name)
   const copied = [roles.indexOf('receiver'), isSettled ? -1 : roles.indexOf('amount')]
   const filled = rows.flatMap((row) => {
@@ -323,7 +344,10 @@ function isDoubtful(
   )
 }
 
-/** Unknown words in brackets count as a unit, unless the user has named the column. */
+/**
+ * Returns the units that the header of the amounts states. Unknown words in brackets count as a unit, unless the user has named the
+ * column.
+ */
 function unitsOfHeader(header: string, isNamed: boolean): readonly string[] {
   const rest = withoutUnits(splitHeader(header)[1]).replaceAll(INSTRUCTIONS, '').trim()
   return [

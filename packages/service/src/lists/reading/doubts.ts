@@ -4,7 +4,7 @@
  */
 import { anyOf, isAmount, plain } from './words.ts'
 
-/** These words count in every header, also in one that ends like a date or an account. */
+/** Words that make a column decisive wherever they stand in its header, even if the header ends like that of a date or an account. */
 const DECISIVE = new RegExp(
   anyOf(
     /amount(?!currency)|paid|^pay$|topay|discount|deduct|^units?$|scale|status|hold(?!er)|cancel|factor|multipl/,
@@ -15,7 +15,10 @@ const DECISIVE = new RegExp(
   ),
 )
 const PARTY = /payee|beneficiary|recipient|receiver|收款[人方]/
-/** Banks ask how to deliver a payment. Any other switch could say whether to pay at all. */
+/**
+ * Headers of yes/no columns that only say how a bank should deliver a payment. Any other yes/no column could say whether to pay at
+ * all.
+ */
 const DELIVERY =
   /urgen|priority|express|instant|notif|advice|charge|resident|加急|[同跨本他]行|行内|同城|异地|通知|短信|对[公私]|公私|实时|卡折|钞汇/
 const SWITCH = /^(?:[^\d]|yes|no|true|false|ja|nein|wahr|falsch|oui|non|si)$/u
@@ -27,7 +30,10 @@ const NOT_OWED =
 
 export const deniesDebt = (cell: string): boolean => NOT_OWED.test(plain(cell))
 
-/** `name` has only the letters of the header. `cells` are the different texts below it. */
+/**
+ * Whether an unread column could change what is owed. `name` has only the letters of its header, and `cells` are the distinct texts
+ * below it.
+ */
 export function isDecisive(name: string, role: string, cells: readonly string[]): boolean {
   if (cells.length === 0 || /大写|inwords/.test(name)) return false
   if (DECISIVE.test(name)) return true
@@ -37,7 +43,7 @@ export function isDecisive(name: string, role: string, cells: readonly string[])
   if (/(?:标志|flag|indicator|kennzeichen)$/.test(name)) return true
   if (role === 'unknown')
     return PARTY.test(name) || cells.some((cell) => isAmount(cell) || SWITCH.test(plain(cell)))
-  // Neither a date nor an account has cents, but a month can be written as 2027.01.
+  // A number with cents suggests an amount, because dates and accounts have none. The exception is a month such as 2027.01.
   return cells.some(
     (cell) =>
       isAmount(cell) &&

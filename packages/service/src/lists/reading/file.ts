@@ -44,37 +44,40 @@ export interface ReadingOptions {
   readonly skipLines?: string | undefined
   readonly sheet?: string | undefined
   readonly decimalMark?: DecimalMark | undefined
-  /** A line that names a receiver is never taken for a total or a remark. */
+  /** Whether a text names a known receiver. A line with such a text is never taken for a total or a remark. */
   readonly isReceiver?: (text: string) => boolean
-  /** Gets the cells that tell the columns apart, also of a file that is then refused. */
+  /** Called with the cells of the header, or of the fullest top line if none is found. It is called even if the file is then refused. */
   readonly onHeader?: (cells: readonly string[]) => void
 }
 
-/** The texts of one payment. `damage` says why they cannot be trusted. */
+/** The cells of one payment row. `damage`, if set, says why they cannot be trusted. */
 export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | 'to', string>> {
   readonly line: number
   readonly damage: string | undefined
   readonly invoice: string
   /** The cells that release 0.2.0 would read from this row. */
   readonly legacy: LegacyCells
-  /** The cells that are not read. Any of them can tell a debt from an equal one. */
+  /** The cells of the columns that are not read. Any of them can distinguish two otherwise equal rows. */
   readonly occasion: readonly string[]
-  /** Those of them that are no dates. A new export can change the dates of a debt. Bare digits may be a number. */
+  /**
+   * The unread cells that are not dates, because a new export can change the dates of a debt. Bare digits are kept, since they may
+   * be an id.
+   */
   readonly details: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
-  /** The cells that are not read, and must not name another receiver or currency. */
+  /** The unread cells, with their headers, that must not name another receiver or currency. */
   readonly others: readonly (readonly [column: string, cell: string])[]
 }
 
 export interface ListFile {
   readonly rows: readonly FileRow[]
-  /** The units in the header, and in the name of the sheet. */
+  /** The currencies and multiples that the header or the name of the sheet states. */
   readonly units: readonly string[]
   readonly remarks: readonly Remark[]
   /** The words above the header, which often name the month. */
   readonly title: string
-  /** How the file was read. */
+  /** Sentences that tell the user how the file was read. */
   readonly notes: readonly string[]
 }
 
@@ -91,7 +94,7 @@ const refusalOf =
     throw new UsageError(file, safe(reason))
   }
 
-/** Reads a workbook or a text. Throws `CLI_USAGE`. */
+/** Parses an `.xlsx` workbook or a text file. Throws `CLI_USAGE`. */
 export async function openList(
   file: string,
   bytes: Uint8Array,
@@ -104,7 +107,7 @@ export async function openList(
   return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
 }
 
-/** Reads a text. Throws `CLI_USAGE`. */
+/** Parses a text file such as CSV. Throws `CLI_USAGE`. */
 export function readList(file: string, bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
   const refuse = refusalOf(file)
   if (options.sheet !== undefined) refuse('it is no .xlsx workbook, so remove --sheet')
@@ -124,7 +127,7 @@ function withoutSkipped(lines: readonly Line[], option: string | undefined): rea
 const fullestOf = (lines: readonly (readonly string[])[]): readonly string[] =>
   lines.toSorted((a, b) => b.filter(Boolean).length - a.filter(Boolean).length)[0] ?? []
 
-/** The place of the header among the lines, or -1 for a list without one. */
+/** Returns the index of the header among the lines, or -1 for a list without one. */
 function findHeader(
   lines: readonly Line[],
   named: NamedColumns,
@@ -201,7 +204,7 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   }
 }
 
-/** "acme: 600" looks like a note, but is a mistyped payment. */
+/** Whether a cell names a receiver. This includes "acme: 600", which looks like a note but is a mistyped payment. */
 function namesReceiver(cell: string, { isReceiver }: ReadingOptions): boolean {
   const [name = '', rest = ''] = cell.split(/[:：]/)
   return isReceiver?.(isAmount(rest) && !isTotalLabel(name) ? name.trim() : cell) === true
@@ -211,7 +214,7 @@ const isPageNumber = ({ cells }: Line, { isReceiver }: ReadingOptions): boolean 
   cells.some((cell) => PAGE.test(plain(cell))) &&
   cells.every((cell) => cell === '' || (PAGE.test(plain(cell)) && !isReceiver?.(cell)))
 
-/** A spreadsheet labels a subtotal with the cell above it, as in "acme Total". */
+/** Replaces a label such as "acme Total" by "Subtotal". A spreadsheet builds such a label from the cell above it. */
 function withPlainSubtotal(
   line: Line,
   above: Line | undefined,
@@ -263,7 +266,10 @@ function notesOf(
   ].filter((note) => note !== false)
 }
 
-/** The cells to read of a total, a signature or a note. An unused row of a template has none, and a payment gives `undefined`. */
+/**
+ * Returns the cells to read if the line is a total, a signature or a note. Returns no cells for an unused row of a template, and
+ * `undefined` for a payment.
+ */
 function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] | undefined {
   if (line.damage !== undefined || faultOf(line, table) !== undefined) return undefined
   const cells = shownCells(line)
@@ -274,7 +280,10 @@ function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] 
   return isNote(plain(first), row) ? cells : undefined
 }
 
-/** Only the total of the amounts is checked, not that of other columns. A number in the place of the receiver is a count. */
+/**
+ * Returns the cells of a total line that are checked. Only the total of the amount column counts, and a number in the receiver
+ * column is a row count.
+ */
 function totalCells(
   cells: readonly string[],
   row: FileRow,
@@ -337,7 +346,7 @@ function faultOf({ facts }: Line, table: Table): string | undefined {
   return role && `the cell of its ${role} ${facts?.[index]?.fault}`
 }
 
-/** The forms of two neighbouring cells that could be one amount. */
+/** Returns the pattern by which two neighbouring cells could be one amount that a comma has split. */
 function splitForm(cells: readonly string[], next: number, table: Table): RegExp {
   const { header, roles, isNamed, hasDecimalPoint } = table
   const isShifted = isNamed
@@ -367,7 +376,7 @@ function strayCellOf(
 ): string | undefined {
   if (cells.slice(roles.length).some((cell) => cell !== ''))
     return `it has more than ${roles.length} cells; give each column a header${delimiter === undefined ? '' : `, or put a text with "${delimiter}" in quotes`}`
-  // Programs export the numbers of their rows in a first column without a header.
+  // The first column is exempt, because programs export row numbers there without a header.
   const stray = cells.find(
     (cell, index) =>
       index > 0 &&

@@ -12,7 +12,7 @@ const DELIMITERS = ['\t', ';', ',', '，', '|']
 export interface CellFacts {
   /** The number format, if the cell is a number. */
   readonly format?: string | undefined
-  /** Why the text is not what a person sees. */
+  /** Why the stored text differs from what a person sees in the spreadsheet. */
   readonly fault?: string | undefined
 }
 
@@ -26,7 +26,7 @@ export interface Line {
   readonly facts?: readonly (CellFacts | undefined)[] | undefined
 }
 
-/** The lines that are not empty. A workbook has no delimiter. */
+/** The non-empty lines of a file. `delimiter` is set only for a text file. */
 export interface Sheet {
   readonly lines: readonly Line[]
   readonly delimiter?: string
@@ -49,7 +49,8 @@ export function textSheet(bytes: Uint8Array, named: NamedColumns, refuse: Refuse
   const ofHeader = DELIMITERS.find((one) =>
     top.some((line) => line.includes(one) && isHeader(line.replaceAll('"', '').split(one), named)),
   )
-  // No receiver has a delimiter in its name, so the first one ends the first cell.
+  // Without a declared or recognised delimiter, take the first one in the text. No receiver has a delimiter in its name, so that
+  // one ends the first cell.
   const delimiter = declared ?? ofHeader ?? /[\t;,，|]/.exec(top.join(''))?.[0] ?? ','
   return { lines: linesOf(text, delimiter, refuse), delimiter }
 }
@@ -82,7 +83,7 @@ function linesOf(text: string, delimiter: string, refuse: Refuse): readonly Line
   return lines
 }
 
-/** An apostrophe or a formula keeps a spreadsheet from changing a text. */
+/** Removes from a cell the leading apostrophe or the `="…"` with which people keep a spreadsheet from changing a text. */
 export function unwrapped(cell: string): string {
   return cell
     .replaceAll(/[\u200B\uFEFF]/g, '')

@@ -32,20 +32,20 @@ const ASSETS_MAX = 100
 const GROUP_HEADER = /^(?:(?:to|target)[ _-]?)?group$|群组/i
 const HEADER_CELLS_MAX = 99
 const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
-/** These marks strike the character before them through. */
+/** The combining characters that strike through the character before them. */
 const STRIKE = /[\u0335\u0336]/
 
-/** What the reader asks about the group. */
+/** The names of the group that the reader of a file needs to look up. */
 export interface GroupNames {
-  /** Its name and its number. */
+  /** Returns the name and the number of the group. */
   group(): Promise<readonly string[]>
   parties(): Promise<readonly Party[]>
-  /** Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
+  /** Looks up an asset by name. Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
   asset(name: string): Promise<Asset>
   assets(): Promise<readonly Asset[]>
 }
 
-/** `payments` are the rows without a fault. */
+/** The result of reading a file. `payments` are its valid rows, and `refusals` describe the others. */
 export interface Reading extends Pick<ListCheck, 'refusals' | 'notes' | 'header'> {
   readonly payments: readonly ListedPayment[]
 }
@@ -54,9 +54,9 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
-  /** A digest of the titles and of the row's unread cells, or an empty text. */
+  /** A digest of the file's titles and the row's unread cells, or an empty text. The journal and the API call it `period`. */
   readonly period: string
-  /** The texts of further columns, which can have the number of an invoice. */
+  /** The texts of unread columns, which are searched for invoice numbers. */
   readonly remarks: string
   /** A digest of the unread cells that are no dates. */
   readonly details: string | undefined
@@ -64,7 +64,7 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly legacy: LegacyReading
 }
 
-/** It ignores order and punctuation, and is empty for empty cells. */
+/** Computes a digest of cells that ignores their order and punctuation. Returns an empty text if all cells are empty. */
 function digestOfCells(cells: readonly string[]): string {
   const text = cells
     .map((cell) => comparable(cell).replaceAll(/[^\p{L}\p{N}]/gu, ''))
@@ -77,17 +77,17 @@ function digestOfCells(cells: readonly string[]): string {
 interface Known {
   readonly group: readonly string[]
   readonly parties: readonly Party[]
-  /** The usual name for each name and address of a receiver. */
+  /** Maps each name and address of a receiver to its normalised name. */
   readonly receivers: ReadonlyMap<string, string>
-  /** Each asset, or why its name means none. */
+  /** Maps each asset name in the file to its asset, or to the reason why there is none. */
   readonly assets: ReadonlyMap<string, Asset | string>
-  /** The names of the group's assets, if the list has cells that are not read. */
+  /** The names of all assets of the group. They are loaded only if the list has cells that are not read. */
   readonly assetNames: ReadonlySet<string>
-  /** One asset for each number of decimals in the group, if 0.2.0 has read other columns. */
+  /** One asset for each number of decimals in the group, for working out what a legacy command may have paid. */
   readonly samples: readonly Asset[]
 }
 
-/** `content` is the file in Base64. `account` is `undefined` for the main account. */
+/** Parses a file, and checks its rows and totals. `content` is the file in Base64. `account` is `undefined` for the main account. */
 export async function readPayments(
   { content, ...request }: ListRequest & { readonly content: string },
   names: GroupNames,
@@ -139,7 +139,7 @@ export async function readPayments(
   }
 }
 
-/** Throws every error that is not about the file. */
+/** Returns the message of an error in the file, and rethrows any other error. */
 function usageTextOf(error: unknown): string {
   if (isBcosError(error, 'CLI_USAGE')) return messageOf(error)
   throw error
@@ -150,7 +150,7 @@ function refusalOf(text: string): Reading['refusals'][number] {
   return { line: line === undefined ? undefined : Number(line), message: text.slice(start.length) }
 }
 
-/** `serials` has the lines of the serial numbers above. Throws `CLI_USAGE`. */
+/** Checks one row, and turns it into a payment. `serials` maps the serial numbers seen so far to their lines. Throws `CLI_USAGE`. */
 function paymentOf(
   row: FileRow,
   file: ListRequest & { readonly title: string; readonly serials: Map<string, number> },
@@ -278,7 +278,8 @@ function contradicts(
   { receivers, assetNames }: Known,
 ): boolean {
   const named = receivers.get(partyName(cell)) ?? receivers.get(partyName(`${to}/${cell}`))
-  // "Supplier" can be the kind of a payee as well as a member, so only the user can tell.
+  // Any other receiver's name is a contradiction. A word such as "Supplier" can be a category or a member, and only the user can
+  // tell.
   if (named !== undefined || /^0x[\da-f]{40}$/i.test(cell)) return named !== to
   if (assetNames.has(plain(cell)))
     return plain(cell) !== plain(asset.name) && !isSignOf(cell, asset)
@@ -289,7 +290,10 @@ function contradicts(
   )
 }
 
-/** A number format can add a currency, or show thousands or percent. Its first section is the one for positive numbers. */
+/**
+ * Whether a number format shows the amount in the unit of the asset. A format can add another currency, or show thousands or
+ * percent. Only its first section, for positive numbers, is checked.
+ */
 function isPlainFormat(format: string, asset: Asset): boolean {
   const [shown = ''] = format.replaceAll(/\[\$([^\]-]{0,9})[^[\]]*\]|[_*]./g, ' $1 ').split(';')
   if (/%|[0#],+(?![0#?,])|[!\\"]\."?0/.test(shown)) return false
@@ -298,13 +302,13 @@ function isPlainFormat(format: string, asset: Asset): boolean {
   )
 }
 
-/** `seen` has the lines of the serial numbers above. */
+/** Returns the normalised serial number of a row, and refuses a repeated one. `seen` maps the serial numbers so far to their lines. */
 function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): string {
   const serial = comparable(row.serial.replace(/^[#(（]?(\d+)(?:[.,]0*|[)）、])?$/, '$1'))
   if (LOST_DIGITS.test(serial))
     refuse(`the serial number "${row.serial}" has lost its digits; give its cell the format Text`)
   if (serial.length > REFERENCE_MAX) refuse(`a serial number can have ${REFERENCE_MAX} characters`)
-  // Templates fill an unused cell with a word such as NOTPROVIDED.
+  // A text without digits is no serial number. Templates fill unused cells with words such as NOTPROVIDED.
   if (!/\d/.test(serial)) return ''
   if (isLasting(serial) && seen.has(serial))
     refuse(
@@ -314,7 +318,10 @@ function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): stri
   return serial
 }
 
-/** A damaged number would make the row a prepayment, and its invoice would be paid again. */
+/**
+ * Returns the invoice number of a row, and refuses a damaged one. That would make the row a prepayment, and the invoice would later
+ * be paid again.
+ */
 function invoiceOf(row: FileRow, refuse: Refuse): string {
   const invoice = row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX)
   if (hasLostDigits(invoice))
@@ -324,7 +331,7 @@ function invoiceOf(row: FileRow, refuse: Refuse): string {
   return invoice
 }
 
-/** A reference that a spreadsheet has damaged would make a paid row look like a new one. */
+/** Returns the reference of a row, and refuses one that a spreadsheet has damaged. That would make a paid row look like a new one. */
 function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
   const reference = row.reference.replaceAll(/\s+/g, ' ')
   if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)
@@ -337,7 +344,10 @@ function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
   return reference || undefined
 }
 
-/** A member chooses its own display name, and could choose that of another company. So such a name is never paid. */
+/**
+ * Explains why a row's receiver is unknown. A display name is never accepted, because a member chooses its own, and could choose
+ * that of another company.
+ */
 function whyNoReceiver({ to, amount, line }: FileRow, { parties, receivers }: Known): string {
   if (to === '') return 'it has no receiver; if it is a total, write "Total" in that cell'
   const shown = parties.find(({ displayName }) => comparable(displayName) === comparable(to))

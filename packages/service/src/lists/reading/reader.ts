@@ -26,7 +26,10 @@ export class ListReader {
   readonly #program: URL | undefined
   readonly #queue = new KeyedQueue()
 
-  /** A service with a simulated clock has no threads, and neither has one that runs without their built program. */
+  /**
+   * Files are read on the calling thread if `hasThreads` is false, as with a simulated clock, or if the thread's program is not
+   * built.
+   */
   constructor(scope: Scope, hasThreads: boolean) {
     const program = findProgram(() => new URL('./list-thread.js', import.meta.url))
     this.#program = hasThreads && program && existsSync(program) ? program : undefined
@@ -38,7 +41,7 @@ export class ListReader {
     }
   }
 
-  /** Throws `SERVICE_TOO_LARGE` for a file that needs too much time or memory. */
+  /** Parses and checks an uploaded file. Throws `SERVICE_TOO_LARGE` for a file that needs too much time or memory. */
   async read(upload: Upload): Promise<Reading> {
     const entry = this.#program
     if (entry !== undefined)

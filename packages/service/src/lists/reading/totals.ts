@@ -10,7 +10,7 @@ import { type Refuse, roleOf } from './columns.ts'
 import type { Line } from './lines.ts'
 import { COUNT, isAmount, plain, TOTAL, unitsIn, withoutUnits } from './words.ts'
 
-/** Sums over assets with different decimals are compared with this many. */
+/** Amounts of assets with different decimals are scaled to this many decimals before they are added. */
 const DECIMALS = 36
 const NUMBER = String.raw`-?\d(?:[\d.,'’]*\d| \d{3}(?!\d))*`
 const GAP = String.raw`(?:[\s:=()[\]]|小写|大写|[零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整])*`
@@ -21,7 +21,7 @@ const COUNTS = new RegExp(
 const TOTALS = new RegExp(`(?:${TOTAL}|金额|amount)${GAP}(${NUMBER})`, 'g')
 const LABELS = new RegExp(`${COUNT}|${TOTAL}`, 'g')
 const HAS_LABEL = new RegExp(`${LABELS.source}|${COUNTS.source}`)
-/** Money with its cents, or a number after a word such as "total". */
+/** Finds a number that may be an unrecognised payment or total: money with cents, or a number after a word such as "total". */
 const UNREAD_NUMBER = new RegExp(
   String.raw`(?<![\d.])\d+[.,]\d\d(?![\d.])|(?:${COUNT}|${TOTAL})(?!表)[^\t\d]*\d`,
 )
@@ -31,14 +31,14 @@ const NUMBER_LABEL =
 const STATED_UNIT =
   /(?:币种|币别|货币单位|金额单位|\b(?:currency|asset|wahrung|devise|einheit|scale)|(?:^|\t)units?)\s*[:\t]\s*([^\t,;()]+)|\bamounts (?:are )?in ([^\t,;().]+)/g
 
-/** A line above, between or below the payments. */
+/** A line of the file that is not a payment, such as a title, a total or a note. */
 export interface Remark {
   readonly line: number
   readonly counts: readonly number[]
   readonly totals: readonly string[]
   readonly units: readonly string[]
   readonly isSubtotal: boolean
-  /** What is left without totals and counts. */
+  /** The text of the line without its totals and counts. */
   readonly words: string
 }
 
@@ -53,7 +53,10 @@ export function isTotalLabel(cell: string): boolean {
   return rest !== text && !/\p{L}/u.test(rest.replaceAll(new RegExp(GAP, 'g'), ''))
 }
 
-/** A total has 15 digits, and a fourth decimal keeps three from being read as thousands. No payment takes its amount from here. */
+/**
+ * Returns the cells of a line with numbers rounded to 15 digits, as a spreadsheet shows them. Three decimals get a fourth, so that
+ * they are not read as thousands. Only totals are read this way, never the amount of a payment.
+ */
 export const shownCells = ({ cells, facts }: Line): readonly string[] =>
   cells.map((cell, at) =>
     facts?.[at]?.format !== undefined && /^\d+\.\d+$/.test(cell)
@@ -64,7 +67,10 @@ export const shownCells = ({ cells, facts }: Line): readonly string[] =>
 const isLabels = ({ cells }: Line): boolean =>
   cells.some(isTotalLabel) && !/\d/.test(cells.join(''))
 
-/** Some templates have a line of labels above a line of their values. Each label then moves in front of its value. */
+/**
+ * Returns the cells of one title line. Some templates have a line of labels above a line of values, and each label is then put in
+ * front of its value.
+ */
 export function titleCells(titles: readonly Line[], at: number): readonly string[] {
   const [above, own] = [titles[at - 1], titles[at]]
   if (own === undefined || (isLabels(own) && at + 1 < titles.length)) return []
@@ -139,7 +145,10 @@ function mismatchOf(remark: Remark, all: readonly Summand[]): string | undefined
 
 export const isCheck = ({ counts, totals }: Remark): boolean => counts.length + totals.length > 0
 
-/** A total covers the whole list, or the rows since the total before it. */
+/**
+ * Returns a message for each stated total or count that does not match the rows. A total covers the whole list, or the rows since
+ * the total before it.
+ */
 export function wrongTotals(
   remarks: readonly Remark[],
   rows: readonly Summand[],

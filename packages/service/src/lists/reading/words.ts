@@ -3,14 +3,14 @@
  * @module
  */
 
-/** No header or title needs more characters, and the limit bounds the time of each pattern. */
+/** Texts are cut to this many characters. No header or title needs more, and the limit bounds the time of each regular expression. */
 const WORDS_MAX = 1000
 
-/** One pattern of several alternatives, which keeps the lines short. */
+/** Joins several patterns into one alternation, which keeps the source lines short. */
 export const anyOf = (...patterns: readonly RegExp[]): string =>
   `(?:${patterns.map(({ source }) => source).join('|')})`
 
-/** In lower case, and without accents and full-width forms. */
+/** Returns a text in lower case, and without accents and full-width forms. */
 export const plain = (text: string): string =>
   text.slice(0, WORDS_MAX).normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase()
 
@@ -27,14 +27,14 @@ const UNITS = new RegExp(
   ),
   'gu',
 )
-/** These codes of currencies are also usual words. */
+/** Currency codes that are also ordinary words, and so are not read as currencies. */
 const WORDS = /^(?:ALL|TOP|TRY|CUP|PEN|BOB|MAD|SOS|GEL|MOP|RON|AMD|PHP|STD|BAD|BAN|ESP|DEM|SIT)$/
 const CODES = new Set(Intl.supportedValuesOf('currency').filter((code) => !WORDS.test(code)))
 
 /** The currencies and the multiples, such as thousands, that a text names. */
 export function unitsIn(text: string): readonly string[] {
   const codes = text.normalize('NFKC').match(/\b[A-Z]{3}\b/g) ?? []
-  // An amount in Chinese capitals has its multiples within the number.
+  // Remove amounts in Chinese capital numerals, because multiples such as 万 are part of the number there.
   const words = plain(text)
     .replaceAll('_', ' ')
     .replaceAll(/[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分]+/g, ' ')

@@ -44,7 +44,7 @@ function attributesOf(text: string): Attributes {
   return attributes
 }
 
-/** The elements of one name, which must not be nested. */
+/** Yields the attributes and the content of each XML element with this name. The elements must not be nested. */
 function* elementsOf(xml: string, name: string): Generator<readonly [Attributes, content: string]> {
   const opening = new RegExp(String.raw`<((?:\w+:)?${name})${TAG_REST}`, 'g')
   for (let found; (found = opening.exec(xml)) !== null;) {
@@ -63,7 +63,10 @@ const textOf = (parts: Parts, path: string): string => strFromU8(parts[path] ?? 
 const isOn = (value: string | undefined): boolean => value === '1' || value === 'true'
 const hasValue = (xml: string): boolean => /<(?:\w+:)?(?:v(?: [^<>/]*)?>[^<]|is[ >])/.test(xml)
 
-/** No part grows beyond the size that the archive states for it. */
+/**
+ * Unzips the XML parts of a workbook, within a size limit. The stated sizes can be trusted, because no part is inflated beyond its
+ * stated size.
+ */
 function unpack(bytes: Uint8Array, refuse: Refuse): Parts {
   let [packed, unpacked] = [0, 0]
   return unzipSync(bytes, {
@@ -98,7 +101,7 @@ function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
   )
 }
 
-/** Takes a font, or a text whose runs have their own fonts. */
+/** Whether the XML of a font, or of a text whose runs have their own fonts, has a strikethrough. */
 const hasStrike = (xml: string): boolean =>
   xml.includes('strike') && [...elementsOf(xml, 'strike')].some(([{ val = '1' }]) => isOn(val))
 
@@ -126,7 +129,10 @@ const lettersOfColumn = (column: number): string =>
   (column < 26 ? '' : lettersOfColumn(Math.floor(column / 26) - 1)) +
   String.fromCodePoint(65 + (column % 26))
 
-/** Addresses are optional: a cell without one follows the cell before it. So does a row, unless its first cell has one. */
+/**
+ * Gives every row and cell an explicit address. In the file, a cell without one follows the cell before it. So does a row, unless
+ * its first cell has an address.
+ */
 function withAddresses(xml: string): string {
   let line = 0
   let column = -1
@@ -147,7 +153,7 @@ function withAddresses(xml: string): string {
   })
 }
 
-/** A program that changes a workbook without calculating it leaves one of these marks. */
+/** Whether the results of formulas may be stale. A program that changes a workbook without recalculating it leaves one of these flags. */
 function isOutdated(workbook: string, sheet: string): boolean {
   return [...elementsOf(workbook, 'calcPr'), ...elementsOf(sheet, 'sheetCalcPr')].some(
     ([{ fullCalcOnLoad, calcCompleted = '1' }]) => isOn(fullCalcOnLoad) || !isOn(calcCompleted),
@@ -169,7 +175,10 @@ function factsOf(
 
 type Looks = Map<number, { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }>
 
-/** It also keeps the library from filling the memory with the empty cells before a distant one. */
+/**
+ * Collects for each line whether it is hidden, and the formats and faults of its cells. It also refuses distant cells, because the
+ * library would fill the memory with the empty cells before them.
+ */
 function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Looks {
   const looks: Looks = new Map()
   for (const [{ r, hidden, ht }, row] of elementsOf(xml, 'row')) {
@@ -189,7 +198,7 @@ function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Loo
   return looks
 }
 
-/** The cells that each formula fills, such as `B2` or `B2:B9`. An array formula stands only in the first of them. */
+/** Yields the range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
 function* formulaRanges(xml: string): Generator<string> {
   for (const [{ r: address = '' }, content] of elementsOf(xml, 'c'))
     for (const [{ t: type, ref = address }] of elementsOf(content, 'f'))
@@ -213,7 +222,10 @@ function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
   }
 }
 
-/** The library joins all runs of a text, so a struck 900 before 850 would be read as 900850. */
+/**
+ * Marks the cells with partly struck text as faulty. The library joins all runs of a text, so a struck 900 before 850 would be read
+ * as 900850.
+ */
 function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
   const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
   const target = links.find(([link]) => link['Type']?.endsWith('/sharedStrings'))?.[0]['Target']
@@ -239,7 +251,10 @@ function markHiddenColumns(xml: string, looks: Looks): void {
         facts[at] = { fault: 'is in a hidden column; show or remove that column' }
 }
 
-/** A person reads the value of a merged cell in each of its rows, but only the first row has it. */
+/**
+ * Marks the lower cells of a merged range as faulty. A person reads the merged value in each of its rows, but only the first row
+ * stores it.
+ */
 function markMergedRows(xml: string, looks: Looks, refuse: Refuse): void {
   let count = 0
   for (const [{ ref = '' }] of elementsOf(xml, 'mergeCell')) {
@@ -312,7 +327,7 @@ async function sheetOf(
   return { name, lines }
 }
 
-/** Throws `CLI_USAGE`. */
+/** Reads the sheet with this name, or the only sheet, of a workbook. Throws `CLI_USAGE`. */
 export async function workbookSheet(
   bytes: Uint8Array,
   name: string | undefined,
