@@ -5,7 +5,7 @@ import { checked } from './http.ts'
 import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 
-/** Checks the call of a program on this machine as one over HTTP is checked. Throws `SERVICE_INVALID_REQUEST`. */
+/** Validates a call from a program on this machine in the same way as one over HTTP. Throws `SERVICE_INVALID_REQUEST`. */
 export function checkedCall(call: ServiceCall): ServiceCall {
   const { name, input, key = '' } = call
   if (!Object.hasOwn(ROUTES, name))

@@ -1,5 +1,5 @@
 /**
- * `JSON.parse` rounds numbers silently, so the text of a request is compared with what was read.
+ * Refuses JSON numbers that `JSON.parse` would silently round, by comparing the text of a request with what was read.
  * @module
  */
 import { fail } from '../errors.ts'
@@ -7,7 +7,7 @@ import { fail } from '../errors.ts'
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|\d[\d.eE+-]*/g
 const LENGTH_MAX = 400
 
-/** One spelling for each decimal value: its digits without the zeros around them, and their exponent. */
+/** Returns a canonical spelling of a decimal number: its digits without the zeros around them, and their exponent. */
 function valueOf(number: string): string {
   const [mantissa = '', exponent = '0'] = number.split(/e/i)
   const [whole = '', fraction = ''] = mantissa.split('.')
@@ -23,7 +23,7 @@ function isExact(token: string): boolean {
   return readings.every((one) => valueOf(String(one)) === valueOf(token))
 }
 
-/** Takes valid JSON. Throws `SERVICE_INVALID_REQUEST`. */
+/** Throws `SERVICE_INVALID_REQUEST` if parsing this valid JSON would change the value of a number. */
 export function assertExactNumbers(json: string): void {
   for (const [token] of json.matchAll(TOKENS))
     if (!token.startsWith('"') && !isExact(token))

@@ -1,12 +1,15 @@
 /**
- * The forms of single values, from which `schemas.ts` and `routes.ts` build those of the API.
+ * The schemas of single values, from which `schemas.ts` and `routes.ts` build those of the API.
  * @module
  */
 import { z } from 'zod'
 import { type ServiceErrorCode, serviceErrorGuide } from '../error-guide.ts'
 import type * as Api from './types.ts'
 
-/** The schemas that have a name in the document. A Go client has a function `NewX` for each schema `X`, so no two are named like that. */
+/**
+ * The schemas that have a name in the OpenAPI document. A generated Go client has a function `NewX` for each schema `X`, so there
+ * must never be both a schema `X` and a schema `NewX`.
+ */
 export const NAMED: z.core.$ZodRegistry<{ id: string }> = z.registry()
 
 export function named<T extends z.ZodType>(id: string, description: string, schema: T): T {

@@ -1,5 +1,5 @@
 /**
- * Answers the HTTP requests of the API. The server that calls it knows the users.
+ * Answers the HTTP requests of the API. The web server that calls this module authenticates the users.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -42,7 +42,7 @@ export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
 export interface ApiCaller {
   readonly actor: Actor
   readonly rights: readonly Right[]
-  /** Writes a line to the log of actions for each of the details. The request is refused if that fails. */
+  /** Writes one line to the log of actions for each of the `details`. The request is refused if that fails. */
   note(action: string, ...details: readonly Readonly<Record<string, unknown>>[]): Promise<void>
   /** All present users and API tokens, with their rights. */
   knownActors(): Promise<readonly Actor[]>
@@ -57,7 +57,7 @@ const PATTERNS = Object.keys(ROUTES)
     ),
   }))
 
-/** Checks the right, the rate and the form of each request, and passes it to the service. */
+/** Checks the caller's right, the rate limit and the schema of each request, and passes it to the service. */
 export class HttpApi {
   readonly #findGateway: () => ServiceGateway | undefined
   readonly #clock: Clock
@@ -65,13 +65,13 @@ export class HttpApi {
   /** The requests of each caller in this second. */
   #requests = new Map<string, number>()
 
-  /** Without a gateway, every route says that there is no service. */
+  /** While `findGateway` returns `undefined`, every route answers that there is no service. */
   constructor(findGateway: () => ServiceGateway | undefined, clock: Clock) {
     this.#findGateway = findGateway
     this.#clock = clock
   }
 
-  /** Answers a request below {@link API_PATH}, also with every error. */
+  /** Answers a request whose path begins with {@link API_PATH}. Errors are sent as JSON too. */
   async serve(exchange: Exchange, findCaller: () => Promise<ApiCaller | undefined>): Promise<void> {
     try {
       const { name, inPath } = findRoute(exchange)
@@ -148,7 +148,7 @@ export class HttpApi {
     return sendJson(exchange, reportsOutcome && hasUnknownOutcome(result) ? 202 : 200, result)
   }
 
-  /** The rate and the log take each payment for a request of its own. */
+  /** Counts and logs each payment of a `payMany` request as a request of its own. */
   #noteBatch(caller: ApiCaller, { payments, ...others }: Record<string, unknown>): Promise<void> {
     const all = Array.isArray(payments) ? payments : []
     this.#count(caller, all.length - 1)
@@ -187,7 +187,7 @@ function keyOf({ request }: Exchange): string {
   )
 }
 
-/** The parameters and the members of the body, as one checked object. */
+/** Reads and validates the parameters and the body of a request, and merges them into one object. */
 async function readInput(
   exchange: Exchange,
   route: Route,
@@ -217,7 +217,7 @@ async function readInput(
   return Object.assign({}, checked(route.body, json, 'body'), input)
 }
 
-/** Only a file with a small limit is read whole. */
+/** Reads an uploaded file into Base64 if its route has a size limit. Other uploads are streamed later. */
 async function contentOf(exchange: Exchange, { bodyBytesMax }: Route): Promise<object> {
   if (bodyBytesMax === undefined) return {}
   exchange.allowSlowBody?.()
@@ -235,7 +235,7 @@ function decoded(text: string): string {
   }
 }
 
-/** Throws `SERVICE_INVALID_REQUEST`, which names the first wrong value. */
+/** Validates a value against a schema. Throws `SERVICE_INVALID_REQUEST`, which names the first invalid field. */
 export function checked(form: Route['parameters'][string], value: unknown, name: string): unknown {
   const { data, error } = form.safeParse(value)
   const [issue] = error?.issues ?? []
@@ -244,7 +244,7 @@ export function checked(form: Route['parameters'][string], value: unknown, name:
     : fail('SERVICE_INVALID_REQUEST', `${issue.path.join('.') || name}: ${issue.message}`)
 }
 
-/** The sender has chosen name and content, so a browser only saves it. */
+/** Sends a file as a download. Its sender has chosen its name and content, so a browser must save it and never display it. */
 async function sendContent(
   { response }: Exchange,
   document: Awaited<ReturnType<ServiceGateway['openContent']>>,

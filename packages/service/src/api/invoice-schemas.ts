@@ -1,5 +1,5 @@
 /**
- * The forms of invoices and offers, and of the requests about them.
+ * The schemas of invoices and offers, and of the requests about them.
  * @module
  */
 import { OFFER_MINUTES_MAX } from '@bcos-ts/protocol/internal/hidden'

@@ -13,7 +13,7 @@ export interface InvoiceSums {
   readonly openAmount: string
 }
 
-/** Why an invoice has stopped an operation. */
+/** Why an operation was refused because of an invoice. */
 export type InvoiceStopReason =
   | 'reference'
   | 'ended'
@@ -28,10 +28,10 @@ export type InvoiceStopReason =
   | 'repeated'
   | 'similar'
 
-/** The member of a request with which a caller insists. */
+/** The option of a request with which a caller overrides a refusal because of an invoice. */
 export type InvoiceChoice = 'keepsInvoiceOpen' | 'allowsOverpayment' | 'paysInFull'
 
-/** The facts of such a stop. An invoice that has not arrived has only its number and its creditor. */
+/** The details of a refusal because of an invoice. An invoice that has not arrived has only its number and its creditor. */
 export interface InvoiceStop
   extends
     Optional<InvoiceSums>,

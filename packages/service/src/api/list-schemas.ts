@@ -1,5 +1,5 @@
 /**
- * The forms of lists and their batches.
+ * The schemas of payment lists and their batches.
  * @module
  */
 import { z } from 'zod'

@@ -21,7 +21,7 @@ export interface ListRequest extends Optional<{
   readonly name: string
 }
 
-/** Where a row stands. */
+/** The status of one row of a list. */
 export type RowStatus =
   | 'notStarted'
   | 'awaitingApproval'
@@ -38,7 +38,7 @@ export interface ListRow extends Optional<{
   receivable: number
   invoiceNumber: string
   owner: string
-  /** The row pays a part of the invoice `invoiceNumber` to `owner`. */
+  /** Whether the row pays a part of the invoice `invoiceNumber` to `owner`. */
   isInstalment: boolean
   keepsInvoiceOpen: boolean
   time: string
@@ -54,13 +54,16 @@ export interface ListRow extends Optional<{
   readonly key: string
 }
 
-/** The rows of one asset. The `due` ones are those that the batch orders. */
+/**
+ * The totals of a list for one asset. `dueRows` and `dueAmount` cover only the rows that the batch orders, and not those that were
+ * paid or begun before.
+ */
 export interface ListTotal extends Optional<{
   assetId: string
   issuer: string
   auditor: string
   notice: string
-  /** Only a check has it. */
+  /** The balance of the paying account. Only the result of `checkList` has it. */
   balance: string
   funding: 'enough' | 'short' | 'uncertain'
 }> {
@@ -83,20 +86,26 @@ export interface EarlierPayment extends Optional<{
   readonly time: string
 }
 
-/** Why a file could repeat or lose a payment. `line` is absent if the file lacks that payment. */
+/**
+ * One conflict between a file and an earlier payment, which the file may repeat or has dropped. `line` is absent if the file lacks
+ * that payment.
+ */
 export interface ListDoubt extends Optional<{ line: number }> {
   readonly kind: 'equal' | 'rewritten' | 'similar' | 'serial' | 'changed' | 'twin' | 'missing'
   readonly payment: EarlierPayment
 }
 
-/** Nothing is paid until the user corrects the file, or takes the choice `continue` or `batch`. */
+/**
+ * The rejection of a file, with its conflicts in `doubts`. Nothing is paid until the user corrects the file, or sends the offered
+ * value of `continue` or `batch`.
+ */
 export interface ListStop extends Optional<{ continue: string; batch: string }> {
   readonly reason: 'sameOrNew' | 'changedPayment' | 'paidElsewhere'
   readonly doubts: readonly ListDoubt[]
   readonly doubtCount: number
 }
 
-/** What paying a file would do. It can be paid if it has a `digest`. */
+/** The result of a dry run: what paying a file would do. The file can be paid if the result has a `digest`. */
 export interface ListCheck extends Optional<{
   stop: ListStop
   digest: string
@@ -114,7 +123,7 @@ export interface ListCheck extends Optional<{
   readonly replacedRows: number
 }
 
-/** Where a batch stands. Rows that have begun can still finish in its last four states. */
+/** The state of a batch. Even after it was declined, cancelled, replaced or stopped, rows that have begun can still finish. */
 export type BatchState =
   | 'awaitingApproval'
   | 'running'
@@ -124,7 +133,7 @@ export type BatchState =
   | 'replaced'
   | 'stopped'
 
-/** What a person approves with a batch. */
+/** What an approver sees of a batch. */
 export interface BatchSummary {
   readonly id: string
   /** The name of the list, or else that of its file. */
@@ -146,7 +155,13 @@ export interface ListBatch
   readonly time: string
 }
 
-/** Where a payment of a list comes from. The mark of its transaction has it too, so it outlasts the journal. */
+/**
+ * The list, file and row that a payment comes from. Its transaction carries this in encrypted form, so it survives the loss of the
+ * journal.
+ *
+ * `edition` is a digest of all rows of the file, and `period` one of its titles and the row's unread cells. `formerContents` are
+ * the digests in the idempotency keys that release 0.2.0 would give the row.
+ */
 export interface ListPlace {
   readonly id: string
   readonly batch: string

@@ -36,7 +36,7 @@ const KEY = {
 const OPTIONS = { io: 'input', unrepresentable: 'any' } as const
 const uri = (id: string): string => `#/components/schemas/${id}`
 
-/** Generators take `readOnly` for a member that no request has. */
+/** Removes the keywords that client generators misread. For example, they take `readOnly` for a field that no request may have. */
 const tidied = (schema: object): Record<string, unknown> =>
   JSON.parse(
     JSON.stringify(schema, (name, value: unknown) =>

@@ -1,5 +1,5 @@
 /**
- * The definition of the API: each route with its path, its right and its forms.
+ * The definition of the API: each route with its path, its required right and its schemas.
  * @module
  */
 import type { z } from 'zod'
@@ -13,7 +13,7 @@ import { FORMAT_PARAMETERS, Statement, STATEMENT_PARAMETERS } from './statement-
 import { AssetLink, Transfer } from './transfer-schemas.ts'
 import type { Kind, Right, RouteName } from './types.ts'
 
-/** All paths begin with it. */
+/** The prefix of all paths of the API. */
 export const API_PATH = '/api/v1'
 
 export interface Route {
@@ -21,17 +21,20 @@ export interface Route {
   readonly path: string
   readonly summary: string
   readonly right: Right
-  /** Those that the path does not name are in the query. */
+  /** The schemas of the parameters. Those that the path does not name are in the query string. */
   readonly parameters: Readonly<Record<string, z.ZodType>>
-  /** The body of a document or a list is its content. With `bodyBytesMax`, the input gets that content in Base64. */
+  /**
+   * The schema of the JSON body, or `content` for an uploaded document or list. With `bodyBytesMax`, the handler gets that content
+   * in Base64.
+   */
   readonly body?: z.ZodType | 'content'
   readonly bodyBytesMax?: number
   readonly answer: z.ZodType | 'content'
-  /** A write needs an idempotency key, and is logged. In a batch, that holds for each payment. */
+  /** Set for a write, which needs an idempotency key and is logged. `payMany` lacks it, because each of its payments has its own key. */
   readonly isWrite?: true | undefined
-  /** The status of its answer says whether the operation has succeeded. */
+  /** Set if the HTTP status of the answer says whether the operation has succeeded. */
   readonly reportsOutcome?: true
-  /** A read that the log of actions has. */
+  /** Set for a read that is recorded in the log of actions. */
   readonly isLogged?: true
 }
 

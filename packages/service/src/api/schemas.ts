@@ -1,5 +1,5 @@
 /**
- * The forms of all values of the API. They check requests, and become the schemas of the OpenAPI document.
+ * The schemas of the API's values. They validate requests, and become the schemas of the OpenAPI document.
  * @module
  */
 import { z } from 'zod'
@@ -284,7 +284,7 @@ const ContractCall = named(
   }),
 )
 
-/** The bodies of the operations. That of a document is its content. */
+/** The schema of each operation's request body. `sendDocument` has none, because its body is the document. */
 export const BODIES: {
   readonly [TKind in Exclude<Api.Kind, 'sendDocument'>]: z.ZodType<Api.Requests[TKind]>
 } = {

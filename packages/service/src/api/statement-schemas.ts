@@ -1,5 +1,5 @@
 /**
- * The forms of statements and of their requests.
+ * The schemas of statements and of their requests.
  * @module
  */
 import { z } from 'zod'

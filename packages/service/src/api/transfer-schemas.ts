@@ -1,5 +1,5 @@
 /**
- * The forms of transfers between groups, of their links, and of their requests.
+ * The schemas of transfers between groups, of their links, and of their requests.
  * @module
  */
 import { z } from 'zod'

@@ -21,7 +21,10 @@ export interface AssetLink {
   readonly receivers: readonly string[]
 }
 
-/** What a payment is in a transfer. `party` is the payer of a delivery, and otherwise the receiver in the other group. */
+/**
+ * The role of a payment in a transfer between groups. `party` is the original payer for a delivery, and otherwise the receiver in
+ * the other group.
+ */
 export interface TransferPart extends Optional<{ party: string; reason: ReturnReason }> {
   readonly id: string
   readonly role: TransferRole
@@ -61,10 +64,10 @@ export interface TransferTerms extends Optional<{
   link: string
   /** The real payer of a delivery, or the receiver that a return has not reached. */
   party: string
-  /** A delivery with a reason is cancelled, and not paid. */
+  /** Why the transfer is returned. A delivery that has a reason is cancelled instead of paid. */
   reason: ReturnReason
   otherAsset: string
-  /** The delivery that people have found. */
+  /** The hash of the delivery, when people end the transfer by hand and have found it. */
   payment: string
 }> {
   /** The number of the other group. */

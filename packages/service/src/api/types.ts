@@ -1,5 +1,5 @@
 /**
- * What the service takes and answers. `schemas.ts` describes and checks each value.
+ * The types of the service's requests and answers. `schemas.ts` describes and validates each value.
  * @module
  */
 import type { Optional, Party, Problem } from './basic-types.ts'
@@ -24,7 +24,7 @@ export type * from './invoice-types.ts'
 export type * from './transfer-types.ts'
 export type { Party, Problem }
 
-/** What a route needs. The web console gives each role some of them. */
+/** The permission that a route requires. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
 
 /** The organisation whose service answers. */
@@ -93,7 +93,7 @@ export interface Holding {
   readonly locked: string
 }
 
-/** One line of a statement, with the holding after it. */
+/** One line of a statement, with the balance after it. */
 export interface Movement
   extends
     Holding,
@@ -111,7 +111,10 @@ export interface Movement
   readonly transaction?: string | undefined
 }
 
-/** All that has happened to one asset of one account in a period. */
+/**
+ * All that has happened to one asset of one account in a period. `underWay` are the transfers between groups that were in flight at
+ * its end.
+ */
 export interface Statement {
   readonly account: string
   readonly accountId: string
@@ -149,7 +152,7 @@ export interface StatementFormat {
 export interface Document extends Optional<{ name: string; size: number; number: number }> {
   readonly id: string
   readonly sender: Party
-  /** The key that has sent it, if that is no named account of the sender. */
+  /** The key that has sent the document, if that is not a named account of the sender. */
   readonly signer?: Party | undefined
   readonly recipients: readonly { readonly party: Party; readonly status: string }[]
   readonly isErased: boolean
@@ -163,7 +166,7 @@ type InvoiceTerms = Optional<{
   dueDate: string
 }>
 
-/** Each of these selects among the open receivables that this member owes or owns. */
+/** Filters for listing receivables. Each selects among the open ones that this member owes or owns. */
 export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueBy: string }>
 
 /** A claim to the payment of an invoice. */
@@ -186,7 +189,7 @@ export interface Receivable
   readonly isConfirmed: boolean
 }
 
-/** Hidden money that waits for a delivery. */
+/** An offer: a hidden payment that is locked until its receiver makes the agreed call, the `delivery`. */
 export interface Offer extends Optional<{
   amount: string
   receivable: Receivable
@@ -268,10 +271,10 @@ export interface PaymentBatch {
   readonly payments: readonly (Requests['pay'] & { readonly key: string })[]
 }
 
-/** What an operation does. */
+/** The kind of an operation, such as `pay`. */
 export type Kind = keyof Requests
 
-/** The request of an operation, with names and amounts in their usual form. */
+/** The validated request of an operation, with names and amounts in their normalised form. */
 export type Terms = Optional<{
   account: string
   reference: string
@@ -295,7 +298,7 @@ export type Terms = Optional<{
   owedAsset: string
   /** The member whose invoice a payment names in `invoiceNumber`. */
   creditor: string
-  /** The payment is the repayment of `receivable`. */
+  /** Whether the payment is the repayment that ends `receivable`. */
   endsInvoice: boolean
   allowsOverpayment: boolean
   keepsInvoiceOpen: boolean
@@ -312,19 +315,19 @@ export type Terms = Optional<{
   function: string
   arguments: readonly unknown[]
   toGroup: string
-  /** What a link delivers on one day. */
+  /** The most that a link between groups delivers on one day. */
   limit: string
   isCorrected: boolean
   transfer: TransferTerms
   list: ListPlace
-  /** The batch that two people would allow. */
+  /** The batch that the operation asks two people to approve. */
   batch: BatchSummary
   rule: ApprovalRule
   /** The people of the present rule who have another password or token in the new one. */
   renewed: readonly string[]
-  /** The owner of the folder has set the rule without a second person. */
+  /** Whether the owner of the folder has set the rule without a second person. */
   isReset: boolean
-  /** What the member would vote for, or the sentence of a batch. */
+  /** The text of the vote, or the summary of the batch, that the operation asks two people to approve. */
   vote: string
 }>
 
@@ -340,7 +343,7 @@ export type Result = Optional<{
   transfer: string
 }>
 
-/** Where an operation stands. */
+/** The state of an operation. */
 export type State =
   | 'awaitingApproval'
   | 'preparing'
@@ -370,7 +373,7 @@ export interface Operation extends Optional<{
   readonly time: string
 }
 
-/** News for the member, in the order of the chain. */
+/** One entry of the member's message feed, which is in the order of the chain. */
 export interface Message extends Optional<{
   operation: Operation
   payment: Payment
@@ -392,7 +395,7 @@ export interface Message extends Optional<{
   readonly text: string
 }
 
-/** Part of a list. It is complete when `next` is absent. */
+/** One page of a listing. `next` is the cursor of the next page, and is absent on the last one. */
 export interface Page<T> extends Optional<{ next: string; gaps: readonly string[] }> {
   readonly items: readonly T[]
 }
@@ -405,7 +408,7 @@ export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<str
 type InGroup<T = unknown> = { readonly group: string } & T
 type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
 type Written<T> = InGroup<T & Optional<{ wait: number; retry: boolean }>>
-/** `content` is the file in Base64. Over HTTP, the file is the body. */
+/** The input of a route that takes a list. `content` is the file in Base64. Over HTTP, the file is the body. */
 type ListUpload<T = unknown> = InGroup<ListRequest & { readonly content: string } & T>
 type Write<TKind extends Kind> = [Written<Requests[TKind]>, Operation]
 

@@ -1,5 +1,6 @@
 /**
- * What each kind of operation provides. The folder `operations` makes sure that its one transaction is executed at most once.
+ * The interface that each kind of operation implements. The code in the folder `operations` calls it, and makes sure that the
+ * operation's one transaction is executed at most once.
  * @module
  */
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
@@ -8,13 +9,13 @@ import type { NumberStore } from '../invoices/number-index.ts'
 import type { Group, Unsigned } from './group.ts'
 import type { Names } from './names.ts'
 
-/** A group, with the meaning of names in it. */
+/** A group, with the resolver for the names of its assets and contracts. */
 export interface Scope {
   readonly group: Group
   readonly names: Names
 }
 
-/** A scope with the texts that the journal keeps to save work. */
+/** A scope that can also cache texts in the journal. */
 export interface ScopeWithNotes extends Scope {
   readonly store: {
     note(name: string): string | undefined
@@ -22,7 +23,7 @@ export interface ScopeWithNotes extends Scope {
   }
 }
 
-/** What an operation needs besides its terms. It is too long for the chain. */
+/** The large inputs of an operation. Unlike its terms, they are too long to be copied into the transaction's `extraData`. */
 export interface Payload {
   readonly arguments?: readonly unknown[] | undefined
   readonly artifact?: unknown
@@ -30,7 +31,7 @@ export interface Payload {
   readonly upload?: string | undefined
 }
 
-/** An earlier or a running operation. */
+/** The fields of a finished or running operation that actions read. */
 export interface StoredOperation {
   readonly kind: string
   readonly state: State
@@ -38,11 +39,11 @@ export interface StoredOperation {
   readonly result?: Result | undefined
 }
 
-/** A payment in the record of an invoice: an operation, or a row that has not begun. */
+/** A payment that may concern an invoice: an operation, or a row of a list that has not begun. */
 export interface InvoicePayment extends StoredOperation {
   readonly key: string
   readonly timeMs: number
-  /** Only a row of the file that is being checked has it. */
+  /** The line number, if the payment is a row of the file that is being checked. */
   readonly line?: number
 }
 
@@ -85,15 +86,18 @@ export interface ScopeWithStore extends Scope {
 }
 
 export interface ActionScope extends ScopeWithStore {
-  /** `undefined` unless this member is in the group of this name or number. */
+  /** Returns the scope of the group with this name or number, or `undefined` if this member is not in it. */
   otherScope(group: string): Promise<ActionScope | undefined>
   /** Resolves when the journal has the recent transactions of the service in this group. */
   followChain(): Promise<unknown>
   /** Whether the issuer has returned a transfer that this member has ordered in this group. */
   isReturned(transfer: string): Promise<boolean>
-  /** The rows that wait in batches, and have this folded number in their column of invoices. */
+  /** Returns the rows that wait in batches and name this invoice. `folded` is the normalised invoice number. */
   waitingRows(folded: string): readonly InvoicePayment[]
-  /** The operation that is checked, once it needs no further approval. A row that begins is later than all others. */
+  /**
+   * The operation that is being checked, once it needs no further approval. A row that is just beginning has the time `Infinity`,
+   * so all other payments count as earlier.
+   */
   readonly operation?: Pick<InvoicePayment, 'key' | 'timeMs'>
 }
 
@@ -102,39 +106,48 @@ export interface Step extends ActionScope {
   readonly terms: Terms
   readonly payload: Payload
   readonly account: SigningAccount
-  /** How often its transaction has failed in a block before. */
+  /** How often the operation's transaction has already failed in a block. */
   readonly round: number
 }
 
-/** The one transaction that has the effect of an operation. */
+/** The unsigned transaction that carries out an operation, with what is needed to sign it. */
 export interface Plan extends Unsigned {
   /** JSON for the `extraData`: the published name and ABI of a new contract, or an encrypted reference. */
   readonly description?: Uint8Array | undefined
-  /** The key that reads the amount, if that is hidden. */
+  /** The viewing key under which the operation's details in `extraData` are encrypted. Set if the amount is hidden. */
   readonly viewingKey?: Uint8Array | undefined
   readonly result?: Result | undefined
-  /** How long its preparing steps stay in effect. After that time the transaction is prepared again, and not resent. */
+  /** How long the preparing steps, such as an upload, stay valid. After that time the transaction is prepared again, and not resent. */
   readonly validMs?: number | undefined
-  /** Signs in place of the account of the step. */
+  /** The account that signs, if it is not the operation's own account. */
   readonly signer?: SigningAccount | undefined
 }
 
 export interface Action<TKind extends Kind = Kind> {
   /** When an approval rule asks for a second person: above the limit of its asset, always, or never. */
   readonly approval: 'byAmount' | 'always' | 'never'
-  /** Whether it only spends the balance of its account. Only such an operation is free in an exempt account. */
+  /**
+   * Whether the operation does nothing but spend its account's balance. Only such an operation needs no approval in an exempt
+   * account.
+   */
   readonly spendsOwnBalance?: true
-  /** Resolves names and amounts before the operation is stored. It changes nothing on the chain. */
+  /** Validates a request, and resolves its names and amounts, before the operation is stored. Changes nothing on the chain. */
   check(request: Requests[TKind], scope: ActionScope): Promise<Terms> | Terms
-  /** Does the preparing steps. It can run any number of times, so each step reads from the chain whether it is needed. */
+  /**
+   * Sends any preparing transactions, such as opening an account, and returns the final one. It can run any number of times, so
+   * each step must first read from the chain whether it is needed.
+   */
   plan(step: Step): Promise<Plan | undefined>
-  /** What the receipt of a success shows. Throws `SERVICE_FAILED` if it shows that nothing has happened. */
+  /**
+   * Extracts the result from the receipt of a successful transaction. Throws `SERVICE_FAILED` if the receipt shows that nothing has
+   * happened.
+   */
   resultOf?(
     receipt: TransactionReceipt,
     terms: Terms,
     scope: Scope,
   ): Promise<Result | undefined> | Result | undefined
-  /** One sentence. */
+  /** Describes the operation in one sentence. */
   text(terms: Terms): string
 }
 

@@ -7,7 +7,7 @@ interface Unit {
   readonly isHidden: boolean
 }
 
-/** The amount in the smallest unit. It is never rounded. Throws `SERVICE_INVALID_REQUEST`. */
+/** Converts a decimal amount into the asset's smallest unit. Throws `SERVICE_INVALID_REQUEST` rather than round it. */
 export function unitsOf(amount: string, { name, decimals, isHidden }: Unit): bigint {
   const units = parseAmount(amount, decimals)
   if (units === undefined || units !== parseAmount(amount, decimals, 'up'))
@@ -20,14 +20,17 @@ export function unitsOf(amount: string, { name, decimals, isHidden }: Unit): big
   return units
 }
 
-/** With all decimals up to four, as people write money. Further zeros are left out. */
+/**
+ * Formats an amount that is given in smallest units. An asset with up to four decimals shows them all, as people write money. With
+ * more decimals, trailing zeros are left out.
+ */
 export function amountText(units: bigint | string, { decimals }: Pick<Unit, 'decimals'>): string {
   const [whole = '', fraction = ''] = formatAmount(units, decimals).split('.')
   const digits = fraction.padEnd(decimals > 4 ? 0 : decimals, '0')
   return digits === '' ? whole : `${whole}.${digits}`
 }
 
-/** For a sentence: `47,318,642.57 cny`. */
+/** Formats money for a sentence, as in `47,318,642.57 cny`. */
 export function moneyText(amount: string | undefined, asset: string | undefined): string {
   if (amount === undefined) return `a hidden amount of ${asset}`
   return `${amount.replace(/^\d+/, (whole) => whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ','))} ${asset}`

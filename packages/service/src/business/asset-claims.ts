@@ -22,12 +22,12 @@ import { textsIn } from './texts-in.ts'
 const HIDDEN = 'hidden:'
 /** A plain name has no invisible character and no letter of another alphabet, and does not look like an address. */
 const PLAIN = /^(?!0x)[\w.\u4000-\u9FFF-]+$/i
-/** The hidden assets among which other spellings of a name are searched, the oldest first. */
+/** The most hidden assets, counted from the oldest, that are searched for other spellings of a name. */
 const SEARCHED_MAX = 5000
 
 export interface Claim extends AssetRef {
   readonly by: Party
-  /** The entry of the asset among the hidden ones. A public asset of the service has one too. */
+  /** The exact name of the asset in the contract of hidden assets. A public asset that the service has created has such an entry too. */
   readonly entry?: string
   /** The block in which a token without an entry was published. */
   readonly block?: number
@@ -36,10 +36,16 @@ export interface Claim extends AssetRef {
 export const isSameAsset = (a: AssetRef, b: AssetRef): boolean =>
   a.id === b.id && a.isHidden === b.isHidden
 
-/** An entry for a name that another member may have taken. Nobody can guess it, so nobody takes it first. */
+/**
+ * Returns an entry name with a random suffix, for a name that another member may have taken. Nobody can guess it, so nobody takes
+ * it first.
+ */
 export const freeEntryOf = (name: string): string => `${name}~${randomUUID().slice(0, 8)}`
 
-/** The name that an entry or a published name claims; `undefined` if a reader could take it for another one. */
+/**
+ * Returns the name that an entry or a published name claims, without a random suffix. `undefined` if a reader could mistake it for
+ * another name.
+ */
 export function claimedName(text: string): string | undefined {
   const name = text.replace(/~[0-9a-f]{8}$/, '')
   return PLAIN.test(name) ? name : undefined
@@ -47,12 +53,12 @@ export function claimedName(text: string): string | undefined {
 
 const escaped = (one: string): string => Buffer.from(one).toString('hex').replaceAll(/../g, '%$&')
 
-/** The text that means this asset to every member, and for ever. */
+/** Returns the permanent id of an asset, which is the same for every member: `hidden:NAME`, or the address of a token. */
 export function assetIdOf({ id, isHidden }: AssetRef): string {
   return isHidden ? HIDDEN + id.replaceAll(/[^\w.~\u4000-\u9FFF-]/gu, escaped) : id
 }
 
-/** The exact name in the `assetIdOf` of a hidden asset; `undefined` for another text. */
+/** Extracts the exact name of a hidden asset from its id `hidden:NAME`. `undefined` for any other text. */
 export function hiddenNameIn(text: string): string | undefined {
   if (!text.startsWith(HIDDEN)) return undefined
   return text
@@ -66,13 +72,16 @@ export function hiddenNameIn(text: string): string | undefined {
 export const issuerOf = (group: Group, entry: string): Promise<string | undefined> =>
   group.read(group.hidden.address, HiddenSignature.assetOf, 'address', entry).catch(unlessRefused)
 
-/** A contract can name anybody as its issuer, so the signer of its creation counts. */
+/**
+ * Returns the party that has signed the creation of a contract. That party counts as its issuer, because the contract itself could
+ * name anybody.
+ */
 export async function creatorOf(group: Group, address: string): Promise<Party> {
   const { creation } = await group.client.index.address({ address })
   return group.parties.ofAddress(creation?.sender ?? address, () => creation?.time ?? Infinity)
 }
 
-/** An NFT has `balanceOf` too, but no `allowance`. */
+/** Whether a contract is an ERC-20 token. The test uses `allowance`, because an NFT has `balanceOf` too. */
 export async function isToken(group: Group, address: string): Promise<boolean> {
   const allowance = await group
     .read(address, 'allowance(address,address)', 'uint256', address, address)
@@ -80,7 +89,7 @@ export async function isToken(group: Group, address: string): Promise<boolean> {
   return allowance !== undefined && !/^0x0{32}/.test(address)
 }
 
-/** The folded name that the creator of a token has published; '' without one. */
+/** Returns the normalised name that the creator of a token has published for it, or an empty text. */
 export async function publishedName(group: Group, id: string): Promise<string> {
   const { registration } = await group.client.index.address({ address: id })
   if (!registration) return ''
@@ -89,8 +98,8 @@ export async function publishedName(group: Group, id: string): Promise<string> {
 }
 
 /**
- * The address whose creator is the issuer of a hidden asset. Anybody can back an asset of any name with the token of a bank.
- * So that bank is its issuer only under the name that it has given its token.
+ * Returns the address whose creator counts as the issuer of a hidden asset. Anybody can back an asset of any name with a bank's
+ * token. So the bank counts as its issuer only if the asset has the name that the bank gave its token.
  */
 export async function sourceOf(group: Group, entry: string): Promise<string | undefined> {
   const { token = '', unit } = (await findVault(group.hidden, entry)) ?? {}
@@ -98,7 +107,7 @@ export async function sourceOf(group: Group, entry: string): Promise<string | un
   return isBacked && (await publishedName(group, token)) === entry ? token : issuerOf(group, entry)
 }
 
-/** The asset of an entry; `undefined` if the chain has no such entry. */
+/** Returns the asset behind an entry in the contract of hidden assets, or `undefined` if there is no such entry. */
 export async function claimOfEntry(group: Group, entry: string): Promise<Claim | undefined> {
   const issuer = await issuerOf(group, entry)
   if (issuer === undefined) return undefined
@@ -107,7 +116,7 @@ export async function claimOfEntry(group: Group, entry: string): Promise<Claim |
   return { id: isHidden ? entry : issuer, isHidden, entry, by }
 }
 
-/** The contracts that are published under a folded name, the oldest first. */
+/** Returns the contracts that are published under a normalised name, the oldest first. */
 export async function publishedAs(group: Group, name: string): Promise<readonly Claim[]> {
   const found: Claim[] = []
   for await (const one of name === '' ? [] : everyItem(group.client.index.contracts, { name })) {
@@ -139,7 +148,10 @@ export async function claimsOf(
   return claims
 }
 
-/** A stranger must not give the token of a bank the name of another currency. A token that a contract has created has no known creator. */
+/**
+ * Whether a token was published by its own creator, so that a stranger cannot give a bank's token the name of another currency. A
+ * token that a contract has created has no known creator, and passes.
+ */
 async function isOwnToken(group: Group, { id, by }: Pick<Claim, 'id' | 'by'>): Promise<boolean> {
   const creator = await creatorOf(group, id)
   const isOwn =
@@ -147,7 +159,10 @@ async function isOwnToken(group: Group, { id, by }: Pick<Claim, 'id' | 'by'>): P
   return isOwn && isToken(group, id)
 }
 
-/** The entries that have had a payment, by the folded name that they claim, in the order of their first payments. */
+/**
+ * Returns the hidden assets that have had a payment, grouped by the normalised name that they claim, in the order of their first
+ * payments.
+ */
 export async function paidEntries({
   client,
   hidden,
@@ -164,8 +179,8 @@ export async function paidEntries({
 }
 
 /**
- * The claim that has a name for a member that has not used it yet: the only one, or an entry that is older than the claims of
- * all other members. A member is never expected to mean the asset of a stranger by the name of its own.
+ * Picks the asset that a name means to a member that has not used the name yet: the only claim, or an entry that is older than the
+ * claims of all other members. A stranger's asset never wins over the member's own.
  */
 export async function firstClaim(
   group: Group,
@@ -177,7 +192,7 @@ export async function firstClaim(
   for (const { block, entry = '' } of claims)
     ages.push(block === undefined ? await ageOf(group, entry) : exactly(block))
   const placeOf = (at: number): number => [...paid, claims[at]!.entry].indexOf(claims[at]!.entry)
-  // An entry without a lower bound could block every name, so it must have had the earlier first payment.
+  // If the other entry's age has no lower bound, it could block every name. So it blocks only if its first payment was earlier.
   const isOlder = (at: number, its: number): boolean =>
     (ages[at]!.latest ?? Infinity) <
     (ages[its]!.earliest ?? (placeOf(its) < placeOf(at) ? 0 : Infinity))
@@ -199,7 +214,10 @@ interface Age {
 
 const exactly = (block: number | undefined): Age => ({ earliest: block, latest: block })
 
-/** An unknown contract can have made its entry at any time after its own creation. */
+/**
+ * Finds the blocks between which an entry was created. An unknown contract can have made its entry at any time after its own
+ * creation.
+ */
 async function ageOf(group: Group, entry: string): Promise<Age> {
   const { client, hidden } = group
   const issuer = (await issuerOf(group, entry)) ?? ''
@@ -237,7 +255,7 @@ export async function hiddenAssetsOf(group: Group, address: string): Promise<Rea
     names.add(Buffer.from(name.slice(2), 'hex').toString())
   }
   if (count !== undefined) return names
-  // A group without the extension ownership has no such list.
+  // A group without the extension `ownership` has no such list, so return all hidden assets that the index knows.
   for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
     if (asset !== undefined) names.add(asset)
   return names

@@ -1,5 +1,5 @@
 /**
- * The assets of a group, and what the accounts of the service have of them.
+ * Lists the assets of a group, and the balances that the service's accounts have in them.
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
@@ -16,7 +16,7 @@ import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
 import { supplyOf } from './redemptions.ts'
 
-/** Any member can create assets, and send tokens to any account. */
+/** The most tokens that are listed for one account. Any member can create assets, and send tokens to any account. */
 const TOKENS_MAX = 200
 
 export const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
@@ -24,7 +24,7 @@ export const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
   assetId: assetIdOf({ id, isHidden: asset.isHidden }),
 })
 
-/** With its present supply and auditor. */
+/** Describes an asset with its present supply and auditor. */
 export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Asset> {
   const supply = await supplyOf(group, asset).catch(unlessOutage)
   return {
@@ -34,7 +34,7 @@ export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Ass
   }
 }
 
-/** Those that members have created with the service, and those that its accounts have. */
+/** Lists the assets that members have created with the service, and those that this service's accounts hold. */
 export async function listAssets(scope: Scope): Promise<Page<Asset>> {
   const found = new Map<string, KnownAsset>()
   const gaps: string[] = []
@@ -87,7 +87,7 @@ async function assetsOf(
   return assets.filter((one) => one !== undefined)
 }
 
-/** The entry of a public asset has no units. An account is opened there only to publish its viewing key. */
+/** Whether a hidden asset is only the empty entry of a public one. An account is opened there only to publish its viewing key. */
 async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
   const supply = await supplyOf(group, { id: name, isHidden: true }).catch(unlessOutage)
   return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false

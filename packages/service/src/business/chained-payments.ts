@@ -1,5 +1,6 @@
 /**
- * Prepares a hidden payment as a link of a chain. It sends no preparing step: a payment that needs one runs alone.
+ * Prepares a hidden payment as one link of a *chain*: several payments of an account that are proved in sequence and sent without
+ * waiting for a block. A payment that needs a preparing transaction cannot be a link, and runs alone.
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
@@ -11,7 +12,10 @@ import { assertStillDue, moneyOf } from './money.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { sharedReferenceOf, withReference } from './references.ts'
 
-/** The order for the proof, and the plan for the proven call. Resolves with `undefined` if the payment cannot be a link. */
+/**
+ * Returns what the prover needs for the payment, and a function that turns the proven call into a plan. Resolves with `undefined`
+ * if the payment cannot be a link.
+ */
 export async function planLink(
   step: Step,
   chain: object,

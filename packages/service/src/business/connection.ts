@@ -1,5 +1,5 @@
 /**
- * The node and the agent of a member, with what they have said a moment ago.
+ * The connection to a member's node and agent, with short-lived caches of their answers.
  * @module
  */
 import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
@@ -19,7 +19,7 @@ const VALID_MS = 2000
 export class Connection {
   readonly init: ServiceInit
   readonly keys: Keys
-  /** Measures durations. */
+  /** A monotonic clock for durations. */
   readonly clock: Clock
   readonly timeOfDay: Clock
   readonly timers: Timers
@@ -29,7 +29,7 @@ export class Connection {
   readonly #groups: Cache<Group>
   readonly #clients: Client[] = []
 
-  /** Over a WebSocket, the node pushes the receipts. */
+  /** With the kind `websocket`, the node pushes receipts, so they need not be polled. */
   constructor(init: ServiceInit, kind: 'websocket' | 'http') {
     const { time } = init.parts ?? {}
     this.init = init
@@ -43,7 +43,7 @@ export class Connection {
     this.#node = new NodeLink(init, kind, this.clock)
   }
 
-  /** Whether a group has moved to a further node, so that only a new connection sends its transactions. */
+  /** Whether a group has moved to an additional node of the member. Only a new connection can then send its transactions. */
   get hasLostGroup(): boolean {
     return this.#node.hasLostGroup
   }
@@ -61,13 +61,13 @@ export class Connection {
     return this.#node.groups()
   }
 
-  /** The next answers come from the agent. */
+  /** Drops the cached members and groups, so that the next answers come from the agent. */
   refresh(): void {
     this.#members.forget('')
     this.#hosted.forget('')
   }
 
-  /** By name or number. Throws `SERVICE_NOT_FOUND`. */
+  /** Finds a group by name or number. Throws `SERVICE_NOT_FOUND`. */
   async groupNamed(text: string): Promise<Group> {
     const find = async () => findGroup(await this.hostedGroups(), text)
     const found = (await find()) ?? (this.refresh(), await find())
@@ -81,7 +81,7 @@ export class Connection {
 
   group(groupId: number): Promise<Group> {
     return this.#groups.get(String(groupId), async () => {
-      // A group reads the viewing keys without waiting.
+      // Unlock the member's keys now, because a group reads the viewing keys synchronously.
       await unlockMember(this.init.folder)
       const transport = await this.#node.transportOf(groupId)
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]

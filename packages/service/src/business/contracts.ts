@@ -53,7 +53,7 @@ export async function query({ group, names }: Scope, call: ContractCall): Promis
   const address = await names.contract(call.contract, { isPinned: false })
   const { abi, item, data } = await encodeCall(group, address, call.function, call)
   const name = group.accountNamed(call.account)
-  // A retired account must give its error, and not the answer for another caller.
+  // Use `present` for an account with a key, so that a retired one throws its error, and no other account is used as the caller.
   const from = group.keys.accountNames().includes(name)
     ? await group.present(name)
     : ((await group.accounts()).find(([one]) => one === name)?.[1] ?? group.hidden.account)
@@ -65,7 +65,7 @@ export async function query({ group, names }: Scope, call: ContractCall): Promis
   }
 }
 
-/** Any call can move money, so both always need the second person of an approval rule. */
+/** The actions `deploy` and `call`. Either can move money, so under an approval rule both always need a second person. */
 export const CONTRACTS: Actions<'deploy' | 'call'> = {
   deploy: {
     approval: 'always',
@@ -90,7 +90,8 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
     plan: async ({ group, terms: { address = '', function: name = '' }, payload, account }) => {
       const { abi, data } = await encodeCall(group, address, name, payload)
       await assertPayableCall(group.client, name, argumentsIn(payload))
-      // A node drops a transaction above the limit of work, and its outcome would stay unknown until it expires.
+      // Try the call first. A node silently drops a transaction above the work limit, and its outcome would stay unknown until it
+      // expires.
       if (!address.startsWith(`0x${'0'.repeat(32)}`))
         await group.client.read(account.address, bareHex(address), data, abi)
       return { to: bareHex(address), data }

@@ -1,5 +1,5 @@
 /**
- * Documents, by their names.
+ * Finds, lists and sends the documents of a member.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -18,12 +18,12 @@ import type { Actions } from './action.ts'
 import type { Group } from './group.ts'
 import { memberOf, rootOf } from './parties.ts'
 
-/** The records that one page looks at. */
+/** The most document records that are searched for one page of a listing. */
 const SEARCHED_MAX = 2000
-/** A node removes an upload after a day without its transaction. This is half of that. */
+/** How long an upload is relied on. A node removes an upload after a day without its transaction, and this is half of that. */
 const UPLOAD_VALID_MS = 43_200_000
 
-/** By id or number. Throws `SERVICE_NOT_FOUND`. */
+/** Finds a document by id or number. Throws `SERVICE_NOT_FOUND`. */
 export async function findDocument(
   { client }: Group,
   text: string,
@@ -54,7 +54,7 @@ export async function shownDocument(
     })),
   )
   const isParty = sender.isOwn || recipients.some(({ party }) => party.isOwn)
-  // The node says why it lacks the content when that is read.
+  // Missing content is no error here. The node explains it when somebody reads the document.
   const content = isParty ? await findContent(group, id) : undefined
   return {
     id,
@@ -69,7 +69,7 @@ export async function shownDocument(
   }
 }
 
-/** `undefined` if the document is erased, or the node lacks it. */
+/** Opens the content of a document. `undefined` if the document is erased, or the node lacks it. */
 export const findContent = ({ client }: Group, id: string): Promise<OpenDocument | undefined> =>
   new Documents({ client }).open(id).catch(unlessMissing)
 

@@ -1,5 +1,5 @@
 /**
- * Marks the answers of a node that is behind or cut off.
+ * Adds a warning to answers, or refuses them, while the node is behind its peers or cut off from them.
  * @module
  */
 import { isBcosError, recordOf, type Timers } from '@bcos-ts/common'
@@ -21,7 +21,7 @@ export class Freshness {
     this.#warning = new Cache(group.clock, VALID_MS)
   }
 
-  /** Adds the warning, if there is one, to the gaps of an answer, or to the error that something is unknown. */
+  /** Runs a read. If the node is behind or cut off, it adds that warning to the answer's `gaps`, or to a "not found" error. */
   async answer(read: () => Promise<unknown>): Promise<unknown> {
     const warning = await this.#readWarning()
     if (warning === undefined) return read()

@@ -1,5 +1,5 @@
 /**
- * What the service remembers of a group between two requests. A restart forgets all of it.
+ * The in-memory caches that the service keeps for one group between requests. A restart clears all of them.
  * @module
  */
 import { type Clock, LruMap } from '@bcos-ts/common'
@@ -24,13 +24,13 @@ export interface AssetRef {
   readonly isHidden: boolean
 }
 
-/** The transaction that has created a link, and those of its terms that never change. */
+/** The transaction that has created a link contract between groups, and those of its terms that never change. */
 export interface LinkOrigin {
   readonly creation: ChainPosition
   readonly terms: readonly string[]
 }
 
-/** The payments to links that had no report by the block with this number and hash. */
+/** The transfer orders whose end the issuer had not reported by the block with this number and hash. */
 interface Unreported {
   readonly block: number
   readonly hash: string
@@ -38,10 +38,10 @@ interface Unreported {
 }
 
 export type AssetContract = 'HiddenIssuer' | 'PublicAsset' | 'RedeemableAsset'
-/** One contract of each name serves a whole group. */
+/** The contracts of which a group has a single instance, which all members share. */
 export type SharedName = 'Receivables' | 'HiddenNftSale' | 'InvoiceBook'
 
-/** How many offers an account had at its last list, and which received ones had not ended or expired. */
+/** The state of an account's offers at the last listing: how many it had, and which received ones had not ended. */
 export interface SeenOffers {
   readonly count: number
   readonly ids: readonly string[]
@@ -49,19 +49,19 @@ export interface SeenOffers {
 
 export interface FoundReference {
   readonly opened?: OpenedReference
-  /** The hash of the transaction proves the opened reference, or that it has none. So the result can be kept. */
+  /** Whether the transaction's hash proves the decrypted reference, or proves that there is none. Only then can the result be cached. */
   readonly isProven?: boolean
-  /** The transaction calls `transfer` of a hidden asset, and so settles no offer. */
+  /** Whether the transaction calls `transfer` of a hidden asset, and so settles no offer. */
   readonly isTransfer?: boolean
   readonly problem?: Payment['referenceProblem']
 }
 
-/** What makes two invoices the same. `to` is the creditor. */
+/** The fields by which two invoices count as the same. `to` is the creditor. */
 export type InvoiceIdentity = Pick<Terms, 'document' | 'to' | 'invoiceNumber'> & {
   readonly digest?: string | undefined
 }
 
-/** Terms of an invoice that match the commitment on the chain. */
+/** The decrypted terms of an invoice, which have been checked against the commitment on the chain. */
 export interface OpenedTerms {
   readonly invoiceNumber: string
   readonly units: bigint
@@ -70,14 +70,14 @@ export interface OpenedTerms {
   readonly key: Uint8Array
 }
 
-/** An open claim that this member owes or owns. Each event of the claim gives it a new object. */
+/** An open receivable that this member owes or owns. Each event of the receivable replaces the object, so it can serve as a cache key. */
 export interface OpenClaim {
   readonly isConfirmed: boolean
-  /** The start of the hash of a block after its last event. It changes with each further event. */
+  /** The start of the hash of a block after the receivable's last event. It changes with each further event. */
   readonly version: string
 }
 
-/** `open` is complete for these accounts, up to the number `count` and up to the block with this hash. */
+/** The open receivables of some accounts. `open` is complete up to the receivable number `count`, and up to the block with this hash. */
 export interface OpenClaims {
   readonly accounts: readonly string[]
   readonly block: number
@@ -103,66 +103,69 @@ export interface Debt {
   readonly ending: 'repaid' | 'rejected' | 'cancelled' | undefined
 }
 
-/** The open debts. A receiver is a member, `MEMBER/ACCOUNT` or an address, and stands for the creditor or the present owner. */
+/**
+ * An index of the invoices that this member still owes. A `receiver` is a member, `MEMBER/ACCOUNT` or an address, and matches the
+ * creditor or the present owner.
+ */
 export interface Debts {
   readonly numbers: NumberStore
   namedIn(text: FreeText, payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
-  /** The same member and amount give the same array. */
+  /** Returns the receiver's invoices with this amount. The same member and amount give the same array object. */
   withAmount(receiver: string, amount: string | undefined): readonly Debt[]
-  /** Those whose number ends with the same digits, or has the same digits with other separators. */
+  /** Returns the receiver's invoices whose number ends with the same digits, or has the same digits with other separators. */
   withDigits(receiver: string, invoiceNumber: string): readonly Debt[]
   ofReceivable(receivable: number): Debt | undefined
 }
 
-/** It is empty for a claim that is no debt with terms. */
+/** The cached result of reading one receivable. It is empty unless this member owes the receivable and it has terms. */
 export interface DebtReading {
   readonly debt?: Debt
   readonly keys?: NumberKeys
-  /** The terms are unreadable, for example because the document is on its way. */
+  /** Set while the terms are unreadable, for example because the document has not arrived: since when, and when to try again. */
   readonly missing?: { readonly sinceMs: number; readonly nextMs: number }
 }
 
 /** The assets that members have created before `nextBlock`. */
 export class NewAssets {
   nextBlock = 0
-  /** The entry that the first public asset has among the hidden ones. */
+  /** The name under which the first public asset is registered among the hidden ones. */
   publicEntry: string | undefined
   readonly byId: Map<string, AssetRef> = new Map()
-  /** How many assets count against each share. */
+  /** How many assets count against the quota of each creator. */
   readonly counts: Map<string, number> = new Map()
-  /** The last refused opening of an account, by the id of the asset. */
+  /** The last refusal to open an account in an asset, and when to try again, by the id of the asset. */
   readonly refusals: Map<
     string,
     { readonly backoff: Backoff; readonly dueMs: number; readonly text: string }
   > = new Map()
 }
 
-/** The contracts that the service of any member has deployed. */
+/** What is known about the contracts that the service of any member has deployed. */
 export class ShippedContracts {
-  /** The address of a shared contract, or the block from which the search for it goes on. */
+  /** For each shared contract, its address, or else the block from which the search for it continues. */
   readonly shared: Map<SharedName, string | number> = new Map()
-  /** The code that has created a contract, by its address. Foreign code has no name. */
+  /** Which of our asset contracts is at an address. The name is `undefined` for any other code. */
   readonly assets: LruMap<string, { readonly name: AssetContract | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
-  /** By the address of a contract. Other code has no origin. */
+  /** The creation and the terms of the link contract at an address. The origin is `undefined` for any other code. */
   readonly links: LruMap<string, { readonly origin: LinkOrigin | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
-  /** By the links and the addresses of a statement. */
+  /** The transfers that were in flight at the last statement, by the links and the addresses of that statement. */
   readonly unreported: LruMap<string, Unreported> = new LruMap(STATEMENTS_MAX)
 }
 
 export class ReferenceMemory {
-  /** Pages ask for the same payments every few seconds, so opened references stay in memory. */
+  /** Decrypted references. Web pages ask for the same payments every few seconds. */
   readonly opened: LruMap<string, FoundReference> = new LruMap(REFERENCES_MAX)
-  /** The links of a chain of hidden payments read each key once. */
+  /** One key reader for each chain of hidden payments, so that its payments read each key only once. */
   readonly keysOfChains: WeakMap<object, ReaderKeys> = new WeakMap()
-  /** A stream of public payments reads the keys once a second. */
+  /** The key reader for public payments, which is renewed once a second. */
   readonly recentKeys: Cache<ReaderKeys>
-  /** A service waits only once for the key of a receiver, because some accounts never sign. */
+  /** The wait for each receiver's key to appear on the chain. It happens only once, because some accounts never sign. */
   readonly waits: Cache<void>
-  /** Payments that are checked together share a running read of their auditor. No answer is kept. */
+  /** The running reads of each asset's auditor, which concurrent payments share. No finished answer is kept. */
   readonly auditors: Cache<AuditorCheck>
 
   constructor(clock: Clock) {
@@ -173,26 +176,26 @@ export class ReferenceMemory {
 }
 
 export class InvoiceMemory {
-  /** The confirmations that have passed the check for a copy and may not be signed yet, by their receivables. */
+  /** The confirmations that have passed the check for a duplicate invoice and may not be signed yet, by receivable number. */
   readonly plannedConfirmations: Map<number, InvoiceIdentity> = new Map()
-  /** Checks for a copy take turns, so that each sees the confirmations that the earlier ones have planned. */
+  /** Runs the checks for a duplicate invoice one at a time, so that each sees the confirmations that earlier ones have planned. */
   readonly confirmationChecks: SerialQueue = new SerialQueue()
-  /** Each update of the open claims goes on from the result of the one before it. */
+  /** Runs the updates of the open receivables one at a time, because each continues from the result of the previous one. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
-  /** Repayments that begin together wait for one comparison with the payments of earlier releases. */
+  /** Lets concurrent repayments wait for a single comparison of open invoices with the payments of older releases. */
   readonly formerComparisons: SerialQueue = new SerialQueue()
   hasComparedFormerPayments = false
   openClaims: OpenClaims | undefined
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
-  /** A stream of payments reads the debts about once a second. */
+  /** The index of open invoices. A stream of payments rebuilds it about once a second. */
   readonly debts: Cache<Debts>
-  /** They spare a read of the chain when a payment to another member has their number. */
+  /** Invoices that have ended. Caching them saves a read of the chain when a payment to another member has the same number. */
   readonly endedDebts: LruMap<number, Debt> = new LruMap(TERMS_MAX)
-  /** By member: the receivables that it has passed on up to a block. */
+  /** For each member, the receivables that it has sold or given away up to a block. */
   readonly sales: LruMap<string, { readonly block: number; readonly receivables: Set<number> }> =
     new LruMap(TERMS_MAX)
   readonly salesUpdates: Cache<ReadonlySet<number>>
-  /** Terms never change, and opening them takes milliseconds. */
+  /** The decrypted terms of invoices. They never change, and decrypting them takes milliseconds. */
   readonly terms: LruMap<string, OpenedTerms> = new LruMap(TERMS_MAX)
 
   constructor(clock: Clock) {

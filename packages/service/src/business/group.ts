@@ -37,7 +37,10 @@ import { Parties } from './parties.ts'
 const VALID_MS = 2000
 const REGISTERED_MS = 60_000
 const SUCCESSORS_MAX = 256
-/** The end of the name of a key that stands in for an account in one group, where another member has taken its address. */
+/**
+ * The suffix of a substitute key's file name. Such a key replaces an account's key in one group, for example because another member
+ * has registered its address there.
+ */
 const STAND_IN = /\.group\d+-\d+$/
 
 /** What a group gets from its {@link Connection}. */
@@ -62,11 +65,11 @@ export class Group {
   readonly suite: CryptoSuite
   readonly keys: Keys
   readonly parties: Parties
-  /** Reads the hidden assets. Its account is new, so that no vote has frozen it. */
+  /** Reads the contract of hidden assets. It calls from a fresh account, which no vote can have frozen. */
   readonly hidden: NativeContract
   readonly newAssets: NewAssets = new NewAssets()
   readonly shipped: ShippedContracts = new ShippedContracts()
-  /** What each account has received in each hidden asset. */
+  /** The offers that each account had received in each hidden asset at the last listing. */
   readonly seenOffers: Map<string, SeenOffers> = new Map()
   readonly references: ReferenceMemory
   readonly invoices: InvoiceMemory
@@ -95,7 +98,7 @@ export class Group {
     return this.client.groupId
   }
 
-  /** Its name in the alliance, or its number if the member has left it. */
+  /** Returns the group's name in the alliance, or its number if the member has left it. */
   async name(): Promise<string> {
     return (await this.#hosted())?.name ?? String(this.number)
   }
@@ -118,18 +121,21 @@ export class Group {
     return this.#around.clock
   }
 
-  /** Whole milliseconds since 1970. */
+  /** Returns the time of day in whole milliseconds since 1970. */
   nowMs(): number {
     return Math.floor(this.#around.timeOfDay.nowMs())
   }
 
-  /** The next keys and names come from the chain. */
+  /** Drops the cached accounts and names, so that they are read from the chain again. */
   refresh(): void {
     this.#accounts.clear()
     this.parties.forget()
   }
 
-  /** The queue in which an account does its work, because a proof needs the last balance. Documents wait in a lane of their own. */
+  /**
+   * Returns the queue that runs an account's operations in order, because a proof needs the latest balance. Documents have a
+   * separate queue.
+   */
   queueOf(name: string, lane: 'money' | 'documents' = 'money'): PaymentQueue {
     const key = `${lane} ${name}`
     const queue = this.#queues.get(key) ?? new PaymentQueue(PENDING_PAYMENTS_MAX)
@@ -137,19 +143,22 @@ export class Group {
     return queue
   }
 
-  /** Does work that is no operation in the queue of an account. */
+  /** Runs a task that is not an operation in the queue of an account. */
   inTurn<T>(name: string, work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       void this.queueOf(name).add({ runAlone: () => work().then(resolve, reject) })
     })
   }
 
-  /** The accounts that have a key. */
+  /** Returns the names of the accounts that have a key file. */
   accountNames(): readonly string[] {
     return this.keys.accountNames().filter((name) => !STAND_IN.test(name))
   }
 
-  /** The name as its file has it. `main` exists as soon as it is needed. Throws `SERVICE_NOT_FOUND`. */
+  /**
+   * Returns an account's name as its key file spells it. `main` is always accepted, because it is created on first use. Throws
+   * `SERVICE_NOT_FOUND`.
+   */
   accountNamed(text: string = MAIN): string {
     if (text === MAIN) return MAIN
     const names = [...new Set([MAIN, ...this.accountNames()])]
@@ -160,7 +169,10 @@ export class Group {
     )
   }
 
-  /** The accounts that can sign; `gaps` gets why others cannot. Until `main` exists, the account of the console stands for it. */
+  /**
+   * Returns the accounts that can sign, and adds to `gaps` why others cannot. Until `main` exists, the console's account takes its
+   * place.
+   */
   async accounts(
     gaps: string[] = [],
   ): Promise<readonly (readonly [name: string, account: SigningAccount])[]> {
@@ -179,14 +191,20 @@ export class Group {
     return main === undefined ? found : [[MAIN, main], ...found]
   }
 
-  /** The first key of the console that belongs to this member here, so that console and service have the same money. */
+  /**
+   * Finds the first key of the console that belongs to this member in this group. The service adopts it as `main`, so that both
+   * have the same money.
+   */
   async consoleAccount(): Promise<readonly [address: string, file: string] | undefined> {
     const files = [...(await this.keys.consoleFiles(this.suite))]
     const own = files.length === 0 ? [] : await this.parties.ownAddresses()
     return files.find(([address]) => own.includes(address))
   }
 
-  /** An account that may write. It is created, registered and given to its member as far as that is needed. */
+  /**
+   * Returns an account that may write in this group. As far as needed, it first creates the key, registers it, and makes the member
+   * its owner.
+   */
   async writer(name: string): Promise<SigningAccount> {
     await this.#registered.get(name, async () => {
       if (!this.keys.accountNames().includes(name))
@@ -207,7 +225,10 @@ export class Group {
     return this.present(name)
   }
 
-  /** A stolen key must not become an account in a group that is younger than its retirement. */
+  /**
+   * Whether an account's key is new to this group and retired in another one. A stolen key must not become an account in a group
+   * that was created after its retirement.
+   */
   async #isRetiredElsewhere(name: string): Promise<boolean> {
     const address = `0x${(await this.present(name)).address}`
     const groups = (await this.parties.self()).accounts.flatMap((one) =>
@@ -217,7 +238,7 @@ export class Group {
     const found = await Promise.all(
       groups.map((number) =>
         ownershipOf(this.client.group(number), address).catch((error: unknown) => {
-          // The node does not run that group, so nothing shows that the key is safe.
+          // The node does not run that group, so nothing shows that the key is safe. Treat it as retired.
           if (isBcosError(error, 'SDK_RPC_ERROR')) return { isRetired: true }
           throw error
         }),
@@ -226,13 +247,13 @@ export class Group {
     return found.some((one) => one?.isRetired === true)
   }
 
-  /** Resolves with the other member that has taken the address, if any. */
+  /** Registers and labels an account. Resolves with the name of another member if that has registered the address first. */
   async #register(name: string): Promise<string | undefined> {
     const { host } = this.#around.init
     const account = await this.present(name)
     const address = `0x${account.address}`
     const request = { account: account.address, group: this.number }
-    // The label comes second, because it tells the address to all members.
+    // Register without the label first, because the label reveals the address to all members.
     const { owner } = await host.register({ ...request, label: undefined })
     if (owner !== undefined) await acceptOwner({ client: this.client, account }, owner)
     if (!(await this.parties.hasLabel(address))) this.#around.refresh()
@@ -243,7 +264,10 @@ export class Group {
     return undefined
   }
 
-  /** The chain gives an address for ever to the member that has registered it first, and only that member could replace its key. */
+  /**
+   * Creates a substitute key for an account whose address another member has registered. The chain gives an address for ever to the
+   * member that registers it first.
+   */
   async #createStandIn(name: string, taker: string): Promise<void> {
     const [file] = this.#filesOf(name)
     const { address } = await this.keys.account(file, this.suite)
@@ -251,7 +275,7 @@ export class Group {
     this.#accounts.forget(name)
     if ((await this.present(name)).address !== address)
       fail('SERVICE_REFUSED', `${taken}; name another successor with "bcos-ts account replace"`)
-    // The agent may have created the key a moment ago.
+    // The agent may have created the substitute a moment ago.
     if ((await this.parties.takerOf(`0x${address}`)) === undefined) return
     await this.#createStandInKey(name, taken)
   }
@@ -266,7 +290,7 @@ export class Group {
     this.#accounts.forget(name)
   }
 
-  /** The key file of an account in this group, and the one that would stand in for it. */
+  /** Returns the name of an account's present key file in this group, and the name that its next substitute would get. */
   #filesOf(name: string): readonly [present: string, next: string] {
     const files = new Set(this.keys.accountNames())
     const standIn = (count: number): string => `${name}.group${this.number}-${count}`
@@ -275,7 +299,10 @@ export class Group {
     return [count === 0 ? name : standIn(count), standIn(count + 1)]
   }
 
-  /** A contract whose `write` sends a transaction at once. It is for steps that can be repeated. */
+  /**
+   * Returns a contract whose `write` sends a transaction at once, without a record in the journal. Use it only for steps that are
+   * safe to repeat.
+   */
   contract(account: SigningAccount, address: string): NativeContract {
     return new NativeContract({ client: this.client, account }, bareHex(address))
   }
@@ -288,7 +315,7 @@ export class Group {
     }
   }
 
-  /** The first result of a view function, as text. */
+  /** Calls a view function, and returns its first result as text. */
   async read(
     address: string,
     signature: string,
@@ -298,7 +325,10 @@ export class Group {
     return String((await this.hidden.at(address).read({ signature, values, outputs: [output] }))[0])
   }
 
-  /** The key that reads a hidden account; `undefined` if that is not open. Throws `SERVICE_REFUSED` if the key is missing. */
+  /**
+   * Returns the viewing key of a hidden account, or `undefined` if the account is not open. Throws `SERVICE_REFUSED` if this member
+   * lacks the key.
+   */
   async viewingKey(asset: string, address: string): Promise<Uint8Array | undefined> {
     const found = await readAccount(this.hidden, asset, address).catch(unlessRefused)
     if (found === undefined) return undefined
@@ -322,7 +352,7 @@ export class Group {
       return viewingKey
     } catch (error) {
       if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
-      // The console or a program of 0.3.0 may have been first.
+      // The console or an older program may have opened the account at the same time.
       return (await this.viewingKey(asset, account.address)) ?? Promise.reject(error)
     }
   }
@@ -349,7 +379,7 @@ export class Group {
         write: async (call: NativeCall) => {
           if (call.value !== undefined)
             fail('SERVICE_REFUSED', 'only the console deposits the coin')
-          // A deposit first approves its vault.
+          // A deposit first approves its vault. That step is safe to repeat, so it is sent at once.
           if (call.signature.startsWith('approve(')) await sender.write(call)
           return this.unsigned(address, call)
         },
@@ -358,11 +388,14 @@ export class Group {
     return { contract: at(HIDDEN_ASSET_ADDRESS), asset, viewingKey }
   }
 
-  /** The key of a name, or that of its last successor if the member has it. */
+  /**
+   * Returns the key that signs for an account name now: its own, or that of its last successor. Throws `SERVICE_REFUSED` if the
+   * member lacks that key.
+   */
   present(name: string): Promise<SigningAccount> {
     return this.#accounts.get(name, async () => {
       const first = await this.keys.accountUnlessLost(this.#filesOf(name)[0], this.suite)
-      // A key that its HSM has lost is known by its label, and may have a successor.
+      // If the HSM has lost the key, find its address by the label. It may have a successor.
       let address = first ? `0x${first.address}` : (await this.parties.namedAddresses(name)).at(-1)
       for (let step = 0; address !== undefined && step < SUCCESSORS_MAX; step++) {
         const found = await ownershipOf(this.client, address)

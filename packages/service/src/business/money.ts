@@ -1,5 +1,5 @@
 /**
- * Accounts, assets and payments.
+ * The actions that open accounts, and create and issue assets, with the helpers for all payments.
  * @module
  */
 import { EMPTY_BYTES, fromHex } from '@bcos-ts/common'
@@ -29,7 +29,7 @@ interface Money {
   readonly asset?: string | undefined
 }
 
-/** The asset, and the amount in its smallest unit. */
+/** Resolves the asset of a request, and converts the amount into its smallest unit. */
 export async function moneyOf(
   { names }: Scope,
   money: Money,
@@ -41,13 +41,13 @@ export async function moneyOf(
     : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
 }
 
-/** Both in their usual form, and the issuer. */
+/** Returns the terms for some money: amount and asset in their normalised form, and the issuer. */
 export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
   const { asset, units } = await moneyOf(scope, money)
   return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
 
-/** Who will read the amount of a payment or an offer. It is part of the terms, so that those who approve them see it. */
+/** Returns the auditor who will read the amount of a payment or an offer. It becomes part of the terms, so that approvers see it. */
 export async function auditorOf({ group, names }: Scope, money: Money): Promise<AuditorCheck> {
   const { id, isHidden } = await names.asset(money.asset ?? '')
   return isHidden ? group.references.auditors.get(id, () => checkAuditor(group.hidden, id)) : {}
@@ -68,7 +68,7 @@ export async function fundedWallet(
   return { wallet, viewingKey }
 }
 
-/** Throws `SERVICE_REFUSED` if the account has less of a public asset. */
+/** Throws `SERVICE_REFUSED` if the account's balance of a public asset is below `units`. */
 export async function assertTokens(
   { group, account }: Step,
   asset: KnownAsset,
@@ -91,11 +91,11 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
 export async function assertStillDue(step: Step): Promise<void> {
   const { role, reason } = step.terms.transfer ?? {}
   if (role === 'delivery' && reason !== undefined) fail('SERVICE_REFUSED', REASONS[reason])
-  // The reference of a delivery or a return concerns the invoices of its real payer.
+  // Skip the invoice check for a delivery or a return, whose reference concerns the invoices of the original payer.
   if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
 }
 
-/** The order of a transfer has its issuer as the `receiver`. */
+/** Plans a payment. For the order of a transfer, pass the issuer's account as `receiver`. */
 export async function planPayment(
   step: Step,
   receiver: string = step.terms.to ?? '',
@@ -109,13 +109,16 @@ export async function planPayment(
     const { wallet, viewingKey } = await fundedWallet(step, asset, units)
     return withReference(step, { ...(await wallet.pay(to, units)), viewingKey }, reference)
   }
-  // The token checks the balance itself. Only a failure is worth the request that explains it.
+  // The token checks the balance itself. The extra request that explains a low balance is only worth making after a failure.
   if (round > 0) await assertTokens(step, asset, units)
   const call = { signature: 'transfer(address,uint256)', values: [to, units] }
   return withReference(step, group.unsigned(asset.id, call), reference)
 }
 
-/** `given` is `NAME`, or `MEMBER/NAME` with the name of this member. */
+/**
+ * Throws `SERVICE_REFUSED` unless this member can create an asset of this name. `given` is `NAME`, or `MEMBER/NAME` with this
+ * member's name.
+ */
 async function assertFree({ group, names }: Scope, given: string): Promise<void> {
   const name = shortNameIn(given)
   const full = `${foldedName((await group.parties.self()).name)}/${name}`
@@ -191,7 +194,10 @@ async function planIssue(step: Step): Promise<Plan> {
   return withReference(step, { ...unsigned, signer }, { asset, to, text: sharedReferenceOf(terms) })
 }
 
-/** The account itself, or its signer for a retired account that it has succeeded. Throws `SERVICE_REFUSED`. */
+/**
+ * Returns a signer that acts as `address`: the account itself, or the account as the successor of that retired address. Otherwise
+ * throws `SERVICE_REFUSED`.
+ */
 export async function actingFor(
   group: Group,
   account: SigningAccount,

@@ -53,18 +53,18 @@ export class Names {
     this.#paid = new Cache(group.clock, VALID_MS)
   }
 
-  /** The next answers come from the chain. */
+  /** Drops the cached assets, so that the next answers come from the chain. */
   refresh(): void {
     this.#assets.clear()
     this.#paid.clear()
   }
 
-  /** Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
+  /** Resolves the name or id of an asset. Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
   asset(text: string): Promise<KnownAsset> {
     return this.#assets.get(`named ${text}`, async () => this.#describe(await this.#meaning(text)))
   }
 
-  /** The asset of a payment. Throws `SERVICE_REFUSED` if its decimals have changed since the first one. */
+  /** Resolves the asset of a payment, and pins its name. Throws `SERVICE_REFUSED` if its decimals have changed since it was pinned. */
   async pinnedAsset(text: string): Promise<KnownAsset> {
     const asset = await this.asset(text)
     const { name, decimals } = asset
@@ -78,13 +78,13 @@ export class Names {
     )
   }
 
-  /** Call it before this member is told that it has an asset, or is offered one. */
+  /** Pins the name of an asset. Call this before the member is told that it has received the asset, or is offered it. */
   pinReceived(asset: KnownAsset): void {
     const hasRoom = Object.keys(this.#settings.content.pins).length < RECEIVED_PINS_MAX
     if (hasRoom && asset.name !== assetIdOf(asset)) this.#pin('asset', asset.name, pinOf(asset))
   }
 
-  /** By its exact name. */
+  /** Resolves a hidden asset by its exact name on the chain. */
   hiddenAsset(id: string): Promise<KnownAsset> {
     return this.asset(assetIdOf({ id, isHidden: true }))
   }
@@ -111,10 +111,13 @@ export class Names {
     return address
   }
 
-  /** A deployment by this service moves the name to the new contract. A scan reports old deployments again, in any order. */
+  /**
+   * Points a name to the contract that this service has just deployed. A scan reports old deployments again, in any order, so only
+   * a later one counts.
+   */
   async noteDeployment(name: string, receipt: TransactionReceipt): Promise<void> {
     const { from, contractAddress: address, blockNumber, transactionIndex } = receipt
-    // A thief can have signed with the accounts of a former root key.
+    // Ignore deployments by the accounts of an earlier root key, which a thief may have used.
     if (name.includes('/') || this.#settings.content.former?.senders.includes(from)) return
     const member = memberOf(await this.#group.parties.ofAddress(from))
     const short = this.#keyOf('contract', foldedName(name))
@@ -147,9 +150,10 @@ export class Names {
     const all = await this.#allClaims(text)
     const claims = ofMemberIn(text, all)
     const first = await firstClaim(this.#group, claims, await this.#paidAs(text))
-    // Who types exactly the name of another asset may mean that one.
+    // If the text is exactly the name of another asset, the user may mean that one, so it is ambiguous.
     const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
-    // Up to 0.2.0, `MEMBER/NAME` has always meant the token. A list with that name must not be paid again in the hidden asset.
+    // Up to 0.2.0, `MEMBER/NAME` always meant the token. Refuse it if it can also mean a hidden asset, so that an old list is not
+    // paid again in that.
     const isMixed = text.includes('/') && claims.some((one) => one.isHidden !== first?.isHidden)
     return first === undefined || isOther || isMixed ? refuse('asset', text, all) : first
   }
@@ -170,7 +174,7 @@ export class Names {
     return { id, name, decimals, isHidden, token: id, issuer }
   }
 
-  /** A pinned name stays even if a shorter one becomes free. */
+  /** Returns the name under which an asset is shown. A pinned name stays even if a shorter one becomes free. */
   async #nameOf(asset: AssetRef, issuer: Party): Promise<string> {
     const [pinned] =
       this.#assetPins().find(([name, one]) => !isAddress(name) && isSameAsset(one, asset)) ?? []
@@ -183,7 +187,8 @@ export class Names {
     }
     if ((await meaningOf(name)) !== undefined) return name
     const full = `${memberOf(issuer)}/${name}`
-    // A deployer can publish its token under another name at any time, so only an entry gives it a full name.
+    // A deployer can publish its token under another name at any time. So only an asset with a permanent entry among the hidden
+    // ones is shown as `ISSUER/NAME`.
     return (await meaningOf(full))?.entry === undefined ? assetIdOf(asset) : full
   }
 
@@ -206,7 +211,7 @@ export class Names {
   }
 }
 
-/** `usd` of `bank/usd`. */
+/** Returns the name without its member: `usd` for `bank/usd`. */
 export const shortNameIn = (text: string): string => text.slice(text.indexOf('/') + 1)
 
 function ofMemberIn(text: string, claims: readonly Claim[]): readonly Claim[] {
@@ -232,7 +237,7 @@ const claimsText = (claims: readonly Claim[]): string =>
     .map((one) => `${assetIdOf(one)} of ${partyText(one.by)}`)
     .join(', ')
 
-/** `all` are the claims of all members to the short name. */
+/** Throws `SERVICE_NOT_FOUND` for a name with no meaning or several. `all` are the claims of all members to its short name. */
 function refuse(what: string, text: string, all: readonly Claim[]): never {
   const claims = ofMemberIn(text, all)
   if (claims.length === 0) {

@@ -1,5 +1,5 @@
 /**
- * Prepares a member for what others have created, so that they can pay it and send it invoices by its name.
+ * Opens the member's account in the assets that others have created, so that they can pay it and send it invoices by its name.
  * @module
  */
 import { fromHex, messageOf } from '@bcos-ts/common'
@@ -15,12 +15,18 @@ import { memberOf } from './parties.ts'
 import { firstSharedBlock } from './shipped.ts'
 import { textsIn } from './texts-in.ts'
 
-/** Each hidden asset costs every member a transaction, so each creator has a share. A public one costs only a line in a list. */
+/**
+ * How many assets of each creator are adopted automatically. A hidden asset costs every member a transaction, while a public one
+ * costs only a line in a listing.
+ */
 const SHARES = { hidden: 20, public: 200 }
 /** A refused opening can cost a transaction, so the pause after each refusal grows. */
 const BACKOFF = { firstMs: 2000, maxMs: 600_000 }
 
-/** The first assets of each member. Any contract can log the event, so it counts only for an asset of its own signer. */
+/**
+ * Returns the assets that members have created, up to the quota of each. Any contract can log the event, so it counts only if its
+ * signer is the asset's issuer.
+ */
 export async function createdAssets(group: Group): Promise<readonly AssetRef[]> {
   const seen = group.newAssets
   const { index } = group.client
@@ -43,7 +49,7 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
       by: await group.parties.ofAddress(sender),
     }
     const kind = isHidden ? 'hidden' : 'public'
-    // The unnamed keys of a member have one share together, and cannot use up that of the member.
+    // The unnamed keys of a member share one quota, and cannot use up that of the member itself.
     const share = `${kind} ${by.registeredBy === undefined ? memberOf(by) : `keys of ${by.registeredBy}`}`
     const count = seen.counts.get(share) ?? 0
     if (by.address !== sender || seen.byId.has(id) || count >= SHARES[kind]) continue
@@ -56,9 +62,9 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
 }
 
 /**
- * Creates `main`, and opens it in new hidden assets. `done` has what earlier calls have prepared. A member that has labelled
- * accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is refused,
- * or the log lacks the label.
+ * Creates the account `main`, and opens it in new hidden assets. `done` has the assets that earlier calls have handled. A member
+ * that has labelled accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is
+ * refused, or the alliance's log lacks the label.
  */
 export async function prepareMember(
   group: Group,
@@ -71,7 +77,7 @@ export async function prepareMember(
     return
   if (!(await mayWrite()) || (await keepsKeysElsewhere(group))) return
   const account = await group.inTurn(MAIN, () => group.writer(MAIN))
-  // The agent leaves the label out while group 1 has no quorum.
+  // The empty text in `done` marks the account as labelled. The agent leaves the label out while group 1 has no quorum.
   if (await group.parties.hasLabel(`0x${account.address}`)) done.add('')
   await openIn(group, waiting, account, done)
   if (!done.has('')) fail('SERVICE_NOT_READY', `group 1 has not stored the label ${MAIN} yet`)
@@ -88,7 +94,7 @@ async function openIn(
     const { backoff = new Backoff(BACKOFF), dueMs = -Infinity } = refusals.get(id) ?? {}
     if (group.clock.nowMs() < dueMs) continue
     try {
-      // An account that the console has opened can be paid, also if the service lacks its viewing key.
+      // Leave an account alone that the console has opened. It can be paid, even if the service lacks its viewing key.
       if ((await readAccount(group.hidden, id, account.address).catch(unlessRefused)) === undefined)
         await group.inTurn(MAIN, () => group.open(id, account))
       done.add(id)
@@ -106,7 +112,10 @@ async function openIn(
     fail('SERVICE_NOT_READY', Array.from(refusals.values(), ({ text }) => text).join('; '))
 }
 
-/** An HSM only signs, so its account needs a viewing key to read references. Without hidden assets, the entry of a public one takes it. */
+/**
+ * Publishes a viewing key for each account in an HSM, which cannot decrypt references with its signing key. If the account has no
+ * hidden asset, it is opened in the empty entry of a public one.
+ */
 export async function publishViewingKeys(group: Group, done: Set<string>): Promise<void> {
   const { publicEntry } = group.newAssets
   if (publicEntry === undefined) return

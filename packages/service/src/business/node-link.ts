@@ -1,6 +1,6 @@
 /**
- * The transports of a member to its first node. That node forwards the requests for a group that is assigned to a further node,
- * but only those over HTTP (protocol/p2p §20).
+ * The transports from the service to the member's first node. That node forwards the requests for a group that runs on an
+ * additional node, but only those over HTTP (protocol/p2p §20).
  * @module
  */
 import { type Clock, isBcosError } from '@bcos-ts/common'
@@ -20,16 +20,19 @@ async function groupsAt(transport: Transport): Promise<readonly number[]> {
 }
 
 export class NodeLink {
-  /** It answers requests for every group. */
+  /** The transport that answers requests for every group. */
   readonly transport: Transport
-  /** Set when a group whose receipts were pushed has moved to a further node. Only a new link can send its transactions. */
+  /**
+   * Set when a group whose receipts were pushed has moved to an additional node. Only a new `NodeLink` can then send its
+   * transactions.
+   */
   hasLostGroup = false
   readonly #direct: Transport
   readonly #http: Transport | undefined
   readonly #reached: Cache<readonly number[]>
   readonly #pushed = new Set<number>()
 
-  /** Over a WebSocket, the node pushes the receipts. */
+  /** With the kind `websocket`, the node pushes receipts, so they need not be polled. */
   constructor(init: ServiceInit, kind: 'websocket' | 'http', clock: Clock) {
     const url = init.nodeUrl
     const getToken = localTokenOf(init.nodeFolder)
@@ -56,7 +59,7 @@ export class NodeLink {
     return [...new Set([...(await groupsAt(this.#direct)), ...(await this.#overHttp())])]
   }
 
-  /** The transport that also sends the transactions of a group. */
+  /** Returns the transport for a group: HTTP if the first node only forwards it, and otherwise the direct one. */
   async transportOf(group: number): Promise<Transport> {
     if (this.#http === undefined) return this.transport
     if (!(await groupsAt(this.#direct)).includes(group)) {
@@ -81,7 +84,7 @@ export class NodeLink {
     if (!isMissing || this.#http === undefined) throw error
     const group = Number(params[0])
     const answer = await this.#http.request(method, params)
-    // The group may have started on the first node a moment ago.
+    // Check again before giving the group up, because it may have started on the first node a moment ago.
     if (this.#pushed.has(group) && !(await groupsAt(this.#direct)).includes(group))
       this.hasLostGroup = true
     return answer

@@ -34,13 +34,13 @@ import { ensureShared } from './shipped.ts'
 
 const MINUTES_DEFAULT = 60
 
-/** Such an offer only prepares a repayment, so its receiver has nothing to decide. */
+/** Whether an offer only prepares a repayment that its payer completes. Its receiver then has nothing to decide. */
 export const isSettledByPayer = ({ isRepayment, delivery }: Offer): boolean =>
   isRepayment === true && delivery.includes('.repay(')
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
   const { id, expiresAt, contract, call } = stored.offer
-  // Without its byte-order mark, the name would be that of another asset.
+  // `Buffer` keeps a byte-order mark. Without it, the name would be that of another asset.
   const asset = await names.hiddenAsset(Buffer.from(stored.asset).toString())
   const [from, to] = [
     await group.parties.ofAddress(stored.offer.from),
@@ -102,7 +102,8 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
 async function checkOffer(request: Terms, scope: ActionScope): Promise<Terms> {
   const { receivable = 0, isRepayment, allowsOverpayment, minutes = MINUTES_DEFAULT } = request
   const claim = await claimOf(scope.group, receivable)
-  // The amount of the terms ends the claim, whatever its document says. So a buyer must know it.
+  // The debtor ends the receivable by paying the amount in its terms, whatever its document says. So a buyer must be able to read
+  // the terms.
   if (claim.debt !== undefined)
     await (isRepayment === true ? assertRest(scope, claim, request) : checkTerms(scope, claim, {}))
   const terms = {
@@ -144,7 +145,7 @@ async function planOffer(step: Step): Promise<Plan> {
   return { ...result, viewingKey, result: { offer: id } }
 }
 
-/** The open offers that this account can take for a claim, from the buyer of the terms if they name one. */
+/** Returns the open offers that this account can accept for a receivable. If the terms name a buyer, only that buyer's offers count. */
 async function offersFor(
   scope: Scope,
   { receivable, buyer }: Terms,
@@ -164,7 +165,7 @@ async function offersFor(
   )
 }
 
-/** The terms say whether the offer is a repayment, so that a second person reads that too. */
+/** Checks the acceptance of an offer. The resulting terms say whether the offer is a repayment, so that an approver reads that too. */
 async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
   const terms = {
     ...(await checkPrice(scope, request)),
@@ -180,7 +181,10 @@ async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
   return isRepayment ? { ...terms, isRepayment } : terms
 }
 
-/** Terms that do not say it take a repayment only for an invoice without terms, because it has no amount to fall short of. */
+/**
+ * Whether an offer is of the agreed kind, sale or repayment. If the request does not say, a repayment is accepted only for an
+ * invoice without terms, because that has no amount to fall short of.
+ */
 const isAgreed = ({ isRepayment = false }: Offer, terms: Terms, claim: Claim): boolean =>
   isRepayment === (terms.isRepayment ?? (isRepayment && claim.debt === undefined))
 
@@ -228,7 +232,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
         ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}${terms.allowsOverpayment === true ? ', even if that overpays it' : ''}`
         : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
   },
-  // A low price is the danger here, so no limit makes a sale safe.
+  // A sale always needs approval. The danger is a low price, so no upper limit makes it safe.
   acceptOffer: {
     approval: 'always',
     check: checkAcceptance,

@@ -11,7 +11,7 @@ async function readAll(group: Group, ids: Iterable<string> = []): Promise<Stored
   return offers
 }
 
-/** The own offers of an account that keep money. */
+/** Returns the offers that an account has made and that still lock its money. */
 export async function madeOffers(
   group: Group,
   asset: string,
@@ -21,8 +21,8 @@ export async function madeOffers(
 }
 
 /**
- * Ids that include all open offers in this part of the list of an account. The chain lists open offers only by their senders.
- * So it asks each holder of the asset, if those are fewer than the offers.
+ * Yields offer ids that include all open ones between two positions in an account's list of offers. The chain lists open offers
+ * only by sender. So this asks each holder of the asset instead, if there are fewer holders than offers.
  */
 async function* idsAmong(
   group: Group,
@@ -52,12 +52,12 @@ export async function receivedOffers(
 ): Promise<readonly StoredOffer[]> {
   const last = group.seenOffers.get(`${address} ${asset}`)
   const count = (await findSettlementAccount(group.hidden, asset, address))?.offers ?? 0
-  // A restored node can have fewer offers than before.
+  // Start again if the node has fewer offers than before, as after a restore.
   const known = last !== undefined && last.count <= count ? last : { count: 0, ids: [] }
   const ids = new Set<string>(known.ids)
   for await (const id of idsAmong(group, [asset, address], known.count, count))
     if (!id.startsWith(`0x${address}`)) ids.add(id)
-  // A void offer is open again when the group accepts its auditor.
+  // Remember void offers too, because one is open again when the group accepts its auditor.
   const offers = (await readAll(group, ids)).filter(
     ({ offer }) => offer.to === `0x${address}` && ['open', 'void'].includes(offer.state),
   )

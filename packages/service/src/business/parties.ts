@@ -28,7 +28,7 @@ type Account = NamedMember['accounts'][number]
 
 export const isAddress = (text: string): boolean => ADDRESS.test(text)
 
-/** The name of its member, or its address if no member has chosen it. */
+/** Returns the name of a party's member, or the party's address if no member has named it. */
 export const memberOf = ({ name }: Party): string => name.split('/')[0] ?? ''
 
 export { partyText } from './party-text.ts'
@@ -52,17 +52,17 @@ export class Parties {
     this.#resolved = new Cache(directory.clock, VALID_MS)
   }
 
-  /** The next answers come from the agent. */
+  /** Drops the cached members, so that the next answers come from the agent. */
   refresh(): void {
     this.#directory.refresh()
   }
 
-  /** The next names and rights come from the chain. */
+  /** Drops the cached names and rights, so that they are read from the chain again. */
   forget(): void {
     for (const cache of [this.#usual, this.#resolved, this.#rights]) cache.clear()
   }
 
-  /** The present and the former ones. */
+  /** Returns all members of the alliance, including those that have left. */
   members(): Promise<readonly NamedMember[]> {
     return this.#directory.members()
   }
@@ -77,7 +77,7 @@ export class Parties {
     return this.#accountsOf(await this.self()).map(({ address }) => address)
   }
 
-  /** Those of them that have or had its name. With `label`, only those with that label. */
+  /** Returns this member's accounts in the group that have or had a label. With `label`, only those with that label. */
   async namedAddresses(label?: string): Promise<readonly string[]> {
     return this.#accountsOf(await this.self())
       .filter((one) =>
@@ -97,7 +97,7 @@ export class Parties {
   async takerOf(address: string): Promise<string | undefined> {
     const [owner] = (await this.#ownerOf(address)) ?? []
     if (owner !== undefined) return owner.isSelf ? undefined : owner.name
-    // A claim in one open group keeps others from claiming the address in any open group.
+    // A registration in one open group keeps other members from registering the address in any open group.
     const other = (await this.#directory.members()).find(
       ({ isSelf, accounts }) => !isSelf && accounts.some((one) => one.address === address),
     )
@@ -106,7 +106,10 @@ export class Parties {
       : undefined
   }
 
-  /** `timeOf` says when the account has acted. What it has done under a label keeps that name when the label is removed. */
+  /**
+   * Returns the party behind an address. `timeOf` says when the account acted: what it did under a label keeps that name after the
+   * label is removed.
+   */
   async ofAddress(
     address: string,
     timeOf: () => Promise<number> | number = () => Infinity,
@@ -122,7 +125,10 @@ export class Parties {
     return { name, displayName: member.displayName, address, isOwn: member.isSelf }
   }
 
-  /** Another member can let a key write that its owner has given up. So a former label counts only while its owner gave the right. */
+  /**
+   * Returns the removed label of an account if it applied at this time. It applies only while its owner let the key write, because
+   * another member can register a key that its owner has given up.
+   */
   async #labelAt(
     member: NamedMember,
     { address, removedLabel }: Account,
@@ -140,21 +146,21 @@ export class Parties {
     return (last?.mayWrite ?? hasKnownEnd) ? removedLabel.label : undefined
   }
 
-  /** Each present member, and its accounts with another label than `main`. */
+  /** Lists each present member, and its accounts with another label than `main`. */
   async list(): Promise<readonly Party[]> {
     const members = (await this.#directory.members()).filter(({ isFormer }) => !isFormer)
     const addresses = members.flatMap((member) => {
       const accounts = this.#accountsOf(member)
       const main = accounts.findLast((one) => presentLabel(one) === MAIN)?.address ?? rootOf(member)
       const named = accounts.filter((one) => (presentLabel(one) ?? MAIN) !== MAIN)
-      // A replaced account has the name of its successor, which a payment to that name reaches.
+      // A replaced account and its successor have the same label. List only the successor, which a payment to that name reaches.
       const latest = new Map(named.map((one) => [presentLabel(one), one.address]))
       return [main].concat(Array.from(latest.values()))
     })
     return Promise.all(addresses.map((address) => this.ofAddress(address)))
   }
 
-  /** Throws `SERVICE_NOT_FOUND`. */
+  /** Finds a present member by name. Throws `SERVICE_NOT_FOUND`. */
   async member(text: string): Promise<NamedMember> {
     const find = async () =>
       (await this.#directory.members()).find(
@@ -168,7 +174,7 @@ export class Parties {
     return fail('SERVICE_NOT_FOUND', `"${text}" is no member; there are ${names.join(', ')}`)
   }
 
-  /** The same for a member that may have left. */
+  /** Finds a member by name, even one that has left. Throws `SERVICE_NOT_FOUND`. */
   async presentOrFormer(text: string): Promise<NamedMember> {
     const named = (await this.#directory.members()).filter(
       ({ name }) => foldedName(name) === foldedName(text),
@@ -176,7 +182,10 @@ export class Parties {
     return named.find(({ isFormer }) => !isFormer) ?? named.at(-1) ?? this.member(text)
   }
 
-  /** The usual form of `MEMBER`, `MEMBER/ACCOUNT` or an address. A mistyped address would lose money, so an unknown one is refused. */
+  /**
+   * Validates and normalises `MEMBER`, `MEMBER/ACCOUNT` or an address. An unknown address is refused, because a mistyped one would
+   * lose money.
+   */
   checked(text: string): Promise<string> {
     return this.#usual.get(text, () =>
       this.#checked(text).catch(() => (this.refresh(), this.#checked(text))),
@@ -199,7 +208,10 @@ export class Parties {
     return fail('SERVICE_NOT_FOUND', `${member.name} has no account "${label}"`)
   }
 
-  /** The account that gets money for a checked name. With `hiddenAsset`, it must be open there. Throws `SERVICE_NOT_READY`. */
+  /**
+   * Returns the address that receives money for a validated name. With `hiddenAsset`, the account must be open in that asset.
+   * Throws `SERVICE_NOT_READY`.
+   */
   address(text: string, hiddenAsset?: string): Promise<string> {
     return this.#resolved.get(`${text} ${hiddenAsset}`, async () => {
       const { client } = this.#hidden
@@ -227,7 +239,7 @@ export class Parties {
     })
   }
 
-  /** Throws `SERVICE_REFUSED` if all accounts of that name are retired without a successor. */
+  /** Returns the accounts of a name that are not retired. Throws `SERVICE_REFUSED` if all are retired without a successor. */
   async #unlessRetired(text: string): Promise<readonly Account[]> {
     const all = await this.#candidates(text)
     if (isAddress(text)) return all
@@ -255,7 +267,7 @@ export class Parties {
     return accounts.filter(({ group }) => group === this.#hidden.client.groupId)
   }
 
-  /** Tells the folded name of the member that has an address, also if that is an unnamed key. */
+  /** Returns a function that gives the normalised name of the member that has registered an address, even if that is an unnamed key. */
   async holders(): Promise<(address: string) => string | undefined> {
     const owners = await this.#allOwners()
     return (address) => {
@@ -285,7 +297,7 @@ export class Parties {
   }
 }
 
-/** The account of the present root key of a member. Documents are addressed to it. */
+/** Returns the address of a member's present root key. Documents are addressed to it. */
 export function rootOf({ accounts }: NamedMember): string {
   return accounts.findLast(({ group }) => group === undefined)?.address ?? ''
 }

@@ -1,5 +1,5 @@
 import type { Party } from '../api/types.ts'
 
-/** For a sentence or a table. */
+/** Formats a party for a sentence or a table. */
 export const partyText = ({ name, registeredBy }: Party): string =>
   registeredBy === undefined ? name : `${name} (an unnamed key, registered by ${registeredBy})`

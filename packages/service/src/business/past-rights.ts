@@ -1,5 +1,6 @@
 /**
- * When a member has let its accounts write in a closed group. The state of the chain has only the present rights.
+ * Reads the history of when a member has let its accounts write in a closed group. The state of the chain has only the present
+ * rights.
  * @module
  */
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
@@ -10,12 +11,12 @@ import { textsIn } from './texts-in.ts'
 
 export interface RightChange {
   readonly timeMs: number
-  /** Bare addresses, with commas between them. */
+  /** The addresses without `0x`, separated by commas. */
   readonly accounts: string
   readonly mayWrite: boolean
 }
 
-/** Those by all root keys of a member, the oldest first. */
+/** Returns the changes of write rights that any root key of a member has made, the oldest first. */
 export async function rightChangesOf(
   client: Client,
   member: NamedMember,

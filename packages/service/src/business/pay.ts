@@ -1,5 +1,6 @@
 /**
- * The operation `pay`. A payment of the whole amount of the invoice in its field is the repayment of that invoice.
+ * The operation `pay`. If it names an invoice in `invoiceNumber` and pays its whole amount, it is the repayment that ends this
+ * invoice.
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'

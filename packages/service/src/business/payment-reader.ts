@@ -31,15 +31,15 @@ import { type KeyPlace, ReaderKeys } from './reader-keys.ts'
 import { isRedemption, NO_PARTY, ReferenceReader } from './references.ts'
 import { lineOf } from './successors.ts'
 
-/** In the order of their keys in the log of a payment. */
+/** The roles that can read a hidden payment, in the order of their keys in its event. */
 const READERS = ['sender', 'receiver', 'auditor'] as const
-/** These gaps of the index do not concern a list of payments with amounts. */
+/** The kinds of gap in the index that do not affect a list of payments with amounts, and so are not reported. */
 const OTHER_GAPS: ReadonlySet<string> = new Set(['hidden-amounts', 'fees'])
 const AT_ONCE = 16
 
 interface Reader {
   readonly reader: (typeof READERS)[number]
-  /** Its viewing key at the time of the payment. */
+  /** The reader's secret viewing key at the time of the payment. */
   readonly secret: Uint8Array
 }
 
@@ -47,13 +47,16 @@ type Encrypted = Pick<LoggedPayment, 'keys' | 'amounts'> & {
   readonly payment: Readonly<Record<'asset' | 'from' | 'to', string>>
 }
 
-/** What the keys of this member find in a transfer. */
+/** What this member can read of one payment with its keys. */
 interface Content {
   readonly units?: string | undefined
   readonly offer?: string | undefined
   readonly reference?: string | undefined
   readonly problem?: Payment['referenceProblem']
-  /** The hash of the transaction proves its reference, and that it has no offer. Otherwise a list asks the node for both again. */
+  /**
+   * Whether the transaction's hash proves its reference, and that it settles no offer. Otherwise each listing asks the node for
+   * both again.
+   */
   readonly isComplete?: boolean
 }
 
@@ -70,7 +73,7 @@ export async function receiptOf({ client }: Group, hash: string): Promise<Transa
   )
 }
 
-/** `undefined` for what is no money, such as an NFT. */
+/** Returns the asset id of an indexed transfer, or `undefined` if it moves no money, as with an NFT. */
 export function assetIdIn({ standard, token, asset = '' }: IndexedTransfer): string | undefined {
   if (standard !== 'hidden') return standard === 'erc20' ? token : undefined
   // The index gives an unusual name of a hidden asset as its bytes.
@@ -88,7 +91,7 @@ export interface ScopeWithOperations extends Scope {
   }
 }
 
-/** It reads each key once, so an instance serves one request. */
+/** Decrypts the amounts and references of payments. It caches each key for ever, so create one instance for each request. */
 export class PaymentReader {
   readonly keys: ReaderKeys
   readonly references: ReferenceReader
@@ -97,7 +100,7 @@ export class PaymentReader {
   readonly #store: ScopeWithOperations['store'] | undefined
   #readings: Readings | undefined
 
-  /** With the `store`, a payer also reads the references that have not left the member. */
+  /** With `store`, the payer also sees the references that exist only in its own journal. */
   constructor(scope: Scope, store?: ScopeWithOperations['store']) {
     this.#store = store
     this.#scope = scope
@@ -126,7 +129,7 @@ export class PaymentReader {
     return shown
   }
 
-  /** `undefined` for what is no money. */
+  /** Turns an indexed transfer into a payment, or returns `undefined` if it moves no money. */
   async show(transfer: IndexedTransfer): Promise<Payment | undefined> {
     const { group, names } = this.#scope
     const assetId = assetIdIn(transfer)
@@ -141,7 +144,7 @@ export class PaymentReader {
     const { name = assetId, decimals = 0, issuer } = asset ?? {}
     const content = await this.#contentOf(transfer, asset)
     const { units, offer } = content
-    // A payment of nothing could not be returned.
+    // A payment of zero is never a part of a transfer between groups, because it could not be returned.
     const mayBePart = asset !== undefined && BigInt(units ?? 1) > 0n
     const part =
       mayBePart && (await partOf(this.#scope, this.references, transfer, { from, to, asset }))
@@ -182,7 +185,7 @@ export class PaymentReader {
     return found && readAmount(encrypted.amounts, found.secret, found.reader)
   }
 
-  /** The amount of a record of this account, for its owner or the auditor. */
+  /** Decrypts the amount of one payment record of an account, as its owner or as the auditor. */
   async unitsOfRecord(
     { record, amounts, ownerKey, auditorKey }: StoredRecord,
     owner: string,
@@ -202,7 +205,7 @@ export class PaymentReader {
     const kept: Content = JSON.parse(this.readings.find(transfer.blockNumber, name) ?? '{}')
     if (kept.isComplete === true) return kept
     const logged = await this.#logOf(transfer)
-    // With leading zeros, the length of a kept entry does not depend on the amount.
+    // Pad with zeros, so that the length of the cached entry does not reveal the amount.
     const units =
       kept.units ?? (logged && (await this.unitsOf(logged)))?.toString().padStart(UNITS_DIGITS, '0')
     const content = { units, ...(await this.#referenceOf(transfer, asset)) }
@@ -228,7 +231,10 @@ export class PaymentReader {
     return { reference: own?.terms.reference }
   }
 
-  /** An older payment does not name its keys, so the present one is tried. */
+  /**
+   * Returns the secret for the viewing key that a payment names. An older payment does not name its keys, so the present one is
+   * tried.
+   */
   async #secretOf(place: KeyPlace, named: Uint8Array | undefined): Promise<Uint8Array | undefined> {
     return this.keys.secretOf(
       place,
@@ -257,7 +263,8 @@ export class PaymentReader {
     const settlement = await this.#settlements.of(transfer, offer)
     if (settlement !== undefined) return settlement
     if (sender !== to || from === to) return { kind: 'payment' }
-    // A new root key gives all former accounts one successor, so the line of the payer may no longer have the receiver.
+    // Compare the last successors. A new root key gives all old accounts one successor, so the payer's chain of successors may no
+    // longer include the receiver.
     const line = await lineOf(this.#scope.group, from)
     const isInherited =
       line.length > 1 && line.at(-1) === (await lineOf(this.#scope.group, to)).at(-1)

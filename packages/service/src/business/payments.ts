@@ -11,7 +11,7 @@ import { fail, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { gapsOf, PaymentReader, receiptOf, type ScopeWithOperations } from './payment-reader.ts'
 
-/** Evidence is final with a later block, which a busy group makes in this time. */
+/** How long to wait for a later block, which evidence needs to be final. A busy group makes one in this time. */
 const SUCCESSOR_WAIT_MS = 2000
 const READS_MAX = 20
 
@@ -75,7 +75,7 @@ export async function getEvidence(
     names: displayName === undefined ? {} : { [receipt.from]: displayName },
     waitMs: SUCCESSOR_WAIT_MS,
   }
-  // On an idle chain, an account makes the later block, provided that it may write.
+  // An idle chain makes no later block, so let an own account make one. If it may not write, try again without it.
   const evidence = await createEvidence(client, hash, { ...options, makeBlockWith: writer }).catch(
     (error: unknown) =>
       writer === undefined ? Promise.reject(error) : createEvidence(client, hash, options),

@@ -24,10 +24,10 @@ import { Cache } from '../cache.ts'
 import { unlessRefused } from '../errors.ts'
 import type { Keys } from '../store/keys.ts'
 
-/** A transaction can enter a block so long after it was signed. */
+/** A transaction can enter a block up to this many blocks after it was signed. */
 const VALID_BLOCKS = 1000
 
-/** An account in a hidden asset, or with the zero address its auditor. */
+/** Where a viewing key is registered: an account in a hidden asset. The zero address as `owner` means the asset's auditor. */
 export interface KeyPlace {
   readonly asset: string
   readonly owner: string
@@ -48,7 +48,7 @@ interface KeySource {
   ): Promise<string>
 }
 
-/** An instance reads everything once, so it serves one request. */
+/** Looks up the keys of payers, receivers and auditors. It caches every answer for ever, so create one instance for each request. */
 export class ReaderKeys {
   readonly #group: KeySource
   readonly #texts: Cache<string | undefined>
@@ -69,7 +69,7 @@ export class ReaderKeys {
     return (this.#owned ??= this.#group.keys.viewingKeys())
   }
 
-  /** The secret of a viewing key that this member has, or has replaced in this place. */
+  /** Returns the secret of a viewing key that this member has, or that it had for this account before replacing it. */
   async secretOf(place: KeyPlace, publicKey: Uint8Array): Promise<Uint8Array | undefined> {
     const known = this.owned.get(Buffer.from(publicKey).toString('hex'))
     if (known !== undefined) return known
@@ -93,7 +93,10 @@ export class ReaderKeys {
     )
   }
 
-  /** The viewing key of an account in this asset, or else in its first one, or else its signing key. */
+  /**
+   * Returns the public key for which references to an account are encrypted: its viewing key in this asset, or else in its first
+   * asset, or else its signing key.
+   */
   async ofAccount(owner: string, hiddenAsset?: string): Promise<string | undefined> {
     const asset = hiddenAsset ?? (await this.firstAssetOf(owner))
     return (
@@ -102,7 +105,7 @@ export class ReaderKeys {
     )
   }
 
-  /** The auditor of a hidden asset. For a public asset it is the one that the group requires, if any. */
+  /** Returns the auditor's key for a hidden asset. Without an asset, it returns the auditor that the group requires, if any. */
   ofAuditor(asset: string | undefined): Promise<string | undefined> {
     if (asset !== undefined) return this.present({ asset, owner: ZERO_ADDRESS })
     return this.#texts.get('required', async () => {
@@ -131,7 +134,10 @@ export class ReaderKeys {
     return block <= Number(opened ?? Infinity) + VALID_BLOCKS
   }
 
-  /** The same for the auditor. `undefined` stands for a reference without one. */
+  /**
+   * Whether an honest payer can have used this auditor key for a payment in this block. A `key` of `undefined` means a reference
+   * without an auditor.
+   */
   async isOfAuditor(key: string | undefined, block: number, asset?: string): Promise<boolean> {
     if (key === (await this.ofAuditor(asset))) return true
     if (asset !== undefined)
@@ -143,7 +149,10 @@ export class ReaderKeys {
     )
   }
 
-  /** From a transaction of the account. An account of a service signs one when it joins a group. */
+  /**
+   * Recovers the public signing key of an account from one of its transactions. An account of a service signs one when it joins a
+   * group.
+   */
   signingKeyOf(sender: string): Promise<string | undefined> {
     const { client, suite } = this.#group
     return this.#texts.get(`signing ${sender}`, async () => {
@@ -161,7 +170,7 @@ export class ReaderKeys {
     })
   }
 
-  /** `undefined` for an account that is not open. */
+  /** Returns the present viewing key of an account or an auditor. `undefined` for an account that is not open. */
   present({ asset, owner }: KeyPlace): Promise<string | undefined> {
     const { hidden } = this.#group
     return this.#texts.get(`present ${owner} ${asset}`, async () => {
@@ -196,7 +205,7 @@ function callsOfHidden({ client, hidden }: KeySource, filter: { readonly method:
   })
 }
 
-/** The auditor that the group has required at its start, and after each deciding vote. */
+/** Returns the history of the auditor that the group requires: at its start, and after each deciding vote. */
 async function requirementsOf(
   group: KeySource,
 ): Promise<readonly { readonly block: number; readonly key: string | undefined }[]> {

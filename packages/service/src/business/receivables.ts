@@ -1,5 +1,6 @@
 /**
- * Creates and confirms claims to the payment of invoices, and shows their terms to a buyer.
+ * The actions that create and confirm receivables, and show their terms to a buyer. A *receivable* is the right to be paid for an
+ * invoice.
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
@@ -60,7 +61,10 @@ async function planCreation(step: Step): Promise<Plan> {
   return { ...group.unsigned(await ensureShared(group, 'InvoiceBook', account), call), viewingKey }
 }
 
-/** A program that knows no terms reads only the document, so it must not confirm an amount that it has not seen. */
+/**
+ * Checks that a confirmation names the invoice's amount and asset. A program that does not know about terms reads only the
+ * document, and must not confirm an amount that it has not seen.
+ */
 async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): Promise<Terms> {
   const given = [request.amount, request.asset].filter((one) => one !== undefined)
   if (claim.debt === undefined)
@@ -78,7 +82,10 @@ async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): 
   )
 }
 
-/** Several members can name one document. The contracts let a debtor confirm all such claims, so the service refuses that. */
+/**
+ * Plans the confirmation of a receivable. Several members can create receivables for one document, and the contracts would let a
+ * debtor confirm them all, so the service refuses duplicates.
+ */
 async function planConfirmation(step: Step): Promise<Plan> {
   const { group, account, terms } = step
   const claim = await openClaim(group, terms.receivable ?? 0)
@@ -87,7 +94,7 @@ async function planConfirmation(step: Step): Promise<Plan> {
   const signer = await actingFor(group, account, debtor.address, refusal)
   if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${number} is confirmed already`)
   const { sender } = await shownDocument(group, await findDocument(group, document))
-  // The request has the name under which the number of the invoice is remembered.
+  // The creditor in the request must match too, because the invoice number is remembered under that name.
   if (sender.name !== memberOf(creditor) || sender.name !== terms.to?.split('/')[0])
     fail('SERVICE_REFUSED', `${terms.to} claims an invoice that ${sender.name} has sent`)
   const result = { digest: await assertFirstConfirmation(step, claim) }
@@ -102,7 +109,10 @@ async function planConfirmation(step: Step): Promise<Plan> {
   return { ...group.unsigned(claim.contract, call), signer, result, viewingKey }
 }
 
-/** Before a purchase: the account can be repaid, and reads the terms even after the creditor has erased the document. */
+/**
+ * Prepares an account to buy a receivable: opens it in the invoice's asset, and stores its own copy of the key to the terms, which
+ * it needs if the creditor erases the document.
+ */
 export async function prepareToOwn({ group, account }: Step, claim: Claim): Promise<void> {
   if (claim.debt === undefined) return
   const { key, isKept, assetId } = await readTerms(group, claim)

@@ -18,7 +18,10 @@ import { listPayments } from './payments.ts'
 import { NO_PARTY, withReference } from './references.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
 
-/** Tokens of 0.2.0 cannot be burnt. They are redeemed by a payment to the token itself, from where no account can move them. */
+/**
+ * Plans a redemption. Tokens of release 0.2.0 cannot be burnt, so they are paid to the token's own address, from where no account
+ * can move them.
+ */
 async function planRedemption(step: Step): Promise<Plan> {
   const { group, terms } = step
   const { asset, units } = await moneyOf(step, terms)
@@ -54,7 +57,7 @@ export const REDEMPTIONS: Actions<'redeem'> = {
   },
 }
 
-/** What has been issued and not redeemed, in the smallest unit. */
+/** Returns the supply of an asset, which is what has been issued and not redeemed, in the smallest unit. */
 export async function supplyOf(group: Group, { id, isHidden }: AssetRef): Promise<bigint> {
   if (isHidden) {
     const outputs = ['address', 'bytes', 'uint256']
@@ -70,7 +73,7 @@ export async function supplyOf(group: Group, { id, isHidden }: AssetRef): Promis
   return total - BigInt(await group.read(id, 'balanceOf(address)', 'uint256', id))
 }
 
-/** The addresses to which the redeemed money of this member goes. */
+/** Returns the addresses to which holders send this member's assets to redeem them. */
 export async function redemptionAddresses({ group, names }: Scope): Promise<readonly string[]> {
   const addresses = [`0x${ZERO_ADDRESS}`]
   for (const { id, isHidden } of await createdAssets(group)) {
@@ -80,10 +83,13 @@ export async function redemptionAddresses({ group, names }: Scope): Promise<read
   return addresses
 }
 
-/** Whether this member owes the value of a payment to one of those addresses. The vault of a backed asset has paid it already. */
+/**
+ * Whether a payment is a redemption whose value this member owes as the issuer. For an asset that a token backs, the vault has paid
+ * it already.
+ */
 async function isOwed({ group, names }: Scope, payment: Payment) {
   const { from, to, issuer, smallestUnits, assetId = '' } = payment
-  // Any account can move zero tokens in the name of another.
+  // Ignore payments of zero, because any account can move zero tokens in the name of another.
   if (issuer?.isOwn !== true || from === undefined || smallestUnits === '0') return false
   const asset = await names.asset(assetId).catch(unlessOutage)
   if (asset === undefined) return false
@@ -96,7 +102,7 @@ async function isOwed({ group, names }: Scope, payment: Payment) {
 
 const withoutReceiver = (payment: Payment): Payment => ({ ...payment, to: undefined })
 
-/** `undefined` unless the payment redeems an asset of this member. */
+/** Returns the payment as a redemption, or `undefined` unless it redeems an asset of this member. */
 export async function shownRedemption(
   scope: Scope,
   payment: Payment | undefined,

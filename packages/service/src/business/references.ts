@@ -28,23 +28,32 @@ import { memberOf } from './parties.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { lineOf } from './successors.ts'
 
-/** The payer of an issue, and the receiver of a redemption. */
+/** The zero address, which appears as the payer of an issue and the receiver of a redemption. */
 export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
 
 const KEY_TRIES = 20
 const KEY_PAUSE_MS = 250
 
-/** A request that 0.2.0 has stored lacks this term. Its author was promised a private note, so that stays one. */
+/**
+ * Marks the reference of a new request as one that the receiver will read. A request that 0.2.0 has stored lacks this mark. Its
+ * author was promised a private note, so that stays private.
+ */
 export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
   reference === undefined ? {} : { isReferenceShared: true }
 
 export const sharedReferenceOf = (terms: Terms): string | undefined =>
   terms.isReferenceShared === true ? terms.reference : undefined
 
-/** A public asset of 0.2.0 cannot burn, so its holders redeem it with a transfer to its own address. */
+/**
+ * Whether a payment to `to` is a redemption. A public asset of 0.2.0 cannot burn, so its holders redeem it by paying the token's
+ * own address.
+ */
 export const isRedemption = (to: string, token: string): boolean => to === NO_PARTY || to === token
 
-/** Who reads as the receiver, and the hidden asset that has its key. For a redemption these are the issuer and its successors. */
+/**
+ * Returns the addresses that may read a reference as its receiver, and the hidden asset in which their key is registered. For a
+ * redemption these are the issuer and its successors.
+ */
 async function receiversOf(
   group: Group,
   asset: KnownAsset,
@@ -52,7 +61,8 @@ async function receiversOf(
 ): Promise<readonly [addresses: readonly string[], hiddenAsset: string | undefined]> {
   if (!isRedemption(to, asset.token ?? '')) return [[to], hiddenIdOf(asset)]
   const line = await lineOf(group, asset.issuer.address)
-  // A take-over points all retired keys to the newest one, so the line can lack a former successor.
+  // A take-over points all retired keys to the newest one, so the chain of successors can lack an earlier successor. Search the
+  // member's accounts for those.
   const member =
     line.length > 1
       ? await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
@@ -68,7 +78,10 @@ const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidd
 const recentKeysOf = (group: Group): Promise<ReaderKeys> =>
   group.references.recentKeys.get('', async () => new ReaderKeys(group))
 
-/** In a new group, an account has its name a moment before its first transaction shows its key. */
+/**
+ * Reads a receiver's key again, and waits a few seconds for it. In a new group, an account has its name a moment before its first
+ * transaction reveals its key.
+ */
 async function latestKeyOf(group: Group, address: string, hiddenAsset: string | undefined) {
   const find = () => new ReaderKeys(group).ofAccount(address, hiddenAsset)
   await group.references.waits.get(address, async () => {
@@ -83,11 +96,14 @@ interface NewReference {
   readonly asset: KnownAsset
   readonly to: string
   readonly text: string | undefined
-  /** The keys that the payments of a chain share. */
+  /** A key reader to reuse, which the payments of one chain of hidden payments share. */
   readonly keys?: ReaderKeys
 }
 
-/** The plan with a reference, and with the note of a transfer, for the payment that its transaction makes from the account of the step to the address `to`. */
+/**
+ * Adds the encrypted reference to the plan of a payment to the address `to`. For a transfer between groups, it adds the transfer's
+ * note too.
+ */
 export async function withReference(
   { group, account, terms }: Step,
   plan: Plan,
@@ -117,7 +133,7 @@ export async function withReference(
   }
 }
 
-/** The JSON with the encrypted texts of a payment. */
+/** Builds the JSON for `extraData` with the encrypted texts of a payment. */
 function describe(
   terms: Terms,
   text: string | undefined,
@@ -135,7 +151,7 @@ type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHas
 interface Readers {
   readonly receivers: readonly string[]
   readonly hiddenAsset: string | undefined
-  /** Those of the readers that this member is. */
+  /** The readers' addresses that belong to this member. The zero address stands for the auditor. */
   readonly roles: readonly string[]
 }
 
@@ -151,7 +167,10 @@ export class ReferenceReader {
     this.#secrets = new Cache(group.clock, Infinity)
   }
 
-  /** Finds nothing for a member that is no reader. Only the payer or the issuer can give a payment its reference. */
+  /**
+   * Decrypts the reference of a payment. Finds nothing if this member is not one of its readers. A reference counts only if the
+   * payer has signed the transaction, or for an issue.
+   */
   async read(transfer: Transfer, asset: KnownAsset): Promise<FoundReference> {
     const { from, to, sender, transactionHash } = transfer
     if (from !== sender && from !== NO_PARTY) return {}
@@ -180,7 +199,7 @@ export class ReferenceReader {
     return found.opened === undefined ? found : { ...found, ...facts }
   }
 
-  /** Opens a further text that the payer has encrypted for the readers of its reference. */
+  /** Decrypts another text of a payment, such as the note of a transfer, which has the same readers as its reference. */
   async readSealed(
     sealed: SealedReference,
     transfer: Transfer,
@@ -200,7 +219,7 @@ export class ReferenceReader {
     return { receivers, hiddenAsset, roles: await this.#rolesAmong([sender, ...receivers], asset) }
   }
 
-  /** A text counts only if the payer has encrypted it for the right receiver and auditor. */
+  /** Decrypts a text. It counts as invalid unless the payer has encrypted it for the right receiver and auditor. */
   async #openChecked(
     sealed: SealedReference,
     { to, sender, blockNumber: block }: Transfer,
@@ -218,7 +237,7 @@ export class ReferenceReader {
     return isForAll ? found : { problem: 'invalid' }
   }
 
-  /** The own ones of these addresses, and the zero address if this member is the present auditor. */
+  /** Returns those of the addresses that belong to this member, and the zero address if this member is the present auditor. */
   async #rolesAmong(addresses: readonly string[], asset: KnownAsset): Promise<readonly string[]> {
     const { accounts } = await this.#group.parties.self()
     const auditor = await this.#keys.ofAuditor(hiddenIdOf(asset))
@@ -238,7 +257,7 @@ export class ReferenceReader {
         secret ??= await this.#secrets.get(`${key} ${owner} ${asset.id}`, () =>
           this.#secretOf(key, owner, asset),
         )
-      // A viewing key is never used on the national curve.
+      // A key that does not begin with `00` is on the curve SM2, on which a viewing key is never used.
       if (secret === undefined || (this.#keys.owned.has(key.slice(2)) && !key.startsWith('00')))
         continue
       const opened = sealed.open(at, secret, parties)
@@ -247,7 +266,10 @@ export class ReferenceReader {
     return { problem: 'missingKey' }
   }
 
-  /** A viewing key that the owner has replaced, or its signing key. */
+  /**
+   * Finds the secret of a reader's key that is not among the present viewing keys: a viewing key that its owner has replaced, or
+   * its signing key.
+   */
   async #secretOf(key: string, owner: string, paid: KnownAsset): Promise<Uint8Array | undefined> {
     const group = this.#group
     const keys = this.#keys

@@ -8,7 +8,7 @@ import { creationOf, inputOf } from './shipped.ts'
 
 const NAMES: readonly AssetContract[] = ['HiddenIssuer', 'PublicAsset', 'RedeemableAsset']
 
-/** `undefined` for any other address. */
+/** Returns which of our asset contracts is at an address, or `undefined` for any other code. */
 export async function shippedAssetAt(
   group: Group,
   address: string,

@@ -20,7 +20,7 @@ type ShippedName = SharedName | AssetContract | 'SharedContractMaker' | 'AssetLi
 export const abiOf = (name: ShippedName): readonly AbiItem[] =>
   JSON.parse(SHIPPED[`${name} abi`] ?? '[]')
 
-/** Without `values`, it is only the code. */
+/** Returns the creation code of one of our contracts, followed by the constructor arguments if `values` are given. */
 export function creationOf(
   { suite }: Group,
   name: ShippedName,
@@ -33,7 +33,7 @@ export function creationOf(
   )
 }
 
-/** The book of invoices is bound to the register of its group. */
+/** Returns the creation code of a shared contract. That of `InvoiceBook` includes the address of the group's `Receivables`. */
 async function sharedCode(group: Group, name: SharedName): Promise<Uint8Array> {
   if (name !== 'InvoiceBook') return creationOf(group, name)
   const register = await findShared(group, 'Receivables')
@@ -52,7 +52,7 @@ async function addressBy(group: Group, maker: string, name: SharedName): Promise
   )
 }
 
-/** Throws `SERVICE_UNAVAILABLE` if the node lacks the transaction. */
+/** Reads the input data of a transaction. Throws `SERVICE_UNAVAILABLE` if the node lacks it. */
 export async function inputOf(
   { client }: Group,
   { transactionHash }: ChainPosition,
@@ -72,9 +72,11 @@ export async function firstSharedBlock({ client }: Group): Promise<number | unde
 }
 
 /**
- * The contract of the first entry of this name in the CNS whose version is the address of a maker that had created it by then.
- * That proves its code and its constructor. No later transaction changes the answer, so all members find the same contract for
- * ever, and need not trust who has deployed it. `undefined` means that the group had none in `block`, by default the latest.
+ * Finds the address of a contract that all members share, or `undefined` if the group had none in `block`, by default the latest.
+ *
+ * It is the first CNS entry of this name whose version is the address of a `SharedContractMaker` that had created it by then. That
+ * proves its code and its constructor. No later transaction changes the answer, so all members find the same contract for ever, and
+ * need not trust who has deployed it.
  */
 export async function findShared(
   group: Group,
@@ -111,7 +113,10 @@ export async function findShared(
   return undefined
 }
 
-/** Groups have their contracts from this code of the maker, so it must stay recognised. */
+/**
+ * Returns the creation code of the contract that deploys a shared contract. Existing groups find their contracts by this code, so
+ * it must stay recognised.
+ */
 const makerOf = async (group: Group, name: SharedName): Promise<Uint8Array> =>
   creationOf(group, 'SharedContractMaker', [await sharedCode(group, name)])
 
@@ -129,7 +134,7 @@ async function sharedIn(
   return isMaker ? addressBy(group, maker, name) : undefined
 }
 
-/** Deploys and publishes the contract unless the group has it. */
+/** Returns the address of a shared contract, and first deploys and publishes it if the group has none. */
 export async function ensureShared(
   group: Group,
   name: SharedName,

@@ -3,7 +3,10 @@ import { fromHex } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { unlessOutage } from '../errors.ts'
 
-/** The first arguments of a call or an event, or none if they are no texts. A byte-order mark stays, because it makes another name. */
+/**
+ * Decodes the first `count` arguments of a call or an event as texts, or returns none if they are not texts. A byte-order mark is
+ * kept, because it makes another name.
+ */
 export function textsIn(data: Uint8Array, count: number): readonly string[] {
   try {
     return decodeAbi(

@@ -22,7 +22,7 @@ import { madeOffers, receivedOffers } from './open-offers.ts'
 const PERIOD_MS = 60_000
 /** A refusal can cost a transaction, so the pause after each refusal grows. */
 const BACKOFF = { firstMs: 2 * PERIOD_MS, maxMs: 86_400_000 }
-/** The clock of a leader can be behind that of this member. */
+/** An offer counts as expired only after this margin, because the leader's clock can be behind this member's. */
 const CLOCK_MARGIN_MS = 30_000
 const DECLINED_AT_ONCE = 50
 
@@ -43,7 +43,7 @@ export class Tidying {
     this.#lastMs = group.clock.nowMs()
   }
 
-  /** It works once a minute. One refusal stops no other account, and is thrown at the end. */
+  /** Tidies all accounts, at most once a minute. An error in one account stops no other, and is thrown at the end. */
   async run(isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const nowMs = group.clock.nowMs()
@@ -66,7 +66,7 @@ export class Tidying {
     if (errors.length > 0) throw errors[0]
   }
 
-  /** It reads beside the queue of the account, so that it delays no payment unless there is something to do. */
+  /** Tidies one account in one asset. It reads outside the account's queue, so it delays no payment unless there is something to do. */
   async #tidy(held: HeldAsset, isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const { name, account, asset } = held
@@ -77,7 +77,8 @@ export class Tidying {
     const made = await madeOffers(group, asset, account.address)
     if (made.some(({ offer }) => offerStateAt(offer, endMs) !== 'open'))
       await group.inTurn(name, () => releaseEndedOffers(contract, asset, endMs))
-    // The queue of this process cannot protect the proof of a payment that another process has sent.
+    // Collect only if no other process signs. Collecting changes the balance, which would invalidate the proof of a payment that
+    // such a process has sent.
     if (found.payments >= PENDING_PAYMENTS_MAX && isOnlySigner())
       await group.inTurn(name, () => this.#collect(held))
     await this.#declinePointless(held)
@@ -85,7 +86,7 @@ export class Tidying {
 
   async #collect({ account, asset }: HeldAsset): Promise<void> {
     const group = this.#group
-    // A payment that was ahead in the queue may have collected.
+    // Check again, because a payment that was ahead in the queue may have collected the income.
     const { payments } = await readAccount(group.hidden, asset, account.address)
     if (payments < PENDING_PAYMENTS_MAX) return
     const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
@@ -93,7 +94,7 @@ export class Tidying {
     await new HiddenWallet({ contract, asset, viewingKey }).collect()
   }
 
-  /** Until an offer expires, only its receiver can free its money. */
+  /** Declines the received offers that can no longer be accepted. Until an offer expires, only its receiver can free its money. */
   async #declinePointless({ name, account, asset }: HeldAsset): Promise<void> {
     const group = this.#group
     const ids: string[] = []

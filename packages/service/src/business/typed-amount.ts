@@ -1,5 +1,5 @@
 /**
- * Amounts as people type them and as spreadsheets save them. What has two readings is refused, and nothing is rounded.
+ * Parses amounts as people type them and as spreadsheets save them. An ambiguous amount is refused, and nothing is rounded.
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
@@ -28,10 +28,10 @@ const NUMBER_FORMS: Readonly<Record<DecimalMark, RegExp>> = {
   ',': /^(\d*|[1-9]\d{0,2}([. '])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/,
 }
 
-/** Chinese writers also put a comma before four digits. */
+/** Numbers in which the separator can be a decimal mark or a group separator. Chinese writers also put a comma before four digits. */
 const AMBIGUOUS = /^(?:[1-9]\d{0,2}\.\d{3}|0*[1-9]\d*,\d{3,4})$/
 
-/** Full-width characters become narrow ones. NFKC alone would also read ² as 2. */
+/** Converts full-width characters to narrow ones. Applying NFKC to the whole text would also turn ² into 2. */
 const narrow = (text: string): string =>
   text
     .replaceAll(/[\uFF01-\uFF5E\uFFE1\uFFE5]/g, (wide) => wide.normalize('NFKC'))
@@ -53,7 +53,7 @@ export const codesOf = (word: string): readonly string[] =>
     ? []
     : ['cny', 'rmb', 'usd', 'hkd', 'eur', 'gbp'].filter((name) => isSignOf(word, { name }))
 
-/** What a number means with either decimal mark, without needless zeros. */
+/** Returns the values that a number can have with either decimal mark, without needless zeros. */
 export function readingsOf(number: string): readonly string[] {
   return Object.values(NUMBER_FORMS).flatMap((form) => {
     const [, whole, , decimals = ''] = form.exec(narrow(number)) ?? []
@@ -63,7 +63,7 @@ export function readingsOf(number: string): readonly string[] {
   })
 }
 
-/** The amount in the smallest unit of its asset. `place` is the argument or the line. Throws `CLI_USAGE`. */
+/** Parses a typed amount into the smallest unit of its asset. `place` names the argument or the line for an error. Throws `CLI_USAGE`. */
 export function typedUnits(typed: string, unit: Unit, place: string, mark?: DecimalMark): bigint {
   const refuse = (reason: string): never => {
     throw new UsageError(place, safe(`the amount "${typed.trim()}" ${reason}`))
@@ -88,7 +88,10 @@ export function typedUnits(typed: string, unit: Unit, place: string, mark?: Deci
   return units
 }
 
-/** The name of an asset depends on the time and the folder, so its id keeps a repeated request the same. */
+/**
+ * Returns the amount and the asset for a request. It uses the asset's id, because its name can change over time and between
+ * folders, and a repeated request must stay the same.
+ */
 export const requestMoney = (
   units: bigint,
   asset: Asset,
@@ -97,7 +100,7 @@ export const requestMoney = (
   asset: asset.token ?? asset.assetId ?? asset.name,
 })
 
-/** The digits and separators between the signs of the currency. */
+/** Returns the digits and separators of a typed amount, and refuses a currency sign that does not fit the asset. */
 function numberIn(text: string, unit: Unit, refuse: (reason: string) => never): string {
   if (/\de[+-]?\d/i.test(text))
     refuse('has an exponent, so digits may be lost; give its cell a number format with all digits')

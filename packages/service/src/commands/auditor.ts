@@ -1,5 +1,6 @@
 /**
- * Stops a command before it shows an amount to an auditor that the user may not expect. Nobody would read a warning beside a success.
+ * Stops a command before it reveals an amount to an auditor that the user may not expect. A mere warning beside a success would not
+ * be read.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -11,7 +12,10 @@ import { createDurably } from '../store/files.ts'
 import { safe } from '../text.ts'
 import type { Desk } from './desk.ts'
 
-/** Resolves with the key that a payment must carry. The folder remembers each notice that its user has accepted. Throws `SERVICE_REFUSED`. */
+/**
+ * Resolves with the key of an asset's auditor, which the payment must name. If there is a warning about that auditor, it throws
+ * `SERVICE_REFUSED` until the user has accepted it once with `--accept-auditor`.
+ */
 export async function acceptedAuditor(desk: Desk, asset: string): Promise<string> {
   const { client, group, folder, acceptedAuditors = [] } = desk
   const { name, assetId, auditor = '', notice } = await client.call('getAsset', { group, asset })

@@ -1,5 +1,5 @@
 /**
- * What every command of a member works with, and how it prints.
+ * The context that every command of a member works with, and the helpers that print its results.
  * @module
  */
 import type { Clock, Timers } from '@bcos-ts/common'
@@ -32,12 +32,15 @@ export interface DeskInit {
   readonly isJson: boolean
 }
 
-/** `group` is a number, and `account` is `undefined` for `main` unless the user has named it. */
+/**
+ * The context of a command, with its group chosen. `group` is the group's number as text. `account` is `undefined` unless the user
+ * has named one.
+ */
 export interface Desk extends DeskInit {
   readonly group: string
 }
 
-/** Chooses the group. Throws `CLI_USAGE` if the member has several and none is named. */
+/** Chooses the group of a command. Throws `CLI_USAGE` if the member has several and none is named. */
 export async function openDesk(init: DeskInit): Promise<Desk> {
   const { groups } = await init.client.call('getMember', {})
   const names = safe(groups.map(({ name }) => name).join(', '))
@@ -53,7 +56,7 @@ export async function openDesk(init: DeskInit): Promise<Desk> {
   return { ...init, group: String(group.number), account: init.account && foldedName(init.account) }
 }
 
-/** The signing account as a request has it, so that naming `main` gives the same request. */
+/** Returns the field `account` for a request. It is left out for `main`, so that naming the default gives the same request. */
 export const signerOf = ({ account }: Desk): { readonly account: string | undefined } => ({
   account: account === MAIN ? undefined : account,
 })
@@ -72,7 +75,7 @@ interface Listing<T> {
   readonly cellsOf: (item: T) => readonly string[]
 }
 
-/** Prints a table, and what it lacks. */
+/** Prints a page as a table, with warnings about what it may lack. With `--json`, it prints the page itself. */
 export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }: Listing<T>): void {
   const { terminal, isJson } = desk
   const rows = page.items.map((item) => cellsOf(item).map(safe))
@@ -83,7 +86,10 @@ export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }:
   if (page.next !== undefined) terminal.say('There may be more. A higher --limit shows them.')
 }
 
-/** Says who issues each asset of a result, and the notices about it. JSON has that in its items. */
+/**
+ * Prints who issues each asset of a result, and any warnings about its auditor. It prints nothing with `--json`, whose items have
+ * that information.
+ */
 export function sayIssuers(
   { terminal, isJson }: Desk,
   items: readonly {

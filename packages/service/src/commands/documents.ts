@@ -20,17 +20,17 @@ import { counted, partyName, safe } from '../text.ts'
 import { type Desk, readPages, show, showList, signerOf, timeText } from './desk.ts'
 import { perform, type Step } from './perform.ts'
 
-/** One name of a file on every system: no path, no hidden file, no option, and nothing invisible. */
+/** A file name that is safe on every system: no path, no hidden file, no option, and nothing invisible. */
 const PLAIN_NAME = /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _.,+()（）【】《》、，-]{0,79}(?<![ .])$/u
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$)/i
 
-/** A document that is ready to be sent. `request` tells it from others, also by its content. */
+/** A document that is ready to be sent. `request` identifies the command, and includes a digest of the content. */
 interface Outgoing {
   readonly request: unknown
   send(step: Step): Promise<Operation>
 }
 
-/** `members` are names, or lists of them with commas. Throws `CLI_FILE_UNREADABLE`. */
+/** Uploads a file to the service. Each of `members` is a name, or a comma-separated list of names. Throws `CLI_FILE_UNREADABLE`. */
 export async function prepareDocument(
   desk: Desk,
   file: string,
@@ -86,7 +86,10 @@ export async function printDocuments(desk: Desk, limit: number): Promise<void> {
   })
 }
 
-/** `target` is a new file or a folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` for a name that is not plain. */
+/**
+ * Saves a document as `target`, which is a new file or an existing folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` if the
+ * sender's file name is needed and unsafe.
+ */
 export async function saveDocument(desk: Desk, document: string, target = '.'): Promise<void> {
   const { client, group } = desk
   const { sender, signer } = await client.call('getDocument', { group, document })

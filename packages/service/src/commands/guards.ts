@@ -1,5 +1,6 @@
 /**
- * The commands with which the owner of a folder sets an approval rule again, or confirms guards that may be old.
+ * The commands with which the owner of a folder resets an approval rule, or confirms an access policy (users, API tokens and
+ * approval rules) that may be out of date.
  * @module
  */
 import { randomUUID } from 'node:crypto'
@@ -20,12 +21,15 @@ interface RuleReset {
   /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
-  /** Gives those of the `people` a new secret whose present one a user may know. Resolves with all users as they are then. */
+  /**
+   * Gives a new password or token to each of the `people` whose present one another user may know. Resolves with all users as they
+   * are then.
+   */
   readonly renew: (people: readonly string[], listed: readonly Actor[]) => Promise<readonly Actor[]>
   readonly log: Log
 }
 
-/** Nobody gets a new password for a rule that would be refused. */
+/** Validates the people of a rule in advance, so that nobody gets a new password for a rule that would be refused. */
 function assertPeople(people: readonly string[], known: readonly Actor[]): void {
   const all = [...known, LOCAL_ACTOR]
   const found = [...new Set(people)].map(
@@ -45,7 +49,7 @@ function assertPeople(people: readonly string[], known: readonly Actor[]): void 
     )
 }
 
-/** Sets the rule again without a second person. It trusts no password or token that a user has set for another. */
+/** Sets the approval rule again without a second person. It trusts no password or token that one user has set for another. */
 export async function resetRule(
   desk: Desk,
   { people, knownActors = [], renew, log }: RuleReset,
@@ -77,7 +81,7 @@ export async function resetRule(
 
 interface Confirmation extends Pick<Desk, 'terminal'> {
   readonly gateway: ServiceGateway
-  /** The code of guards that the owner has seen in an earlier run. */
+  /** The value of `--code`, which identifies the policy that the owner has seen in an earlier run. */
   readonly code: string | undefined
   readonly log: Log
 }
@@ -97,7 +101,10 @@ function printReview(terminal: Desk['terminal'], { doubts, rules, logins }: Guar
   )
 }
 
-/** Shows the guards of a service that doubts them, and lets it pay with exactly those. Throws `CLI_USAGE` without an answer. */
+/**
+ * The command `confirm-guards`: shows an access policy that the service distrusts, and lets the owner confirm exactly that policy.
+ * Throws `CLI_USAGE` without a confirmation.
+ */
 export async function confirmGuards({
   gateway,
   terminal,

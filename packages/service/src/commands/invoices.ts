@@ -33,7 +33,10 @@ export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
 export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
   client.call('getReceivable', { group, receivable })
 
-/** Only a command with such an option loads the schemas. */
+/**
+ * Validates a typed invoice number or date. The schemas are imported here, so that commands without such an option need not load
+ * them.
+ */
 export async function typed(
   flag: string,
   field: 'invoiceNumber' | 'dueDate',
@@ -51,7 +54,7 @@ async function typedMoney(desk: Desk, { amount, asset, decimalMark }: InvoiceFla
   return moneyOf(desk, { amount, asset, decimalMark })
 }
 
-/** They are checked before the document is sent. */
+/** Validates the typed terms of an invoice, so that a mistake is found before the document is sent. */
 async function typedTerms(desk: Desk, flags: InvoiceFlags) {
   const missing = TERMS.filter((name) => flags[name] === undefined)
   if (missing.length === TERMS.length) return undefined
@@ -82,13 +85,16 @@ export async function sendInvoice(
   })
 }
 
-/** In the time zone of the user. */
+/** Returns today's date in the user's time zone. */
 function today({ clock }: Desk): string {
   const nowMs = clock.nowMs()
   return new Date(nowMs - 60_000 * new Date(nowMs).getTimezoneOffset()).toISOString().slice(0, 10)
 }
 
-/** The open amount leaves out the payments that have the number only in their reference. */
+/**
+ * Returns the remark on payments that name an invoice only in their reference, which the open amount leaves out. Empty if there are
+ * none.
+ */
 export const mentionsText = ({ mentionedAmount = '', asset }: Receivable): string =>
   /[1-9]/.test(mentionedAmount)
     ? `, of which references may have paid ${moneyText(mentionedAmount, asset)}`
@@ -145,7 +151,7 @@ export async function saveInvoice(desk: Desk, number: number, target?: string): 
   return saveDocument(desk, (await receivableOf(desk, number)).document, target)
 }
 
-/** A person at a terminal is asked first, because a mistyped number would mean another invoice. */
+/** Whether to ask before acting. A person at a terminal is asked, because a mistyped number would mean another invoice. */
 const asks = ({ terminal }: Desk, { yes }: InvoiceFlags, invoice: Receivable): boolean =>
   yes !== true && isTty(terminal.input) && isOpen(invoice)
 
@@ -173,7 +179,7 @@ function typedLoss({ lostUpTo }: InvoiceFlags) {
   throw new UsageError('--lost-up-to', 'must be the number of an invoice')
 }
 
-/** It confirms only an amount that the user has typed, or has read in the question. */
+/** The command `invoice confirm`. It confirms only an amount that the user has typed, or has read in the question. */
 export async function confirmInvoice(
   desk: Desk,
   receivable: number,
@@ -205,7 +211,7 @@ export const repayQuestion = (invoice: Receivable): string =>
 
 export async function repaidText(desk: Desk, done: Operation): Promise<string> {
   const { receivable = 0 } = done.terms
-  // The repayment has happened, so the name of its receiver is not worth a failure.
+  // The repayment has succeeded, so failing to read the name of its receiver must not fail the command.
   const ended = await receivableOf(desk, receivable).catch(() => undefined)
   return `Repaid invoice ${receivable} with ${moneyIn(done)} to ${ended?.owner.name ?? 'its owner'}.`
 }

@@ -26,7 +26,10 @@ interface Money {
   readonly asset: string
 }
 
-/** Every spelling of the same money gives the same request. Throws `CLI_USAGE` and `SERVICE_NOT_FOUND`. */
+/**
+ * Resolves a typed amount and asset, so that every spelling of the same money gives the same request. Throws `CLI_USAGE` and
+ * `SERVICE_NOT_FOUND`.
+ */
 export async function moneyOf({ client, group }: Desk, typed: TypedMoney): Promise<Money> {
   const asset = await client.call('getAsset', { group, asset: typed.asset.normalize('NFKC') })
   return requestMoney(typedUnits(typed.amount, asset, 'amount', typed.decimalMark), asset)

@@ -4,7 +4,10 @@
  */
 import type { Operation } from '../api/types.ts'
 
-/** Nine digits of its id. A position in the list could mean another operation by the time that it is typed. */
+/**
+ * Derives the nine-digit number of an operation or batch from its id. A position in a listing would not do, because it could mean
+ * another operation by the time it is typed.
+ */
 export function numberOf({ id }: Pick<Operation, 'id'>): string {
   const digits = String(BigInt(`0x${id}`) % 10n ** 9n).padStart(9, '0')
   return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, '-')

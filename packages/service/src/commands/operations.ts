@@ -49,7 +49,7 @@ export async function printOperations(desk: Desk, all: boolean, limit: number): 
   })
 }
 
-/** `number` is that of the list, or the id. Throws `SERVICE_NOT_FOUND`. */
+/** Finds an unfinished operation by its short number or id. Throws `SERVICE_NOT_FOUND`. */
 async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
   const [found, other] = (await read(desk, true, Infinity)).items.filter(isNamed(number))
   if (other !== undefined)
@@ -70,7 +70,7 @@ export async function approveOperation(
 ): Promise<number> {
   const { client, group } = desk
   const { id, state, approvalId } = await unfinishedNamed(desk, number)
-  // A number approves only the first content of its operation.
+  // A number or a plain id approves only the original request. A changed request needs its `approvalId`.
   const named = number === approvalId ? approvalId : id
   const operation = await follow(
     desk,

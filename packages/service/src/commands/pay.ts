@@ -41,14 +41,15 @@ export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
     } catch (error) {
       const invoice = await invoiceInstead(desk, error)
       if (invoice === undefined) throw error
-      // The repayment gets the key of the payment. So the same command finds it after an interruption, and pays nothing beside it.
+      // The repayment gets the idempotency key of the payment. So the same command finds it after an interruption, and does not pay
+      // as well.
       const repayment = { receivable: invoice.number, ...owedIn(invoice), ...signerOf(desk) }
       return repaidText(desk, await step('repayReceivable', repayment))
     }
   })
 }
 
-/** What a payment has done for the invoices that it names. */
+/** Describes what a payment has done for the invoices that it names. */
 async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
   const { receivable, invoiceNumber, creditor, keptInvoices = [] } = terms
   const name = `invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
@@ -57,7 +58,7 @@ async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
     return invoiceNumber === undefined
       ? keptInvoices.map((one) => ` The payment does not end invoice ${one}.`).join('')
       : ` The ${name} has not arrived, so this counts as its prepayment.`
-  // The payment has happened, so the open amount is not worth a failure.
+  // The payment has succeeded, so failing to read the open amount must not fail the command.
   const invoice = await receivableOf(desk, receivable).catch(() => {})
   if (invoice?.state !== 'confirmed' && invoice?.state !== 'unconfirmed') return ''
   const { openAmount = '', waitingAmount = '', asset } = invoice
@@ -68,7 +69,10 @@ async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
     : ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
 }
 
-/** The invoice that a person repays in place of a refused payment, now or in an interrupted run. A key of a script has one meaning. */
+/**
+ * Returns the invoice to repay in place of a refused payment, if the user agrees now or did so in an interrupted run. This is never
+ * offered with `--key`, because a script's key must have one meaning.
+ */
 async function invoiceInstead(desk: Desk, error: unknown): Promise<Receivable | undefined> {
   const { terminal, key, isJson } = desk
   if (key !== undefined) return undefined

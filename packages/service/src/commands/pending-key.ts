@@ -1,5 +1,6 @@
 /**
- * The idempotency key of a command whose outcome has not been shown. The same command finds it again, so it takes effect once.
+ * Stores the idempotency key of a command until its outcome has been shown. A repetition of the same command finds the key, and so
+ * takes effect only once.
  * @module
  */
 import { randomUUID } from 'node:crypto'
@@ -15,17 +16,20 @@ const KEY = /^command-[\da-f-]{36}$/
 
 export interface PendingKey {
   readonly key: string
-  /** Whether no earlier run can have used it. */
+  /** Whether this run has created the key, so that no earlier run can have used it. */
   readonly isNew: boolean
-  /** After this, the same command is a new one. */
+  /** Deletes the stored key. The same command then counts as a new one. */
   forget(): void
 }
 
-/** The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and `SERVICE_DAMAGED`. */
+/**
+ * Returns the stored key of a command, or creates one. The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and
+ * `SERVICE_DAMAGED`.
+ */
 export function pendingKey(folder: string, request: unknown): PendingKey {
   const file = join(memberPath(folder, 'pendingCommands'), digestOf(request))
   const fresh = `command-${randomUUID()}`
-  // Of two equal commands at the same time, both use the key of the first.
+  // If two equal commands run at the same time, both use the key of the first.
   if (!existsSync(file)) createDurably(file, fresh)
   const key = readFileSync(file, 'utf8')
   if (!KEY.test(key))

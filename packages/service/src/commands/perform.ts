@@ -15,7 +15,7 @@ import { hasPendingKeys, pendingKey } from './pending-key.ts'
 /** The exit code of a command that may still take effect. */
 export const EXIT_UNFINISHED = 3
 const POLL_SECONDS = 2
-/** These show an amount to the auditor of their asset. */
+/** The kinds of operation that reveal an amount to the auditor of their asset. */
 const PAYING: ReadonlySet<Kind> = new Set(['pay', 'transfer', 'makeOffer', 'repayReceivable'])
 
 /** Sends one operation of a command, and resolves when it has succeeded. */
@@ -26,13 +26,16 @@ export type Step = <TKind extends Kind>(
 ) => Promise<Operation>
 
 interface StepOptions extends Pick<ServiceCall, 'upload'> {
-  /** The number of another group than that of the command. */
+  /** The number of the group for this operation, if it is not the command's group. */
   readonly group?: string
-  /** For an operation that gets its key from the service. */
+  /**
+   * Forces a retry of an operation that has ended. It is needed if the service chooses the idempotency key, so that the command
+   * cannot look it up.
+   */
   readonly isRetry?: true
 }
 
-/** How a command ends whose operations have succeeded, while more follows from them. */
+/** Final message and exit code of a command whose operations succeeded but have follow-up work, such as an undelivered transfer. */
 export interface Conclusion {
   readonly sentence: string
   readonly exitCode: number
@@ -50,7 +53,7 @@ const mayTakeEffect = ({ outcome, state }: Operation): boolean =>
 const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
 
-/** An operation without effect is an answer too. Throws all other errors. */
+/** For `catch`: returns the operation of an error that only says that it had no effect. Rethrows all other errors. */
 function unlessFailed(error: unknown): Operation {
   const operation = operationOf(error)
   if (operation === undefined || problemOf(error).code === 'SERVICE_KEY_REUSED') throw error
@@ -62,8 +65,8 @@ async function findOperation(desk: Desk, key: string): Promise<Operation | undef
 }
 
 /**
- * Repeats a request until its operation has an outcome, waits for a person, or the time of `--wait` is over. It throws only for the first
- * request, or for one that is refused.
+ * Repeats a request until its operation has an outcome or awaits approval, or the time of `--wait` is over. An outage is thrown
+ * only for the first request.
  */
 export async function follow(
   { clock, timers, waitSeconds }: Desk,
@@ -87,7 +90,7 @@ export async function follow(
   return operation
 }
 
-/** Sends a write with its key, and follows it. */
+/** Sends a write with its idempotency key, and waits for its outcome. */
 function submit<TKind extends Kind>(
   desk: Desk,
   write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
@@ -111,7 +114,7 @@ function submit<TKind extends Kind>(
   )
 }
 
-/** Shows that an operation waits. A log gets only the reasons, each once. */
+/** Returns a function that shows that an operation is waiting. If the output is not a terminal, it prints only problems, each once. */
 export function progressOf({ terminal }: Desk): (operation: Operation) => void {
   let shown = ''
   return ({ text, problem }) => {
@@ -142,8 +145,9 @@ export function reportUnsuccessful(desk: Desk, operation: Operation, advice: str
 const REPEAT = 'Type the same command again to learn the outcome; it takes effect only once.'
 
 /**
- * Runs a command of one or several operations. `request` tells it from other commands, and `steps` returns the sentence of a success.
- * Its key stays on disk until the user has seen an outcome after which the command can safely begin anew. Resolves with the exit code.
+ * Runs a command of one or several operations, and resolves with the exit code. `request` identifies the command, and `steps`
+ * returns the message for a success. The command's idempotency key stays on disk until the user has seen an outcome after which the
+ * command can safely begin anew.
  */
 export async function perform(
   desk: Desk,
@@ -160,7 +164,7 @@ export async function perform(
     const inGroup = { ...desk, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
     const known = pending.isNew ? undefined : await findOperation(inGroup, key)
-    // The user must learn of a refusal by a person before that person is asked again.
+    // Do not retry a declined operation by default. The user must learn of the refusal before the approver is asked again.
     const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
     let auditor = known?.terms.auditor
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
@@ -182,7 +186,7 @@ export async function perform(
     const last = error instanceof Stopped ? operations.pop() : undefined
     const hasNoEffect =
       last === undefined ? pending.isNew && isRefusal(problemOf(error)) : last.outcome !== 'unknown'
-    // Without any effect, a new key is as safe as the old one.
+    // Nothing has taken effect, so the key can be dropped: a new one is as safe as the old one.
     if (hasNoEffect && operations.length === 0) pending.forget()
     for (const { text } of operations)
       desk.terminal.say(safe(`${text}: done. The same command continues after this step.`))
@@ -197,7 +201,10 @@ export async function perform(
   }
 }
 
-/** `first` is the first operation of an earlier run, if that has done all. Returns the exit code. */
+/**
+ * Prints the success of a command, and returns the exit code. `first` is set if an earlier run had already done everything, and is
+ * its first operation.
+ */
 function reportSuccess(
   desk: Desk,
   operations: readonly Operation[],
@@ -216,7 +223,10 @@ function reportSuccess(
   return exitCode
 }
 
-/** For an error before a command has found its key. The user must not take it for the outcome of an earlier run. */
+/**
+ * Warns that an earlier command may still take effect. Call this for an error that occurs before a command has found its key, which
+ * the user could mistake for the outcome of that earlier run.
+ */
 export function warnOfEarlierRuns(
   { folder, terminal }: Pick<Desk, 'folder' | 'terminal'>,
   error: unknown,
@@ -225,7 +235,7 @@ export function warnOfEarlierRuns(
   terminal.say(`An earlier command is unfinished, and may still take effect. ${REPEAT}`)
 }
 
-/** The service gives these answers before it stores an operation. */
+/** Whether an error is one that the service gives before it stores an operation. */
 const isRefusal = ({ code }: Problem): boolean =>
   ['SERVICE_INVALID_REQUEST', 'SERVICE_NOT_FOUND', 'SERVICE_REFUSED'].includes(code)
 
@@ -234,7 +244,7 @@ function repetitionText({ key }: Desk, { time }: Operation): string {
   return ` This is the outcome of the same command of ${timeText(time)}, and nothing was repeated. To do it once more, ${anew}.`
 }
 
-/** Whether all that was printed has left this process. */
+/** Resolves with whether everything that was printed has been written out. */
 function isWritten({ terminal }: Desk): Promise<boolean> {
   return new Promise((resolve) => void terminal.output.write('', (error) => resolve(!error)))
 }

@@ -30,7 +30,7 @@ const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
 export async function printStatement(desk: Desk, given: Given): Promise<void> {
   const { client, group, account, terminal } = desk
-  // The service can run in another process, whose zone need not be that of the user.
+  // Send the user's time zone, because the service can run in another process with another zone.
   const {
     asset,
     member,
@@ -110,7 +110,7 @@ function printTable(
   for (const one of underWay) terminal.print(safe(`${underWayText(one)}.`))
 }
 
-/** Only a command with this option loads the schemas. */
+/** Validates `--currency`. The schemas are imported here, so that a command without this option need not load them. */
 async function checkCurrency(currency: string): Promise<void> {
   const { checked } = await import('../api/http.ts')
   const { FORMAT_PARAMETERS } = await import('../api/statement-schemas.ts')

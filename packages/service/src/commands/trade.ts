@@ -37,7 +37,7 @@ export async function acceptOffer(
   const request = { receivable, ...(await moneyOf(desk, given)), buyer, ...signerOf(desk) }
   return perform(desk, ['acceptOffer', request], async (step) => {
     const done = await step('acceptOffer', request)
-    // The sale has happened, so the name of its buyer is not worth a failure.
+    // The sale has succeeded, so failing to read the name of its buyer must not fail the command.
     const sold = await receivableOf(desk, receivable).catch(() => undefined)
     if (sold?.state === 'repaid' && sold.owner.isOwn)
       return `Accepted ${moneyIn(done)} as the repayment of invoice ${receivable}${owedText(done.terms)}.`
@@ -84,7 +84,7 @@ export async function declineOffer(desk: Desk, number: number, buyer?: string): 
   return endOffers(desk, offers, 'Declined', 'to')
 }
 
-/** Frees the money of the own offers that have expired. */
+/** Frees the money of this member's offers that have expired. */
 export async function releaseOffers(desk: Desk, number?: number): Promise<number> {
   const own = (await offersOf(desk, number)).filter(({ from }) => from.isOwn)
   const offers = own.filter(({ state }) => state !== 'open')

@@ -35,14 +35,14 @@ interface TypedTransfer extends TypedMoney {
   readonly overpay?: boolean | undefined
 }
 
-/** The group of the desk, and the other one if this member is in it. */
+/** Looks up the command's group, and the other group if this member is in it. */
 async function groupsOf(desk: Desk, other: string) {
   const { groups, name } = await desk.client.call('getMember', {})
   const here = findGroup(groups, desk.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
   return { member: name, here, there: findGroup(groups, other) }
 }
 
-/** Links the asset in both directions. Each group's approval rule decides on its own link. */
+/** Links an asset between two groups, in both directions. Each group's approval rule decides on its own link. */
 export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
   const { member, here, there } = await groupsOf(desk, given.toGroup)
   if (there === undefined || there === here)
@@ -76,7 +76,7 @@ async function isLinked(
   return items.some((one) => one.isOpen && one.asset === name && one.toGroup === toGroup)
 }
 
-/** Closes the link here, and the one that leads back if this member still writes in that group. */
+/** Closes the link of an asset in this group, and also the opposite link if this member still writes in the other group. */
 export async function unlinkAsset(desk: Desk, typed: string, toGroup: string): Promise<number> {
   const { client } = desk
   const { here, there } = await groupsOf(desk, toGroup)
@@ -111,7 +111,7 @@ export async function printLinks(desk: Desk): Promise<void> {
   })
 }
 
-/** Follows a transfer until it has ended, or the time of `--wait` is over. It throws only while it knows nothing. */
+/** Follows a transfer until it has ended, or the time of `--wait` is over. An outage is thrown only for the first request. */
 async function awaitEnd(desk: Desk, id: string): Promise<Transfer> {
   const { client, group, clock, timers, terminal, waitSeconds } = desk
   const endMs = clock.nowMs() + 1000 * waitSeconds
@@ -213,7 +213,7 @@ export async function printTransfers(desk: Desk, all: boolean, limit: number): P
   sayIssuers(desk, page.items)
 }
 
-/** With `deliveredBy`, it reports that delivery. Otherwise it returns the money. */
+/** Ends a stuck transfer by hand. With `deliveredBy`, it reports that transaction as the delivery. Otherwise it returns the money. */
 export function endTransfer(
   desk: Desk,
   typed: string,

@@ -1,5 +1,5 @@
 /**
- * The terms of an invoice in an operation: what a person approves, and what a caller expects.
+ * Reads the terms of an invoice for an operation, and checks them against what the caller expects.
  * @module
  */
 import { until } from '@bcos-ts/common/internal'
@@ -18,7 +18,10 @@ import { findTerms } from './sealed-terms.ts'
 
 const DELIVERY_MS = 20_000
 
-/** It waits for a document that is on its way. Throws `SERVICE_REFUSED` and `SERVICE_NOT_READY`. */
+/**
+ * Reads the terms of an invoice, and waits for its document if that has not arrived. Throws `SERVICE_REFUSED` and
+ * `SERVICE_NOT_READY`.
+ */
 export async function readTerms(
   group: Group,
   claim: Claim,
@@ -45,7 +48,10 @@ export async function readTerms(
   )
 }
 
-/** The terms in their usual form. Throws `SERVICE_REFUSED` if `expected` names other money; `adviceFor` ends that message. */
+/**
+ * Returns the normalised terms of an invoice. Throws `SERVICE_REFUSED` if `expected` names another amount or asset, with the text
+ * of `adviceFor` at the end of the message.
+ */
 export async function checkTerms(
   scope: Scope,
   claim: Claim,

@@ -1,6 +1,7 @@
 /**
- * The checks that keep an invoice from being paid twice, or to a former owner (ADR 0059). Each runs at the request, and again
- * before the signature. A field decides which invoice a payment is for, and a text can only stop the payment.
+ * The checks that keep an invoice from being paid twice, or to a previous owner (ADR 0059). Each runs at the request, and again
+ * before signing. Only the field `invoiceNumber` ties a payment to an invoice. A number in free text, such as the reference, can
+ * only stop the payment.
  * @module
  */
 import type { Terms } from '../api/types.ts'
@@ -17,13 +18,19 @@ import { stop } from './stops.ts'
 
 const REFERENCE_MAX = 200
 
-/** The terms of a payment. With `owner`, it must go to that member. `remarks` are the further columns of its row. */
+/**
+ * The terms of a payment to check. With `owner`, the payment must go to that member. `remarks` are the unread columns of its row in
+ * a list.
+ */
 export type CheckedPayment = Terms & {
   readonly owner?: string | undefined
   readonly remarks?: string | undefined
 }
 
-/** Resolves with the terms that tie a payment to its invoice, such as its real receiver. Throws `SERVICE_REFUSED`. */
+/**
+ * Checks a payment against the member's invoices. Resolves with the terms that tie it to its invoice, such as the real receiver.
+ * Throws `SERVICE_REFUSED`.
+ */
 export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
   const { to = '', creditor = to, keepsInvoiceOpen, allowsOverpayment } = payment
   const choices = { keepsInvoiceOpen, allowsOverpayment }
@@ -40,7 +47,7 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
   return { ...choices, ...kept, creditor: record.creditor, invoiceNumber: number, reference }
 }
 
-/** The check before the signature. What was approved must still be what the payment does. Throws `SERVICE_REFUSED`. */
+/** Repeats the invoice check just before signing, because the payment must still do what was approved. Throws `SERVICE_REFUSED`. */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
   // A repayment follows the invoice to its next owner.
   const owner = terms.endsInvoice === true ? undefined : terms.to
@@ -56,7 +63,10 @@ const knownDebt = async (scope: ActionScope, receivable: number): Promise<Debt> 
 const insists = ({ keepsInvoiceOpen, allowsOverpayment }: Terms): boolean =>
   keepsInvoiceOpen === true || allowsOverpayment === true
 
-/** A caller who has insisted on a second equal payment wants the first one too, which may be signed later. */
+/**
+ * Whether another payment has the same amount. At signing, one that was sent with an override does not count: its caller wants both
+ * payments, and the first may be signed later.
+ */
 const repeats = (scope: ActionScope, payment: Terms, { terms }: InvoicePayment): boolean =>
   terms.amount === payment.amount && !(scope.operation !== undefined && insists(terms))
 
@@ -88,13 +98,16 @@ async function checkForInvoice(
   return { ...terms, to: payee.name, endsInvoice: true }
 }
 
-/** The receiver matches a payment with its invoice by the reference, so that has the number. */
+/** Returns a reference that contains the invoice number, because the receiver matches the payment with its invoice by that. */
 function referenceWith(invoiceNumber: string, { reference: text = '' }: Terms): string {
   if (matcherOf(invoiceNumber, '')({ text }, undefined)) return text
   return `${invoiceNumber} ${text}`.trim().slice(0, REFERENCE_MAX)
 }
 
-/** The amount of a payment for an open invoice; 0 in another asset. */
+/**
+ * Returns the amount of a payment for an open invoice, or 0 in another asset. Refuses another asset and an overpayment, unless
+ * `allowsOverpayment` is set.
+ */
 async function payableUnits(
   scope: ActionScope,
   payment: CheckedPayment,
@@ -112,14 +125,20 @@ async function payableUnits(
   return units
 }
 
-/** Nobody can tell what a payment in another asset has paid, so it leaves no room for the whole amount. */
+/**
+ * Whether a payment would overpay an invoice. Any earlier payment rules out paying the whole amount, because nobody can tell how
+ * much one in another asset has paid.
+ */
 function exceeds({ payments, mentions }: InvoiceRecord, invoice: Debt, units: bigint): boolean {
   const earlier = [...payments, ...mentions]
   const room = invoice.units - sumFor(invoice, earlier)
   return units > room || (units === invoice.units && earlier.length > 0)
 }
 
-/** The amount of an invoice that has not arrived is unknown. So only a likeness can stop its payment. */
+/**
+ * Checks a payment for an invoice that has not arrived. Its amount is unknown, so only an equal earlier payment or a similar open
+ * invoice can stop the payment.
+ */
 async function checkPrepayment(
   scope: ActionScope,
   payment: CheckedPayment,
@@ -137,7 +156,10 @@ async function checkPrepayment(
   if (likely !== undefined) stop('similar', await recordOf(scope, likely), 'keepsInvoiceOpen')
 }
 
-/** Stops a payment whose texts name an invoice of its receiver, in any state. Resolves with those that the caller insists on. */
+/**
+ * Refuses a payment whose free texts name an invoice of its receiver, in any state, unless the caller has overridden that. Resolves
+ * with the overridden invoices in `keptInvoices`.
+ */
 async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
   const { to = '', amount, remarks, keepsInvoiceOpen, allowsOverpayment } = payment
   const texts: FreeText[] = namingTextsOf(payment).map((text) => ({ text }))
@@ -147,7 +169,8 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
   const memberOf = await membersOf(scope)
   for (const invoice of allowsOverpayment === true ? [] : named) {
     const isSold = invoice.isConfirmed && memberOf(invoice.owner.address) !== memberOf(to)
-    // Such a payment is no instalment, so it needs the stronger choice.
+    // A payment to the seller of an invoice, or a second one of an ended invoice's amount, cannot be an instalment. So it needs the
+    // stronger override, `allowsOverpayment`.
     const isSecond = invoice.ending === undefined ? isSold : invoice.amount === amount
     if (isSecond || keepsInvoiceOpen !== true)
       stop(
@@ -161,7 +184,10 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
   return {}
 }
 
-/** A text can also name an invoice that has not arrived, and that a payment with this amount has named in its field. */
+/**
+ * Refuses a payment whose text names an invoice that has not arrived, if a payment of the same amount has already named it in
+ * `invoiceNumber`.
+ */
 async function assertNotPrepaid(
   scope: ActionScope,
   payment: CheckedPayment,
@@ -183,14 +209,14 @@ async function assertNotPrepaid(
   }
 }
 
-/** For a repayment, or the offer of a rest. Throws `SERVICE_REFUSED` if it is more than the other payments have left open. */
+/** Throws `SERVICE_REFUSED` if a repayment, or an offer of the remaining amount, is more than the other payments have left open. */
 export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms): Promise<void> {
   const isRest = ending.isRepayment === true
   if (ending.paysInFull === true || ending.allowsOverpayment === true) return
   const invoice = await findDebt(scope, ending.receivable ?? 0)
   if (invoice === undefined || invoice.ending !== undefined) return
   const record = await recordOf(scope, invoice)
-  // The owner may still accept a smaller rest.
+  // An open offer of the remaining amount blocks a full repayment, because the owner may still accept it.
   const offers = isRest ? [] : record.endings.filter(({ kind }) => kind === 'makeOffer')
   const units = isRest ? unitsFor(invoice, ending) : invoice.units
   if (offers.length === 0 && !exceeds(record, invoice, units)) return
@@ -198,13 +224,16 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
   stop('paidBefore', { ...record, endings: offers }, 'paysInFull')
 }
 
-/** The creditor could sell a confirmed invoice, and the member would owe the buyer. A deposit does not stop the confirmation. */
+/**
+ * Refuses to confirm an invoice that is already paid in full. The creditor could sell it, and the member would then owe the buyer.
+ * A partial payment does not stop the confirmation.
+ */
 export async function assertNotFullyPaid(scope: ActionScope, confirmation: Terms): Promise<void> {
   if (confirmation.paysInFull === true) return
   const invoice = await findDebt(scope, confirmation.receivable ?? 0)
   if (invoice === undefined || invoice.isConfirmed) return
   const record = await recordOf(scope, invoice)
-  // A payment that waits is stopped by its own check. A row of an earlier release that only has the amount proves too little.
+  // Leave out payments that await approval, which their own check will stop, and rows of older releases that match only by amount.
   const made = [...record.payments, ...record.mentions].filter(
     ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
   )

@@ -1,5 +1,6 @@
 /**
- * Reads what all members see of an invoice. `Receivables` has those without terms. `InvoiceBook` has the others, and all endings.
+ * Reads the public part of a receivable, which the code calls a *claim*. The contract `Receivables` has those without terms.
+ * `InvoiceBook` has the others, and records how each has ended.
  * @module
  */
 import type { SigningAccount } from '@bcos-ts/sdk'
@@ -11,14 +12,14 @@ export const CONFIRMED = 'Confirmed(uint256,address)'
 const ENDINGS = [undefined, 'repaid', 'rejected', 'cancelled'] as const
 const FIELDS = ['address', 'address', 'bytes32', 'bool']
 
-/** Its parties are addresses. */
+/** The public state of a receivable. `creditor`, `debtor` and `owner` are addresses. */
 export interface Claim {
   readonly number: number
-  /** The contract that has its token. */
+  /** The address of the contract in which the receivable is a token. */
   readonly contract: string
   readonly creditor: string
   readonly debtor: string
-  /** The last owner, once the claim has ended. */
+  /** The present owner, or the last one if the receivable has ended. */
   readonly owner: string
   readonly document: string
   readonly isConfirmed: boolean
@@ -27,7 +28,7 @@ export interface Claim {
   readonly debt: string | undefined
 }
 
-/** The register and then the book, as far as the group has them. */
+/** Returns the addresses of `Receivables` and then `InvoiceBook`, as far as the group has them. */
 export async function invoiceContracts(group: Group, block?: number): Promise<readonly string[]> {
   const found = [
     await findShared(group, 'Receivables', block),
@@ -36,7 +37,7 @@ export async function invoiceContracts(group: Group, block?: number): Promise<re
   return found.filter((one) => one !== undefined)
 }
 
-/** The highest number so far. */
+/** Returns the highest receivable number of the group so far. */
 export async function claimCount(group: Group): Promise<number> {
   const register = await findShared(group, 'Receivables')
   return register === undefined ? 0 : Number(await group.read(register, 'count()', 'uint256'))
@@ -45,7 +46,7 @@ export async function claimCount(group: Group): Promise<number> {
 export const isOpenFor = ({ ending, debtor, owner }: Claim, accounts: readonly string[]): boolean =>
   ending === undefined && (accounts.includes(debtor) || accounts.includes(owner))
 
-/** Throws `SERVICE_NOT_FOUND`. */
+/** Reads a receivable by its number. Throws `SERVICE_NOT_FOUND`. */
 export async function claimOf(group: Group, number: number): Promise<Claim> {
   return (
     (await findClaim(group, number)) ??
@@ -53,7 +54,10 @@ export async function claimOf(group: Group, number: number): Promise<Claim> {
   )
 }
 
-/** A number below the highest one has no claim if its `issue` in the register was cut short. */
+/**
+ * Reads a receivable, or returns `undefined` if there is none. Even a number below the highest one has none if its `issue` call was
+ * cut short.
+ */
 export async function findClaim(group: Group, number: number): Promise<Claim | undefined> {
   const [register, book] = await invoiceContracts(group)
   if (register === undefined) return undefined
@@ -81,7 +85,7 @@ export async function findClaim(group: Group, number: number): Promise<Claim | u
   }
 }
 
-/** Also throws `SERVICE_REFUSED`, for a claim that has ended. */
+/** Reads a receivable that has not ended. Throws `SERVICE_NOT_FOUND`, and `SERVICE_REFUSED` for one that has ended. */
 export async function openClaim(group: Group, number: number): Promise<Claim> {
   const claim = await claimOf(group, number)
   return claim.ending === undefined
@@ -89,7 +93,7 @@ export async function openClaim(group: Group, number: number): Promise<Claim> {
     : fail('SERVICE_REFUSED', `receivable ${number} is ${claim.ending} already`)
 }
 
-/** Lets a shared contract move the token. Each of them does that only in a transaction of the owner. */
+/** Allows a shared contract to move the receivable's token. Each of those contracts does that only in a transaction of the owner. */
 export async function approveClaim(
   group: Group,
   owner: SigningAccount,

@@ -16,7 +16,10 @@ import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
 import { foldedNumber } from './numbers.ts'
 import { findTerms } from './sealed-terms.ts'
 
-/** The names of its entries in the journal, each with the words for an invoice that has it too. */
+/**
+ * Returns the journal keys that identify an invoice by its document, content and number. Each has the words that describe a
+ * duplicate of that kind.
+ */
 function entriesOf({
   document,
   digest,
@@ -46,7 +49,10 @@ async function digestOf(group: Group, document: string): Promise<string | undefi
   return digest.digest('hex')
 }
 
-/** Resolves with the digest of the content, which the operation must keep as its result. Throws `SERVICE_REFUSED` and `SERVICE_NOT_READY`. */
+/**
+ * Throws `SERVICE_REFUSED` if the member has already confirmed this invoice, and `SERVICE_NOT_READY` while that cannot be decided.
+ * Resolves with the digest of the document's content, which the operation must keep as its result.
+ */
 export async function assertFirstConfirmation(step: Step, claim: Claim): Promise<string> {
   const { group, store, terms } = step
   const { number, document } = claim
@@ -56,7 +62,8 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
   const identity = { ...terms, document, digest }
   const { confirmationChecks, plannedConfirmations } = group.invoices
   await confirmationChecks.run(async () => {
-    // In this order, a confirmation of another account is either still unfinished, or in the list.
+    // Check the running operations before reading the chain. In this order, another account's confirmation cannot slip between the
+    // two.
     assertNoneUnderWay(step, identity, plannedConfirmations)
     await followChain(step)
     await readMissing(step, terms.to?.split('/')[0] ?? '')
@@ -115,7 +122,10 @@ function add({ store }: Step, number: number, identity: InvoiceIdentity): void {
   for (const entry of entriesOf(identity).keys()) store.setCounter(entry, number)
 }
 
-/** The operation knows the content even after the creditor has erased it. One of 0.2.0 or of the console does not. */
+/**
+ * Adds a confirmation found on the chain to the journal's list. Its operation has the content's digest even after the creditor has
+ * erased the document. Without such an operation, the document is read.
+ */
 async function addConfirmation(step: Step, number: number, block: number): Promise<void> {
   const { group, store } = step
   for await (const [, one] of store.list('committed', {
@@ -126,7 +136,7 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
     if (identity !== undefined) return add(step, number, identity)
   }
   const claim = await claimOf(group, number)
-  // A contract can name itself as debtor, and confirm within any transaction of this member.
+  // Ignore another debtor: a contract can name itself as debtor, and confirm within any transaction of this member.
   if (!(await group.parties.namedAddresses()).includes(claim.debtor)) return undefined
   const creditor = await addFromDocument(step, claim)
   if (creditor === undefined) return undefined
@@ -135,7 +145,10 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
   return store.setCounter(`confirmed/missing/${creditor}`, count)
 }
 
-/** Resolves with the creditor if the document is erased, or if the node still has to fetch it, as after a recovery. */
+/**
+ * Adds a confirmed invoice to the journal's list by reading its document. Resolves with the creditor's name if the content is
+ * missing: erased, or not yet fetched after a recovery.
+ */
 async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
   const { group, store } = step
   const { number, document } = claim
@@ -150,7 +163,10 @@ async function addFromDocument(step: Step, claim: Claim): Promise<string | undef
   return digest === undefined && !isGivenUp && (await isOwnDocument(group, record)) ? to : undefined
 }
 
-/** Only a person can say that a document will not come back. If it does, its content counts again. */
+/**
+ * Tries again to read a creditor's confirmed invoices whose content was missing, and throws while one still is. Only a person can
+ * give one up, with `lostUpTo`. If it comes back, its content counts again.
+ */
 async function readMissing(step: Step, creditor: string): Promise<void> {
   const { group, store, terms } = step
   const list = `confirmed/missing/${creditor}`

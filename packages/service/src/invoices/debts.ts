@@ -1,6 +1,6 @@
 /**
- * The invoices with terms that this member owes or has owed. The open ones are in memory. The ended ones are read when a number
- * in the journal leads to them.
+ * The invoices with terms that this member owes or has owed. The open ones are indexed in memory. An ended one is read from the
+ * chain when the journal's index of invoice numbers points to it.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -31,10 +31,13 @@ const NO_DEBTS: readonly Debt[] = []
 /** The pause before the next attempt to read missing terms doubles up to this time. */
 const PAUSE_MS_MAX = 300_000
 
-/** Gives the folded name of the member of a receiver. An address without a member stands for itself. */
+/** Maps a receiver to the normalised name of its member. An address without a member maps to itself. */
 export type MemberOf = (receiver: string) => string
 
-/** `owed` is absent for a claim that is no debt with terms, and while its terms are missing. Its parties are addresses. */
+/**
+ * What the journal caches about one receivable. `owed` is absent unless this member owes it and can read its terms. The parties are
+ * addresses.
+ */
 interface ClaimNote {
   readonly version: string
   readonly isMissing?: true
@@ -45,8 +48,8 @@ interface ClaimNote {
 }
 
 /**
- * The answer is at most about a second old, and has every invoice that the service has shown. An invoice counts as soon as this
- * member can read its number. Throws `SERVICE_UNAVAILABLE` while the index is behind.
+ * Returns the index of the invoices that this member still owes and can read. It is at most about a second old, and has every
+ * invoice that the service has shown to a caller. Throws `SERVICE_UNAVAILABLE` while the index is behind.
  */
 export function ownDebts(scope: ScopeWithStore): Promise<Debts> {
   return scope.group.invoices.debts.get('', async () => {
@@ -56,7 +59,10 @@ export function ownDebts(scope: ScopeWithStore): Promise<Debts> {
   })
 }
 
-/** Takes a debt with readable terms that a caller gets to see. The next payment then knows it too. */
+/**
+ * Call this when a caller is shown an invoice that this member owes. It drops outdated caches, so that the next payment knows that
+ * invoice too.
+ */
 export function noteDebt({ invoices }: Group, { number, owner, isConfirmed, ending }: Claim): void {
   const open = invoices.openClaims?.open.get(number)
   const known = open && invoices.debtReadings.get(open)?.debt
@@ -74,7 +80,10 @@ export async function membersOf({ group }: Scope): Promise<MemberOf> {
       : foldedName(to.split('/')[0] ?? '')
 }
 
-/** Any member can make up an invoice and give it away. That must not stop the payments to its new owner. */
+/**
+ * Returns the members to whom an invoice is owed. The owner counts only once the invoice is confirmed: any member can make up an
+ * invoice and give it away, and that must not stop payments to its new owner.
+ */
 const membersOwed = ({ creditor, owner, isConfirmed }: Debt, memberOf: MemberOf): string[] =>
   (isConfirmed ? [creditor, owner] : [creditor]).map(({ address }) => memberOf(address))
 
@@ -101,7 +110,10 @@ export async function debtsWithNumber(
   return debtsOwedTo(scope, receiver, false, (numbers) => receivablesWith(numbers, invoiceNumber))
 }
 
-/** The same for the invoices that the texts of a payment name. A text can only stop, so a former owner counts too. */
+/**
+ * Returns the receiver's invoices, in any state, that the texts of a payment name. A text can only stop a payment, so invoices that
+ * the receiver has sold count too.
+ */
 export function debtsNamedIn(
   scope: ScopeWithStore,
   texts: readonly FreeText[],
@@ -112,7 +124,10 @@ export function debtsNamedIn(
   )
 }
 
-/** The kept debts only select. Those of the receiver are read again, because they can have changed within the last second. */
+/**
+ * Returns the receiver's invoices among those that `search` finds. The caches only preselect: each match is read from the chain
+ * again, because it can have changed within the last second.
+ */
 async function debtsOwedTo(
   scope: ScopeWithStore,
   receiver: string,
@@ -147,7 +162,7 @@ const digitTraitsOf = ({ lastDigits, allDigits }: NumberKeys): string[] =>
 
 class DebtIndex implements Debts {
   readonly numbers = new NumbersInMemory()
-  /** By member, and by the amount or the digits of the number. */
+  /** The invoices by member and amount, and by member and the digits of the invoice number. */
   readonly #byTrait = new Map<string, Debt[]>()
   readonly #byReceivable = new Map<number, Debt>()
   readonly #memberOf: MemberOf
@@ -190,7 +205,10 @@ class DebtIndex implements Debts {
   }
 }
 
-/** It reads only the claims that have changed, and those whose terms were missing. */
+/**
+ * Returns a reading for each open receivable of this member. Only those that have changed, or whose terms were missing, are read
+ * again.
+ */
 async function readDebts(scope: ScopeWithStore): Promise<readonly DebtReading[]> {
   const { clock, invoices } = scope.group
   const open = [...(await ownOpenClaims(scope))]
@@ -226,7 +244,7 @@ async function readDebt(
   }
   if (owed === undefined || owed.ending !== undefined) return {}
   const [debt, keys] = [await debtOf(scope, number, owed), keysOf(owed.invoiceNumber)]
-  // The console can confirm an invoice too, and leaves no operation that would remember its number.
+  // Store the invoice number here too, because a confirmation in the console leaves no operation that would store it.
   if (debt.isConfirmed) addNumber(scope.store.invoices, keys, [number, debt.amount])
   return { debt, keys }
 }
@@ -250,7 +268,10 @@ async function debtOf(
   }
 }
 
-/** Reading a claim and opening its terms take milliseconds, so the journal keeps both for the next start. */
+/**
+ * Reads a receivable and its terms through a cache in the journal. Each read takes milliseconds, so the cache speeds up the next
+ * start.
+ */
 async function notedClaim(
   { group, store }: ScopeWithStore,
   number: number,

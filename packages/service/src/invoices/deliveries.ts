@@ -1,5 +1,5 @@
 /**
- * The calls for which an offer can pay: the sale of a receivable, and the two forms of its repayment.
+ * The contract calls that a hidden offer can pay for: the sale of a receivable, and the two forms of its repayment.
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
@@ -14,7 +14,7 @@ import { type Claim, claimOf } from './claims.ts'
 const PURPOSES = ['sell', 'repay', 'acceptRepayment'] as const
 type Purpose = (typeof PURPOSES)[number]
 
-/** Throws `SERVICE_NOT_READY` in a group without that contract. */
+/** Builds the call that an offer for this purpose pays for. Throws `SERVICE_NOT_READY` if the group lacks the contract. */
 export async function deliveryOf(
   group: Group,
   purpose: Purpose,
@@ -32,7 +32,10 @@ export async function deliveryOf(
     : { contract, signature: `${purpose}(bytes32,uint256)`, values: [claim.number] }
 }
 
-/** What an offer is for, if that is exactly one of these calls in the contracts of the group. */
+/**
+ * Works out which receivable an offer is for, and for which purpose. `undefined` unless its call is exactly one of the three in the
+ * group's shared contracts.
+ */
 export async function subjectOf(
   group: Group,
   { offer, terms }: StoredOffer,

@@ -24,7 +24,7 @@ import { owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
 /** How long the offer of a repayment lasts. If a sale overtakes the repayment, its money is locked for that time. */
 const OFFER_MINUTES = 5
 
-/** Throws `SERVICE_REFUSED` unless this member has a confirmed debt to another one. */
+/** Throws `SERVICE_REFUSED` unless this member owes the receivable, has confirmed it, and does not own it itself. */
 export function assertRepayable({ number, debtor, owner, isConfirmed }: Receivable): void {
   if (!debtor.isOwn) fail('SERVICE_REFUSED', `only ${debtor.name} repays receivable ${number}`)
   if (!isConfirmed) fail('SERVICE_REFUSED', `confirm receivable ${number} before its repayment`)
@@ -58,7 +58,10 @@ export async function planRepayment(step: Step): Promise<Plan> {
   return withReference(step, plan, reference)
 }
 
-/** The book takes tokens only from the account that calls it. */
+/**
+ * Approves `InvoiceBook` to take the amount of a repayment. That is safe, because the contract takes tokens only from the account
+ * that calls it.
+ */
 async function allowToken(step: Step, book: string): Promise<void> {
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
@@ -106,7 +109,8 @@ async function offerToOwner(
   await group.client
     .send(account, { to: HIDDEN_ASSET_ADDRESS, data: result.data })
     .catch(async (error: unknown) => {
-      // The agent can collect income between the proof and its block. The next preparation has the new balance.
+      // The agent can collect income between the proof and its block, which invalidates the proof. Retry then, with the new
+      // balance.
       if ((await changes()) !== before)
         fail('SERVICE_NOT_READY', 'the balance has changed meanwhile')
       throw error
@@ -114,7 +118,7 @@ async function offerToOwner(
   return id
 }
 
-/** Throws `SERVICE_REFUSED` unless the offered money is a part of what the terms ask. */
+/** Throws `SERVICE_REFUSED` unless the offered remainder is less than the invoice's amount, and in its hidden asset. */
 export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Promise<void> {
   const { number } = claim
   const terms = await checkTerms(scope, claim, {})
@@ -198,7 +202,7 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
     plan: (step) => planEnding(step, 'reject'),
     text: ({ receivable, to }) => `Reject receivable ${receivable} of ${to}`,
   },
-  // It gives a claim away, as a sale for nothing would.
+  // A cancellation always needs approval, because it gives a receivable away like a sale for nothing.
   cancelReceivable: {
     approval: 'always',
     check: async ({ receivable }, scope) => owedTerms(await getReceivable(scope, receivable)),

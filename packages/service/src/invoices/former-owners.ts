@@ -7,8 +7,8 @@ import { findShared } from '../business/shipped.ts'
 const TRANSFER = 'Transfer(address,address,uint256)'
 
 /**
- * The receivables that a member has owned and passed on. A clerk may still have it as their payee. `member` is a folded name, or
- * an address without a member. It reads the events of that member once, and later only the new ones.
+ * Returns the receivables that a member has owned and passed on. A clerk may still have that member as their payee. `member` is a
+ * normalised name, or an address without a member. Later calls read only the new events.
  */
 export function receivablesSoldBy(group: Group, member: string): Promise<ReadonlySet<number>> {
   const { sales, salesUpdates } = group.invoices

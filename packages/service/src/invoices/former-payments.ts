@@ -1,6 +1,7 @@
 /**
- * The payments of releases up to 0.3.0, which indexed no reference and did not store the column of invoices. Such a release can
- * have run before each start. So the first look at an invoice after a start indexes the payments since the last comparison.
+ * Finds payments for invoices that releases up to 0.3.0 have made. Those releases indexed no reference, and did not store a list's
+ * invoice column. Such a release can have run before any start. So the first check of an invoice after a start indexes the payments
+ * since the last comparison.
  * @module
  */
 import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
@@ -8,7 +9,10 @@ import type { Debt } from '../business/group-memory.ts'
 import { isListRow } from '../lists/keys.ts'
 import { ownDebts } from './debts.ts'
 
-/** A row of such a release that has the amount of an invoice which was open at the upgrade, and names no other. */
+/**
+ * Returns a list row of an older release that may have paid this invoice: it has the invoice's amount, and names no invoice. Only
+ * invoices that were open at the upgrade can have one.
+ */
 export async function formerPaymentOf(
   scope: ScopeWithStore,
   { number }: Debt,
@@ -24,7 +28,10 @@ export async function formerPaymentOf(
   return scope.store.invoices.formerPaymentOf(number)
 }
 
-/** The rows by the numbers of their receivables. */
+/**
+ * Compares the payments since the last comparison with the open invoices. Returns the rows that may have paid one, by receivable
+ * number.
+ */
 async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, StoredPayment>> {
   scope.group.invoices.debts.forget('')
   const debts = await ownDebts(scope)
@@ -43,7 +50,7 @@ async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, Store
   return found
 }
 
-/** An unfinished payment can still end without effect, so it replaces no other. */
+/** Stores a payment under a key. An unfinished payment replaces no other, because it can still end without effect. */
 function keepCertain<TKey>(kept: Map<TKey, StoredPayment>, key: TKey, payment: StoredPayment) {
   if (payment.state === 'succeeded' || !kept.has(key)) kept.set(key, payment)
 }

@@ -1,5 +1,5 @@
 /**
- * Shows and lists receivables. A list of open ones reads only those of this member.
+ * Shows and lists receivables. A listing of the open ones reads only those that this member owes or owns.
  * @module
  */
 import { everyItem } from '@bcos-ts/sdk'
@@ -15,15 +15,15 @@ import { ownOpenClaims } from './open-claims.ts'
 import { recordOf, sumsOf } from './record.ts'
 import { knownTerms } from './sealed-terms.ts'
 
-/** A page ends after this many claims, even if it is not full. */
+/** A page ends after this many receivables have been read, even if it is not full. */
 const READS_MAX = 500
 
-/** Throws `SERVICE_NOT_FOUND`. */
+/** Describes the receivable with this number. Throws `SERVICE_NOT_FOUND`. */
 export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
   return shownClaim(scope, await claimOf(scope.group, number))
 }
 
-/** Also has what this member has paid, if it is the debtor. */
+/** Describes a receivable. If this member is its debtor, the result also has the sums that it has paid. */
 export async function shownWithSums(scope: ActionScope, claim: Claim): Promise<Receivable> {
   return withSums(scope, claim, await shownClaim(scope, claim))
 }
@@ -38,7 +38,7 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
   const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)
   const debtor = await group.parties.ofAddress(claim.debtor, () => confirmedAt(group, claim))
-  // An unnamed key cannot make a debt of the member that has registered it.
+  // A confirmation by an unnamed key does not count, because such a key cannot bind the member that has registered it.
   const isConfirmed = claim.isConfirmed && debtor.registeredBy === undefined
   const terms = await shownTerms(scope, claim).catch(unlessOutage)
   if (debtor.isOwn && terms !== undefined) noteDebt(group, claim)
@@ -65,7 +65,7 @@ async function shownTerms({ group, names }: Scope, claim: Claim) {
   return { invoiceNumber, dueDate, assetId, ...money }
 }
 
-/** The time of the first confirmation; `Infinity` without one. */
+/** Returns the time of a receivable's first confirmation, or `Infinity` if there is none. */
 async function confirmedAt(
   { client }: Group,
   { contract, number, debtor }: Claim,
@@ -79,7 +79,10 @@ async function confirmedAt(
 const isFiltered = ({ open, awaiting, dueBy }: ReceivableFilter): boolean =>
   open === true || awaiting === true || dueBy !== undefined
 
-/** Each step has the number below which the search goes on, and the claim that it has found, if any. */
+/**
+ * Searches the receivables from the newest down. Each step yields the number below which the search continues, and the receivable
+ * that it has found, if any.
+ */
 async function* search(
   scope: ScopeWithNotes,
   before: number,

@@ -1,5 +1,6 @@
 /**
- * Protects a debtor from an owner that moves its invoice. An offer to a former owner locks its money until it expires.
+ * Protects a debtor from an owner that keeps moving its invoice during a repayment. Each offer to a previous owner locks the
+ * debtor's money until it expires.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
@@ -11,19 +12,22 @@ import { fail } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
 
-/** The second offer lets a repayment follow one sale at once. */
+/** The most open offers for one repayment. The second one lets a repayment follow one sale at once. */
 const OFFERS_MAX = 2
 
 export type EarlierOffer = Pick<HiddenOffer, 'id' | 'to' | 'expiresAt'>
 
-/** The end of a refusal. */
+/** Returns the last sentence of a refusal, which says whether money is locked in offers, and until when. */
 export function lockedText(offers: readonly EarlierOffer[]): string {
   if (offers.length === 0) return 'Nothing was paid or locked'
   const end = new Date(Math.max(...offers.map(({ expiresAt }) => expiresAt)))
   return `Nothing was paid. Repeat the repayment after ${end.toISOString()}, when the money is free again`
 }
 
-/** Resolves with the open offers of earlier attempts. Throws if the owner cannot be paid, or if a further offer would be too many. */
+/**
+ * Throws if the invoice's owner cannot be paid, or if another offer to it would be too many. Resolves with the open offers of
+ * earlier attempts.
+ */
 export async function checkOwner(
   step: Step,
   claim: Claim,

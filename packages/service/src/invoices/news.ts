@@ -16,7 +16,10 @@ const EVENTS = { sale: 'Transfer(address,address,uint256)', end: 'Ended(uint256,
 
 type News = Omit<Message, 'id' | 'kind'> | undefined
 
-/** The token logs every change of its owner, also one that no offer has paid for. */
+/**
+ * Builds the debtor's message for a change of an invoice's owner. The token logs every such change, even one that no offer has paid
+ * for.
+ */
 async function saleIn(
   scope: Scope,
   { topics, time, hasUndoneWrites }: IndexedEvent,
@@ -32,7 +35,7 @@ async function saleIn(
   const buyer = await group.parties.ofAddress(to, () => time)
   if (memberOf(seller) === memberOf(buyer)) return undefined
   const receivable = await shownClaim(scope, claim)
-  // Any writer can name this member as the debtor of a claim, and move that claim.
+  // Report only confirmed debts, because any writer can name this member as the debtor of a receivable, and then move it.
   if (!receivable.isConfirmed) return undefined
   const text = `${partyText(seller)} has sold receivable ${claim.number}${termsText(receivable)} to ${partyText(buyer)}. Only a repayment of the invoice ends this debt, and no other payment`
   return { text, receivable, buyer }
@@ -48,7 +51,7 @@ async function endIn(scope: Scope, { topics }: IndexedEvent): Promise<News> {
   return { text: `Receivable ${number}${termsText(receivable)} is ${ending}`, receivable }
 }
 
-/** A source of `listMessages`. */
+/** Yields a message entry for each sale, or each end, of an invoice in these blocks. */
 export async function* invoiceNews(
   scope: Scope,
   blocks: { readonly fromBlock: number; readonly toBlock: number },

@@ -14,15 +14,18 @@ import {
 
 export type NumberEntry = readonly [receivable: number, amount: string]
 
-/** The open invoices have their entries in memory, and the ended ones in the journal. */
+/** Maps invoice numbers to receivables. One store in memory has the open invoices, and one in the journal also has the ended ones. */
 export interface NumberStore {
-  /** The length of the longest folded number. */
+  /** The length of the longest normalised invoice number in the store. */
   lengthMax: number
   entriesAt(key: string): readonly NumberEntry[]
   addEntry(key: string, entry: NumberEntry): void
 }
 
-/** A text of a payment. A further column of a list is `isWeak`, because such columns have all kinds of numbers. */
+/**
+ * A free text of a payment. `isWeak` marks the unread columns of a list, in which numbers count less, because such columns have all
+ * kinds of numbers.
+ */
 export interface FreeText {
   readonly text: string
   readonly isWeak?: boolean
@@ -33,7 +36,7 @@ const digitsKey = (digits: string | undefined, amount: string): string => `${dig
 /** The forms in which texts are compared with the number of an invoice. */
 export interface NumberKeys {
   readonly folded: string
-  /** Its last digits, unless they can be a day, a month or a year. */
+  /** The last run of digits in the number, unless that can be a day, a month or a year. */
   readonly lastDigits: string | undefined
   readonly allDigits: string
 }
@@ -57,8 +60,9 @@ export const receivablesWith = (store: NumberStore, invoiceNumber: string): numb
   store.entriesAt(foldedNumber(invoiceNumber)).map(([receivable]) => receivable)
 
 /**
- * The receivables that a text names, whatever their creditor. A number that can be ordinary text, such as a year, counts only
- * if the payment has the amount of its invoice. So do the last digits of a number: people write "Invoice 101" for INV-101.
+ * Returns the receivables that a text names, whatever their creditor. A number that can be ordinary text, such as a year, counts
+ * only if the payment has the amount of its invoice. The same holds for the last digits of a number, because people write "Invoice
+ * 101" for INV-101.
  */
 export function receivablesNamedIn(
   store: NumberStore,
@@ -92,7 +96,7 @@ export class NumbersInMemory implements NumberStore {
   }
 }
 
-/** Tests texts against one invoice. */
+/** Returns a function that tests whether a payment's text names this one invoice. */
 export function matcherOf(
   invoiceNumber: string,
   owedAmount: string,

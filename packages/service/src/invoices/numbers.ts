@@ -1,16 +1,17 @@
 /**
- * When two invoice numbers are the same, and which numbers a reference contains.
+ * Decides when two invoice numbers are the same, and finds the invoice numbers that a reference contains.
  * @module
  */
 import type { Terms } from '../api/types.ts'
 
-/** Pairs: a Cyrillic, Greek or other character, and the one for which a reader can take it. */
+/** Pairs of characters: a Cyrillic, Greek or other one, followed by the Latin letter or digit that it looks like. */
 const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀDѴVΑAΒBΕEΖZΗHΙIΚKΜMΝNΟOΡPΤTΥYΧXͿJϜFØO〇0'
 const LOOKS_LIKE = new Map(Array.from(PAIRS.matchAll(/(.)(.)/g), ([, a = '', b = '']) => [a, b]))
 
 /**
- * Case, width, accents, lookalikes, leading zeros and punctuation make no other number. Only between two digits does a separator
- * count, as in 1-11 and 11-1. The rule for the names of members does not fit: it drops Cyrillic letters, and takes S1 for 51.
+ * Normalises an invoice number. It ignores case, width, accents, lookalikes, leading zeros and punctuation. A separator counts only
+ * between two digits, as in 1-11 and 11-1. The rule for members' names would not fit: it drops Cyrillic letters, and takes S1 for
+ * 51.
  */
 export const foldedNumber = (text: string): string =>
   text
@@ -25,16 +26,19 @@ export const foldedNumber = (text: string): string =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
-/** A date is one word, and so is each Chinese character. Any other word is a run of letters and digits, but "INV7731" is two. */
+/**
+ * Splits a reference into words. A date is one word, and so is each Chinese character. Any other word is a run of letters and
+ * digits, but "INV7731" is two.
+ */
 const WORD =
   /(?:(?:19|20)\d\d([./-])[01]?\d\1[0-3]?\d|[0-3]?\d([./-])[0-3]?\d\2(?:19|20)\d\d)(?!\d)|(?:[Ii][Nn][Vv](?:oice|OICE)?|N[or]|NR)(?=\d)|[#\p{sc=Han}]|(?:(?!\p{sc=Han})[\p{L}\p{N}\p{M}\p{Default_Ignorable_Code_Point}])+/gu
-/** After one of these words, a short number is that of an invoice. */
+/** Words after which even a short number counts as an invoice number. */
 const INTRODUCTION = /^(?:#|inv|invoices?|bills?|no|nos|nr|number|ref|[票单單号號])$/i
 const CONJUNCTION = /^(?:and|[和及与與码碼])$/i
-/** Ordinary texts have such words: no digit, up to three digits, or a year. */
+/** Words that also occur in ordinary text: those without a digit, numbers of up to three digits, and years. */
 const ORDINARY = /^(?:\D*|\d{1,3}|(?:19|20)\d\d)$/
 
-/** A day, a month or a year. */
+/** Digits that can be a day, a month or a year, and so say little about an invoice. */
 export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
@@ -46,36 +50,51 @@ export const joinedDigits = (text: string): string =>
 const DATE =
   /^(?:19|20)\d\d[./-][01]?\d(?:[./-][0-3]?\d)?$|^[0-3]?\d[./-][0-3]?\d[./-](?:19|20)\d\d$/
 
-/** People leave the separators of a long number out, or its letters. So its digits alone name it, unless they are a date. */
+/**
+ * Returns the numbers of six or more digits in a text, without separators, unless they are dates. Such digits alone name an
+ * invoice, because people leave out the separators or letters of a long number.
+ */
 export const longDigitsIn = (text: string): readonly string[] =>
   (text.normalize('NFKC').match(/\d+(?:[-/._]\d+)*/g) ?? [])
     .filter((run) => !DATE.test(run))
     .map(joinedDigits)
     .filter(({ length }) => length >= 6)
 
-/** A spreadsheet keeps 15 digits of a number. It shows a longer one with an exponent, or with zeros for the lost digits. */
+/**
+ * Whether a spreadsheet has rounded a long number. It keeps 15 digits, and shows a longer number with an exponent, or with zeros
+ * for the lost digits.
+ */
 export const hasLostDigits = (text: string): boolean =>
   /^(?:\d(?:[.,]\d+)?E\+\d+|\d[.,]\d+E\d\d|[1-9]\d{14}0{4,}(?:[.,]0+)?)$/i.test(text)
 
-/** Whether a folded number is unlikely to be another number of a list, such as a quantity or a year. */
+/** Whether a normalised invoice number is unlikely to be some other number in a list, such as a quantity or a year. */
 export const isDistinctive = (folded: string): boolean =>
   folded.length >= 4 && !ORDINARY.test(folded)
 
-/** The field in which a payment names its invoice. A row of release 0.4.0 has only the cell of its column. */
+/** Returns the invoice number that a payment names in its field. A row that release 0.4.0 has stored has it only in `list.invoice`. */
 export const namedNumberOf = ({ invoiceNumber, list }: Terms): string | undefined =>
   invoiceNumber ?? list?.invoice
 
-/** The texts of a payment that can name an invoice. Its field is among them, because a cell can have several numbers. */
+/**
+ * Returns the texts of a payment that can name an invoice: its reference, and its invoice field, because a cell can have several
+ * numbers.
+ */
 export const namingTextsOf = (terms: Terms): readonly string[] =>
   [terms.reference ?? '', namedNumberOf(terms) ?? ''].filter(Boolean)
 
-/** A reference that names an invoice has the {@link searchTermOf} its number among these. */
+/**
+ * Returns the terms under which a reference is indexed. If the reference names an invoice, they include the {@link searchTermOf} of
+ * its number.
+ */
 export function searchTermsIn(reference: string): readonly string[] {
   const folded = [foldedNumber(reference), ...wordsOf(reference).map((word) => word.folded)]
   return ['', ...folded.flatMap(digitsIn), ...longDigitsIn(reference)]
 }
 
-/** The digits of an invoice number that the fewest other references are likely to have. Empty for a number without digits. */
+/**
+ * Returns the term by which references to an invoice are searched: those digits of its number that the fewest other references are
+ * likely to have. Empty for a number without digits.
+ */
 export function searchTermOf(invoiceNumber: string): string {
   const digits = digitsIn(foldedNumber(invoiceNumber))
   const rare = digits.findLast((one) => !USUAL_DIGITS.test(one))
@@ -85,7 +104,7 @@ export function searchTermOf(invoiceNumber: string): string {
 interface Word {
   readonly text: string
   readonly folded: string
-  /** Only numbers are between it and a word such as "invoice", or the whole reference has only numbers. */
+  /** Whether the word follows one such as "invoice", with only numbers between them, or the whole reference has only numbers. */
   readonly isIntroduced: boolean
 }
 
@@ -103,8 +122,8 @@ function wordsOf(reference: string): readonly Word[] {
 }
 
 /**
- * Each run of words in a reference, as a folded number of at most `lengthMax` characters. `isClear` is false where the run can as
- * well be ordinary text, such as the year in "rent for 2027".
+ * Yields each run of words in a reference as a normalised invoice number of at most `lengthMax` characters. `isClear` is false
+ * where the run can also be ordinary text, such as the year in "rent for 2027".
  */
 export function* numbersIn(
   reference: string,

@@ -1,6 +1,6 @@
 /**
- * Keeps in the journal which open claims a member owes or owns. The register has no list for an account, so the service reads each
- * claim of the group once, and again only after an event of that claim.
+ * Keeps in the journal which open receivables a member owes or owns. The contracts have no list for an account, so the service
+ * reads each receivable of the group once, and again only after one of its events.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -15,7 +15,7 @@ import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 const NOTE = 'open-claims-v1'
 const AT_ONCE = 200
 const INDEX_WAIT_MS = 10_000
-/** The journal gets the progress after a change, and otherwise once in this many blocks. */
+/** The progress is saved after each change, and otherwise once in this many blocks. */
 const BLOCKS_PER_NOTE = 1000
 
 /** The form of {@link OpenClaims} in the journal. */
@@ -23,7 +23,7 @@ interface Note extends Omit<OpenClaims, 'open'> {
   readonly open: readonly (readonly [number: number, isConfirmed: boolean, version?: string])[]
 }
 
-/** The claims by their numbers. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
+/** Returns the open receivables that this member owes or owns, by number. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
 export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   return scope.group.invoices.openClaimUpdates.run(() => follow(scope))
 }
@@ -44,7 +44,7 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   const block = await indexedHeight(group)
   const hash = await group.client.getBlockHashByNumber(block)
   const known = group.invoices.openClaims ?? noted(scope)
-  // A further account can have old claims, and a restored node can have other blocks.
+  // Start again if the member has a new account, which can have old receivables, or if a restored node has other blocks.
   const isUsable =
     known !== undefined &&
     accounts.every((one) => known.accounts.includes(one)) &&
@@ -66,7 +66,7 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
     await update(group, open, { accounts, hash }, changed.splice(0, AT_ONCE))
   if (isWorthSaving) save()
   for (const last = await claimCount(group); count < last; save()) {
-    // After a failure, the next search goes on from the note.
+    // Drop the copy in memory, so that after a failure the next search continues from the progress in the journal.
     group.invoices.openClaims = undefined
     const first = count + 1
     const length = Math.min(AT_ONCE, last - count)
@@ -81,13 +81,13 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
 const versionAt = (hash: string): string => hash.slice(2, 14)
 const era = (block: number): number => Math.floor(block / BLOCKS_PER_NOTE)
 
-/** A node that has started from a snapshot can lack an old block. */
+/** For `catch`: ignores a missing block. A node that has started from a snapshot can lack an old one. */
 function unlessAbsent(error: unknown): undefined {
   if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
   throw error
 }
 
-/** The latest block, once the index has it. */
+/** Returns the number of the latest block, after waiting until the index has it. */
 async function indexedHeight({ client }: Group): Promise<number> {
   const block = await client.getBlockNumber()
   const error = () =>
@@ -102,7 +102,7 @@ async function indexedHeight({ client }: Group): Promise<number> {
 async function changedSince(group: Group, known: OpenClaims, toBlock: number): Promise<number[]> {
   const filter = { contract: await invoiceContracts(group), fromBlock: known.block + 1, toBlock }
   const numbers = new Set<number>()
-  // The number is the third argument of `Transfer`, and the first of `Confirmed` and `Ended`.
+  // The receivable's number is the third argument of `Transfer`, and the first of `Confirmed` and `Ended`.
   for await (const { topics } of everyItem(group.client.index.events, filter))
     numbers.add(Number(topics[3] ?? topics[1]))
   return [...numbers].filter((one) => one <= known.count)

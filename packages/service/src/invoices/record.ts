@@ -1,5 +1,5 @@
 /**
- * The one record that the debtor has for each creditor and invoice number (ADR 0059). It joins the claim on the chain with the
+ * The debtor's single record for each creditor and invoice number (ADR 0059). It joins the receivable on the chain with the
  * payments in the journal, so it exists before the invoice arrives and after it has ended.
  * @module
  */
@@ -17,22 +17,22 @@ import { matcherOf } from './number-index.ts'
 import { foldedNumber, namedNumberOf, namingTextsOf } from './numbers.ts'
 
 export interface InvoiceRecord {
-  /** The name of a member, or an address without a member. */
+  /** The creditor: the name of a member, or an address without a member. */
   readonly creditor: string
   readonly invoiceNumber: string
-  /** `undefined` before the invoice has arrived. */
+  /** The invoice on the chain. `undefined` before it has arrived. */
   readonly invoice: Debt | undefined
-  /** A further open invoice that the same receiver and number can mean. */
+  /** A second open invoice that fits the same receiver and number equally well. */
   readonly rival?: Debt | undefined
-  /** The payments that name the invoice in a field, and leave its claim open. */
+  /** The payments that name the invoice in their invoice field, but do not end it. */
   readonly payments: readonly InvoicePayment[]
-  /** The repayments and the offers of a rest. The chain lets only one of them happen. */
+  /** The repayments, and the offers of the remaining amount. Each would end the invoice, and the chain lets only one of them happen. */
   readonly endings: readonly InvoicePayment[]
-  /** The payments that name the invoice only in a text. They may have paid it. */
+  /** The payments that name the invoice only in a free text. They may have paid it. */
   readonly mentions: readonly InvoicePayment[]
 }
 
-/** `receiver` is the creditor, or the owner of a confirmed invoice. */
+/** Builds the record for an invoice number. `receiver` is the creditor, or the owner of a confirmed invoice. */
 export async function findRecord(
   scope: ActionScope,
   receiver: string,
@@ -40,8 +40,8 @@ export async function findRecord(
 ): Promise<InvoiceRecord> {
   const debts = await debtsWithNumber(scope, receiver, invoiceNumber)
   const memberOf = await membersOf(scope)
-  // A member confirms each number of a creditor once, so a confirmed invoice comes before any copy of it.
-  // A creditor can give its invoice to any member. That member's own invoice comes before it.
+  // Rank confirmed invoices first, because a member confirms each number of a creditor only once. Then rank open ones, and then the
+  // receiver's own invoices before those that another creditor has given to it.
   const rankOf = ({ isConfirmed, ending, creditor }: Debt): number =>
     4 * Number(!isConfirmed) +
     2 * Number(ending !== undefined) +
@@ -86,13 +86,19 @@ async function collect(
   return { ...subject, ...found }
 }
 
-/** Of two unsigned operations, the later one yields. Its own check counts the earlier one. */
+/**
+ * Whether a payment counts as earlier than the operation that is being checked. Of two unsigned operations, the later one is
+ * refused, because its check counts the earlier one.
+ */
 const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope): boolean =>
   state === 'sent' || state === 'succeeded' || timeMs <= (operation?.timeMs ?? Infinity)
 
 type Subject = Pick<InvoiceRecord, 'creditor' | 'invoiceNumber' | 'invoice'>
 
-/** Any member can make up an invoice and give it away, so the owner counts only for a confirmed one. */
+/**
+ * Returns the members whose payments can be for this invoice. The owner counts only for a confirmed one, because any member can
+ * make up an invoice and give it away.
+ */
 const receiversOf = ({ creditor, invoice }: Subject, memberOf: MemberOf): readonly string[] =>
   invoice?.isConfirmed === true ? [creditor, memberOf(invoice.owner.address)] : [creditor]
 
@@ -104,7 +110,7 @@ async function* candidatesOf(
   const { invoices } = scope.store
   const { creditor, invoiceNumber, invoice } = subject
   if (invoice !== undefined) {
-    // This indexes the references of earlier releases.
+    // This call also indexes the references of payments by older releases, which the searches below need.
     await formerPaymentOf(scope, invoice)
     yield* invoices.paymentsFor(invoice.number)
   }
@@ -114,7 +120,7 @@ async function* candidatesOf(
   yield* invoices.paymentsMentioning([...receivers, party], invoiceNumber, invoice !== undefined)
 }
 
-/** The transfers that this member has ordered in other groups, for the creditor in this group. */
+/** Yields the transfers that this member has ordered in other groups to pay the creditor in this group. */
 async function* ordersInto(
   scope: ActionScope,
   subject: Subject,
@@ -135,12 +141,12 @@ async function* ordersInto(
       subject.invoice !== undefined,
     ))
       if (one.terms.transfer?.group === group.number && !(await isReturned(other, one)))
-        // The receivables in the terms are those of the other group.
+        // Drop `keptInvoices`, because those numbers mean receivables of the other group.
         yield { ...one, terms: { ...one.terms, keptInvoices: [] } }
   }
 }
 
-/** What a payment is for one invoice; `undefined` if it has nothing to do with it. */
+/** Returns a function that tells which role a payment has for one invoice, or `undefined` if it has nothing to do with it. */
 function rolesIn(
   subject: Subject,
   memberOf: MemberOf,
@@ -154,7 +160,7 @@ function rolesIn(
     terms.creditor === undefined
       ? isToReceiver(terms)
       : memberOf(terms.creditor) === subject.creditor
-  // A payment whose field has found its invoice pays no other.
+  // The texts of a payment do not count if its invoice field has already matched an invoice.
   const isInText = (terms: Terms): boolean =>
     terms.receivable === undefined &&
     isToReceiver(terms) &&
@@ -177,7 +183,10 @@ const isEnding = ({ kind, terms }: InvoicePayment): boolean =>
 const isReturned = async (scope: ActionScope, { result }: StoredPayment): Promise<boolean> =>
   result?.transfer !== undefined && scope.isReturned(result.transfer)
 
-/** A transfer can have been returned, and an offer waits until its owner accepts it. `undefined` for one that has paid nothing. */
+/**
+ * Returns a payment with its present state, or `undefined` if it has paid nothing in the end. A successful transfer can have been
+ * returned, and an offer pays only when the invoice's owner accepts it.
+ */
 async function presentStateOf(
   scope: ActionScope,
   payment: StoredPayment,
@@ -192,7 +201,10 @@ async function presentStateOf(
   return now === 'settled' ? payment : undefined
 }
 
-/** The amount of a payment in the smallest unit of the invoice; 0 in another asset. A linked asset has the same short name. */
+/**
+ * Returns the amount of a payment in the smallest unit of the invoice, or 0 in another asset. Assets are compared by short name,
+ * which a linked asset in another group shares.
+ */
 export function unitsFor({ asset, decimals }: Debt, terms: Terms): bigint {
   const isSame = shortNameIn(terms.asset ?? '') === shortNameIn(asset)
   return isSame ? (parseAmount(terms.amount ?? '', decimals) ?? 0n) : 0n
@@ -206,7 +218,10 @@ export const largestFor = (invoice: Debt, payments: readonly InvoicePayment[]): 
 
 const isPaid = ({ state }: InvoicePayment): boolean => state === 'succeeded'
 
-/** A text decides nothing, so a mention does not lower the open amount. */
+/**
+ * Sums what is paid, waiting and open of an invoice. A payment that only mentions the invoice in a text does not lower the open
+ * amount.
+ */
 export function sumsOf(invoice: Debt, { payments, endings, mentions }: InvoiceRecord): InvoiceSums {
   const isOpen = invoice.ending === undefined
   const paid = sumFor(invoice, [...payments, ...endings].filter(isPaid))

@@ -19,10 +19,13 @@ import type { Claim } from './claims.ts'
 
 const CIPHER = 'aes-256-gcm'
 const [IV_BYTES, TAG_BYTES, HANDED_BYTES] = [12, 16, 65]
-/** The terms are padded to a multiple of this, and the amount to the digits of 2^256. So their length does not reveal the amount. */
+/**
+ * The terms are padded to a multiple of 256 bytes, and the amount to the 78 digits of 2^256, so that their length does not reveal
+ * the amount.
+ */
 const [PADDED_BYTES, UNITS_DIGITS] = [256, 78]
 
-/** A dishonest creditor can have sealed anything. */
+/** Validates decrypted terms, because a dishonest creditor can have encrypted anything. */
 const STORED = z.tuple([invoiceNumber, z.string().regex(/^\d{78}$/), z.string(), dueDate])
 
 type InvoiceTerms = Omit<OpenedTerms, 'key'>
@@ -33,7 +36,7 @@ const derived = (key: Uint8Array, purpose: string): Buffer =>
 const keyOf = (salt: string, sealed: Uint8Array): Buffer =>
   derived(fromHex(salt), to0x(sealed.subarray(0, IV_BYTES)))
 
-/** The blinding hides the amount in the commitment. */
+/** Derives the blinding factor that hides the amount in the commitment. */
 export const blindingOf = ({ key }: OpenedTerms): Uint8Array => derived(key, 'blinding')
 
 function debtOf({ suite }: Pick<Group, 'suite'>, terms: OpenedTerms): string {
@@ -46,7 +49,10 @@ function debtOf({ suite }: Pick<Group, 'suite'>, terms: OpenedTerms): string {
   return to0x(suite.hash(encoded))
 }
 
-/** `salt` is that of the document, so each of its readers opens the terms. */
+/**
+ * Encrypts the terms of an invoice, and computes their commitment. The key comes from the document's `salt`, so every reader of the
+ * document can decrypt them.
+ */
 export function sealTerms(
   group: Pick<Group, 'suite'>,
   terms: InvoiceTerms,
@@ -62,7 +68,10 @@ export function sealTerms(
   return { debt: debtOf(group, { ...terms, key }), sealed, key }
 }
 
-/** `undefined` for another key, and for terms that differ from what a repayment must pay. */
+/**
+ * Decrypts the terms of an invoice. Returns `undefined` for a wrong key, and for terms that differ from the commitment that a
+ * repayment must meet.
+ */
 export function openTerms(
   group: Pick<Group, 'suite'>,
   { debt, sealed, key }: ReturnType<typeof sealTerms>,
@@ -80,12 +89,15 @@ export function openTerms(
     const isId = /^(?:hidden:.+|0x[\da-f]{40})$/.test(assetId)
     return isId && terms.units > 0n && debtOf(group, terms) === debt ? terms : undefined
   } catch {
-    // The key is another one, or the creditor has sealed something else than terms.
+    // The key is wrong, or the creditor has encrypted something other than terms.
     return undefined
   }
 }
 
-/** `isKept` says that this member has stored the key itself, so that no other member can take it away. */
+/**
+ * Decrypts the terms of an invoice, with a key stored on the chain or with the document. `isKept` says that this member has stored
+ * the key itself, so that no other member can take it away.
+ */
 export async function findTerms(
   group: Group,
   { contract, number, document, debt }: Claim,
@@ -110,17 +122,17 @@ export async function findTerms(
   return terms && { ...terms, isKept: false }
 }
 
-/** {@link findTerms} for a caller that only shows them. It opens them once. */
+/** A cached {@link findTerms}, for callers that only show the terms. */
 export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerms | undefined> {
   const opened = group.invoices.terms
-  // On a restored chain, the same number can have other terms.
+  // The cache key includes the commitment, because on a restored chain the same number can have other terms.
   const name = `${claim.number} ${claim.debt}`
   const terms = opened.get(name) ?? (await findTerms(group, claim))
   if (terms !== undefined) opened.set(name, terms)
   return terms
 }
 
-/** The key of the terms as this member stores it on the chain, and the viewing key that opens it. */
+/** Encrypts the key of an invoice's terms for this member, to be stored on the chain. Also returns the viewing key that decrypts it. */
 export async function keptKey(
   group: Group,
   key: Uint8Array,

@@ -1,5 +1,5 @@
 /**
- * Tells the sale and the repayment of an invoice from other payments, and finds that invoice.
+ * Recognises whether a payment is the sale or the repayment of an invoice, and finds that invoice.
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
@@ -15,7 +15,7 @@ import { type Claim, findClaim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
 import { knownTerms } from './sealed-terms.ts'
 
-/** A sale has no `invoice` if its offer has paid for something else. */
+/** What a payment has settled. A sale has no `invoice` if its offer has paid for something else. */
 interface Settlement {
   readonly kind: 'sale' | 'repayment'
   readonly invoice: PaidInvoice | undefined
@@ -23,7 +23,7 @@ interface Settlement {
 
 export class Settlements {
   readonly #group: Group
-  /** The hashes of the transactions that call the book, by their blocks. */
+  /** The hashes of the transactions that call `InvoiceBook`, by block number. */
   readonly #calls: Cache<ReadonlySet<string>>
 
   constructor(group: Group) {
@@ -31,7 +31,10 @@ export class Settlements {
     this.#calls = new Cache(group.clock, Infinity)
   }
 
-  /** The book moves money only for a repayment. `offer` is the one that a hidden payment has settled. */
+  /**
+   * Classifies a payment, or returns `undefined` for an ordinary one. `InvoiceBook` moves money only for a repayment. `offer` is
+   * the one that a hidden payment has settled.
+   */
   async of(transfer: IndexedTransfer, offer: string | undefined): Promise<Settlement | undefined> {
     const group = this.#group
     if (transfer.standard === 'hidden' && offer === undefined) return undefined
@@ -42,10 +45,10 @@ export class Settlements {
       return { kind: stored.offer.contract === book ? 'repayment' : 'sale', invoice }
     }
     if (book === undefined || !(await this.#isCallOf(book, transfer))) return undefined
-    // The number is the first argument of `repayInToken`.
+    // The receivable's number is the first argument of `repayInToken`.
     const number = Number(bytesToBigInt((await inputOf(group, transfer)).subarray(4, 36)))
     const claim = await findClaim(group, number).catch(unlessOutage)
-    // A foreign token can make further payments within that call.
+    // Check the receiver, because a third-party token can make other payments within that call.
     const isPaid = claim?.ending === 'repaid' && claim.owner === transfer.to
     return { kind: 'repayment', invoice: await this.#shown(isPaid ? claim : undefined) }
   }

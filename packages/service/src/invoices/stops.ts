@@ -1,5 +1,6 @@
 /**
- * The refusals of `check.ts`, in words and as facts. A page words the facts in its own language.
+ * Builds the refusals of the invoice checks in `check.ts`. Each has an English message, and structured facts from which a web page
+ * builds a message in its own language.
  * @module
  */
 import type { InvoiceChoice, InvoiceStop, InvoiceStopReason } from '../api/types.ts'
@@ -20,11 +21,14 @@ const OPTIONS: Readonly<Record<InvoiceChoice, string>> = {
   paysInFull: '--in-full',
 }
 
-/** The words for a choice at the end of a refusal. */
+/** Tells the user which option overrides a refusal, for the end of its message. */
 export const choiceText = (choice: InvoiceChoice): string =>
   `add ${OPTIONS[choice]} (${choice} in the API)`
 
-/** Throws `SERVICE_REFUSED`. With `choice`, the caller can insist. */
+/**
+ * Refuses an operation because of an invoice, by throwing `SERVICE_REFUSED`. `choice` is the option with which the caller can
+ * override the refusal.
+ */
 export function stop(
   reason: InvoiceStopReason,
   record: InvoiceRecord,
@@ -62,7 +66,7 @@ function nameOf(invoice: Debt): string {
   return `invoice ${number} of ${creditor.name}${termsText(invoice)}${isSold ? `, which ${owner.name} owns now` : ''}`
 }
 
-/** For the start of a sentence, where a comma must end the clause on its owner. */
+/** Names an invoice at the start of a sentence, where a comma must end the clause on its owner. */
 const subjectOf = (invoice: Debt): string => nameOf(invoice).replace(/ owns now$/, '$&,')
 
 function paymentText(payment: InvoicePayment): string {
@@ -92,7 +96,7 @@ const repayText = ({ number, isConfirmed }: Debt): string =>
 
 type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
 
-/** A text for a stop with a choice ends with the condition of that choice. */
+/** The message for each reason. If the caller can override the refusal, the text ends with the condition under which that is right. */
 const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> = {
   reference: (invoice, _, { openAmount }) =>
     invoice.ending === undefined

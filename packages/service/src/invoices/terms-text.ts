@@ -1,7 +1,7 @@
 import type { Receivable, Terms } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 
-/** For the end of a sentence about an invoice. It is empty without terms. */
+/** Formats the number, amount and due date of an invoice for the end of a sentence. Empty for an invoice without terms. */
 export function termsText({
   invoiceNumber,
   amount,
@@ -12,7 +12,7 @@ export function termsText({
   return ` (no. ${JSON.stringify(invoiceNumber)}, ${moneyText(amount, asset)}, due on ${dueDate})`
 }
 
-/** An invoice in an operation that does not pay its amount: an offer, a sale or a cancellation. */
+/** Returns the terms that describe an invoice in an operation that does not pay its amount: an offer, a sale or a cancellation. */
 export const owedTerms = (invoice: Receivable): Terms => ({
   receivable: invoice.number,
   name: invoice.documentName,
@@ -23,11 +23,11 @@ export const owedTerms = (invoice: Receivable): Terms => ({
   owedAsset: invoice.asset,
 })
 
-/** {@link termsText} for such an operation. */
+/** Formats the invoice that {@link owedTerms} has put into the terms of an operation. */
 export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
 
-/** How a debtor ends an invoice for less than its amount, for the end of a refusal. */
+/** Tells a debtor how to end an invoice for less than its amount, for the end of a refusal. */
 export const restAdvice = (receivable: number, isHidden: boolean): string =>
   isHidden
     ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`

@@ -8,7 +8,7 @@ export class Slices {
   readonly #waiting = new Set<() => void>()
   #taken = 0
 
-  /** `undefined` if the present slice has room. */
+  /** Takes a place in the current slice. Returns a promise to wait for if the slice is full, and otherwise `undefined`. */
   enter(): Promise<void> | undefined {
     if (this.#taken === SLICE) return new Promise((resolve) => void this.#waiting.add(resolve))
     if (this.#taken++ === 0) setImmediate(() => this.#next())

@@ -1,5 +1,5 @@
 /**
- * The keys that an account has had. A statement covers them all, so it continues when a key is replaced.
+ * Finds all keys that an account has had. A statement covers them all, so it continues when a key is replaced.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -15,7 +15,7 @@ export interface StatedAccount {
   readonly addresses: readonly string[]
 }
 
-/** An address stands only for itself. Throws `SERVICE_NOT_FOUND`. */
+/** Resolves the account of a statement into its addresses. A plain address stands only for itself. Throws `SERVICE_NOT_FOUND`. */
 export async function findAccount(
   group: Group,
   { member: named, account = MAIN }: StatementRequest,
@@ -37,7 +37,7 @@ export async function findAccount(
     (it) => foldedName(it.label ?? it.removedLabel?.label ?? '') === label,
   )) {
     const line = await lineOf(group, one.address)
-    // A key that has lost its label to an unrelated key has taken its money along.
+    // Skip a key whose label has passed to an unrelated key. Its money has not passed to this account.
     if (labelled.length > 0 && !line.some((address) => labelled.includes(address))) continue
     const end = line.findIndex(isOfOther)
     for (const address of end < 0 ? line : line.slice(0, end)) addresses.add(address)

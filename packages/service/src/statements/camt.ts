@@ -13,10 +13,10 @@ import { labelsOf, noteOf, otherPartyOf, underWayText } from './notes.ts'
 const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
 const NO_CURRENCY = 'XXX'
 const [DIGITS_MAX, DECIMALS_MAX] = [18, 5]
-/** XML cannot have these characters, or changes them. */
+/** The characters that XML forbids or changes. */
 const FORBIDDEN = /[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu
 
-/** Nested elements, such as `Tp/Cd`, around their content. */
+/** Wraps content in nested elements, given as a path such as `Tp/Cd`. */
 const element = (path: string, ...content: readonly string[]): string =>
   path.split('/').reduceRight((inner, name) => `<${name}>${inner}</${name}>`, content.join(''))
 
@@ -26,7 +26,10 @@ const escaped = (text: string): string =>
 const piecesOf = (text: string, length: number): readonly string[] =>
   (text.match(new RegExp(`.{1,${length}}`, 'gsu')) ?? []).map(escaped)
 
-/** An element with the start of a text. The schema allows no empty one. */
+/**
+ * Builds an element with the first `length` characters of a text. An empty text gives no element, because the schema allows no
+ * empty one.
+ */
 function textElement(path: string, text: string, length: number): string {
   const [first] = piecesOf(text, length)
   return first === undefined ? '' : element(path, first)
@@ -44,14 +47,20 @@ function money(signed: string, currency: string): string {
   return `<Amt Ccy="${currency}">${amount}</Amt>${element('CdtDbtInd', amount === signed ? 'CRDT' : 'DBIT')}`
 }
 
-/** Importers take `Ustrd` as the label of a line, but some prefer `AddtlTxInf`. So only a movement without a label has the latter. */
+/**
+ * Builds the remittance information of a movement. Importers take `Ustrd` as the label of a line, but some prefer `AddtlTxInf`. So
+ * only a movement without a label gets the latter.
+ */
 function remittanceOf(movement: Movement): string {
   const lines = labelsOf(movement).flatMap((label) => piecesOf(label, 140))
   if (lines.length === 0) return element('AddtlTxInf', movement.kind)
   return element('RmtInf', ...lines.map((one) => element('Ustrd', one)), invoiceOf(movement))
 }
 
-/** `CINV` is a commercial invoice. A number that the schema cannot hold is only in the label, because its start could be another number. */
+/**
+ * Builds the structured reference to an invoice, whose type `CINV` means a commercial invoice. A number that is too long for the
+ * schema is left out, because its start could be another number.
+ */
 function invoiceOf({ invoice }: Movement): string {
   const [number, excess] = piecesOf(invoice?.invoiceNumber ?? '', 35)
   if (invoice === undefined || number === undefined || excess !== undefined) return ''
@@ -99,7 +108,10 @@ function entryOf(movement: Movement, { account }: Statement, currency: string): 
   )
 }
 
-/** Only movements that change the balance are entries. Throws `SERVICE_REFUSED` and `SERVICE_UNAVAILABLE`. */
+/**
+ * Formats a statement as camt.053. Only movements that change the balance become entries. Throws `SERVICE_REFUSED` and
+ * `SERVICE_UNAVAILABLE`.
+ */
 export function camtOf(statement: Statement, givenCurrency: string | undefined): string {
   const {
     account,
@@ -113,7 +125,7 @@ export function camtOf(statement: Statement, givenCurrency: string | undefined):
     underWay = [],
     gaps = [],
   } = statement
-  // An importing program shows no warning.
+  // Refuse an incomplete statement, because an importing program would show no warning.
   if (gaps.length > 0 && !statement.isFinal)
     fail('SERVICE_UNAVAILABLE', `a camt.053 file must be complete, and ${gaps.join('; ')}`)
   const code = asset.name.toUpperCase()

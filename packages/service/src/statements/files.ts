@@ -1,5 +1,5 @@
 /**
- * A whole statement, and its files.
+ * Reads a whole statement, and formats it as a CSV or camt.053 file.
  * @module
  */
 import { csvHead, csvLine } from '@bcos-ts/common'
@@ -10,7 +10,7 @@ import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
 import { noteOf, otherPartyOf, underWayText } from './notes.ts'
 
-/** The payments of one request, so that none takes long. */
+/** How many payments one request reads, so that no request takes long. */
 const PART = 1000
 const COLUMNS = [
   'time',

@@ -1,6 +1,6 @@
 /**
- * What an address has owned after a block, by the state of the contract. The movements of a statement come from the index and
- * from receipts, so the two sources check each other.
+ * Reads the balance that an address had after a block, from the state of the asset's contract. The movements of a statement come
+ * from the index and from receipts, so the two sources check each other.
  * @module
  */
 import { bareHex, bytesToBigInt, isBcosError } from '@bcos-ts/common'
@@ -16,7 +16,7 @@ import { type Journal, padded } from '../store/journal.ts'
 import { PastContract, unlessForgotten } from './past-state.ts'
 import { type Checkpoint, openSum, sealSum } from './sealed-sums.ts'
 
-/** What the parts of one statement share. */
+/** The group, asset and readers that all parts of one statement share. */
 export interface Books {
   readonly group: Group
   readonly journal: Journal
@@ -40,7 +40,7 @@ export function refuseUnreadable({ name }: KnownAsset, block: number): never {
   )
 }
 
-/** With pending income and locked money. */
+/** Returns the balance of an address after a block, including pending income and money that offers lock. */
 export async function balanceAt(
   books: Books,
   owner: string,
@@ -54,13 +54,14 @@ export async function balanceAt(
   )
   if (stored !== undefined) return stored
   if (isHidden) return sumOfRecords(books, owner, block)
-  // One side counts from the start and the other from the present balance, so that a missing transfer still shows.
+  // Without the old state, sum transfers. The opening balance counts from the first block, and the closing one back from the
+  // present balance, so that a missing transfer still shows.
   return side === 'opening'
     ? sumOfTransfers(books, owner, { toBlock: block })
     : fromPresentBalance(books, owner, block)
 }
 
-/** `undefined` if the token has refused the call, as a frozen one does. */
+/** Reads a token balance at a past block. `undefined` if the token refuses the call, as a frozen one does. */
 async function tokenBalance(
   { group, asset }: Books,
   owner: string,
@@ -105,7 +106,10 @@ async function fromPresentBalance(books: Books, owner: string, block: number): P
   return bytesToBigInt(output.subarray(0, 32)) - later
 }
 
-/** `undefined` without the viewing key of the account. The chain encrypts no balance for the auditor. */
+/**
+ * Decrypts a hidden balance at a past block. `undefined` without the account's own viewing key, because the chain encrypts no
+ * balance for the auditor.
+ */
 async function hiddenBalance(
   { group, asset: { id: asset }, reader }: Books,
   owner: string,
@@ -129,7 +133,7 @@ async function hiddenBalance(
     } = await new HiddenWallet({ contract, asset, viewingKey }).balance()
     return available + pending + locked
   } catch (error) {
-    // Another program has left no note with the balance.
+    // The balance is unknown if another program has spent from the account without storing an encrypted note of the rest.
     if (isBcosError(error, 'PRIVACY_UNKNOWN_BALANCE') || isBcosError(error, 'SDK_CALL_FAILED'))
       return undefined
     throw error
@@ -139,7 +143,10 @@ async function hiddenBalance(
 const prefixOf = ({ group, asset }: Books, owner: string): string =>
   `sealedSums/${group.number}/${owner}/${encodeURIComponent(asset.id)}/`
 
-/** `block` has the last record of the sum. Its hash covers all earlier records, which a restored group may have replaced. */
+/**
+ * Stores a running sum with the hash of `block`, which has its last record. That hash covers all earlier records, which a restored
+ * group may have replaced.
+ */
 async function keepCheckpoint(
   books: Books,
   owner: string,
@@ -165,7 +172,10 @@ async function lastCheckpoint(books: Books, owner: string, block: number): Promi
   return { count: 0, sum: 0n }
 }
 
-/** The contract keeps a record of each payment. The journal keeps their running sum, encrypted, so few records are read again. */
+/**
+ * Computes a hidden balance by summing the contract's record of each payment. The journal keeps an encrypted running sum, so few
+ * records are read again.
+ */
 async function sumOfRecords(books: Books, owner: string, block: number): Promise<bigint> {
   const { group, asset, reader } = books
   const place = { asset: asset.id, owner }
@@ -187,7 +197,7 @@ async function sumOfRecords(books: Books, owner: string, block: number): Promise
   return sum
 }
 
-/** An asset has kept no records before version 2. */
+/** Throws if the account has payments from before version 2 of the asset, for which the contract has kept no records. */
 async function assertRecorded(
   { group: { client, hidden }, asset }: Books,
   party: string,

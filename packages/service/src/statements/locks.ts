@@ -1,5 +1,6 @@
 /**
- * The offers that have kept money of an address during a period. The index does not list them, so they come from the contract.
+ * Finds the offers that have locked money of an address during a period. The index does not list them, so they come from the
+ * contract.
  * @module
  */
 import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'
@@ -9,7 +10,7 @@ import { PastContract, unlessForgotten } from './past-state.ts'
 
 export type Lock = StoredOffer['offer'] & { readonly units: bigint }
 
-/** A period has the blocks after `opening`, up to `closing`. */
+/** The blocks of a period: those after `opening`, up to and including `closing`. */
 export type Blocks = Readonly<Record<'opening' | 'closing', number>>
 
 export async function locksOf(
@@ -23,7 +24,7 @@ export async function locksOf(
     findSettlementAccount(new PastContract(group, block), asset.id, owner)
       .catch(unlessRefused)
       .catch(unlessForgotten)
-  // Without the earlier state, all offers of the account are read.
+  // If the node lacks the state at the opening block, all offers of the account are read.
   const first = await stateAt(opening)
   const last =
     (await stateAt(closing)) ?? (await findSettlementAccount(group.hidden, asset.id, owner))

@@ -14,14 +14,14 @@ const invoiceText = ({ receivable, creditor, invoiceNumber }: PaidInvoice): stri
 export const otherPartyOf = ({ party, realParty }: Pick<Movement, 'party' | 'realParty'>): string =>
   realParty ?? (party === undefined ? '' : partyText(party))
 
-/** What a bookkeeper matches a payment by: its reference, and the invoice that it has bought or repaid. */
+/** Returns the texts by which a bookkeeper matches a payment: its reference, and the invoice that it has bought or repaid. */
 export const labelsOf = ({
   reference,
   invoice,
 }: Pick<Movement, 'reference' | 'invoice'>): readonly string[] =>
   [reference ?? '', invoice === undefined ? '' : invoiceText(invoice)].filter(Boolean)
 
-/** What a reader must know about a payment besides its reference. It is empty for most. */
+/** Returns what a reader must know about a payment besides its reference, such as its role in a transfer. Empty for most payments. */
 export function noteOf({
   referenceProblem,
   movedBy,

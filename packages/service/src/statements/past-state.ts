@@ -23,7 +23,7 @@ export class PastContract extends NativeContract {
   readonly #group: Group
   readonly #block: number
 
-  /** `address` has no `0x`. */
+  /** Reads the contract at `address`, given without `0x`, as it was after `block`. */
   constructor(group: Group, block: number, address: string = group.hidden.address) {
     super(group.hidden, address)
     this.#group = group

@@ -13,11 +13,11 @@ export interface Checkpoint {
 
 type KeptSum = Checkpoint & { readonly hash: string }
 
-/** With leading blanks, the length of an entry does not depend on its sum. */
+/** Sums are padded to this many digits, so that the length of an entry does not reveal its sum. */
 const SUM_DIGITS = 24
 const SALT = 'salt of sums'
 
-/** `undefined` without a viewing key. */
+/** Encrypts a running sum for the journal. Returns `undefined` if the member has no viewing key. */
 export function sealSum(
   readings: Readings,
   key: string,
@@ -34,7 +34,10 @@ export function openSum(readings: Readings, key: string, entry: string): KeptSum
   return sum === undefined ? undefined : { hash, count: Number(count), sum: BigInt(sum) }
 }
 
-/** No hash proves the records of a sum. The salt lies in the folder of the readings, so deleting that also discards wrong sums. */
+/**
+ * Returns the salted name to which an encrypted sum is bound. No hash proves a sum. The salt is stored with the cache of decrypted
+ * payments, so deleting that cache also discards wrong sums.
+ */
 function nameOf(readings: Readings, key: string): string {
   if (readings.find(0, SALT) === undefined) readings.keep(0, SALT, toHex(systemRandom.bytes(16)))
   return `${key} ${readings.find(0, SALT)}`

@@ -28,7 +28,7 @@ import { Period } from './period.ts'
 const PAYMENTS_MAX = 20_000
 const INDEX_PAGE = 1000
 
-/** A movement in smallest units. `locks` is what it adds to the locked money. */
+/** A movement with its amounts in smallest units. `locks` is what it adds to the locked money. */
 interface Entry extends Omit<Movement, keyof Holding | 'time' | 'amount' | 'change'> {
   readonly timeMs: number
   readonly units: bigint
@@ -45,7 +45,10 @@ const sumOf = (all: readonly bigint[]): bigint => all.reduce((sum, one) => sum +
 const signedText = (units: bigint, asset: KnownAsset): string =>
   units < 0n ? `-${amountText(-units, asset)}` : amountText(units, asset)
 
-/** Throws `SERVICE_UNBALANCED` unless the movements lead from the opening balance to the closing one. */
+/**
+ * Builds the statement of an account. Throws `SERVICE_UNBALANCED` unless the movements lead from the opening balance to the closing
+ * one.
+ */
 export async function getStatement(
   context: ScopeWithOperations & Pick<Books, 'journal' | 'freshness'>,
   request: Api['getStatement'][0],
@@ -103,7 +106,10 @@ async function blocksOf(
   return { opening: after, closing: last, isFinal: last < height }
 }
 
-/** With a limit, the period ends with the block in which it is reached. */
+/**
+ * Reads the account's payments in these blocks from the index. With a `limit`, it stops after the block in which that is reached,
+ * and returns that block as `closing`.
+ */
 async function transfersOf(
   { group, asset, addresses, gaps }: Subject,
   blocks: Blocks,
@@ -156,7 +162,7 @@ async function reconcile(
     locked: signedText(locked, asset),
   })
   const opening = holding()
-  // The sort keeps this order within a block, in which an offer is made before it ends.
+  // The sort is stable, so within one block an offer is locked before it is paid or released.
   const entries = [
     ...(await offerEntries(
       subject,
@@ -238,11 +244,14 @@ async function paymentEntries(
   return entries
 }
 
-/** On the statement of the link's own account, the party on the chain is the real one. */
+/**
+ * Adds the role in a transfer between groups to a movement. `realParty` is set only if the other party is the issuer's link
+ * account, so not on that account's own statement.
+ */
 const transferOf = (transfer: Movement['transfer'], party: Movement['party']) =>
   transfer && { transfer, realParty: isLinkAccount(party) ? transfer.party : undefined }
 
-/** An issue comes from the issuer, and a redemption goes to it. */
+/** Returns the other party of a movement. An issue comes from the issuer, and a redemption goes to it. */
 const otherParty = (party: Movement['party'], { issuer, token }: KnownAsset): Movement['party'] =>
   party === undefined || party.address === token ? issuer : party
 

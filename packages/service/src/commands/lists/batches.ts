@@ -50,7 +50,10 @@ export async function rowsOf(
   return (await readPages(Infinity, page)).items
 }
 
-/** After "nothing was paid", the user must not believe that an earlier run has stopped too. */
+/**
+ * Tells the user about unfinished batches of this file. After "nothing was paid", the user must not believe that an earlier run has
+ * stopped too.
+ */
 export async function sayUnfinished(
   desk: Desk,
   file: string,
@@ -68,7 +71,7 @@ export async function sayUnfinished(
 
 const leftOf = ({ counts }: ListBatch): number => counts.notStarted + counts.unknown
 
-/** Waits until the batch has finished, waits for a person, or has had no outcome of a row for the time of `--wait`. */
+/** Shows the progress of a batch until it has finished or awaits approval, or until no row has finished for the time of `--wait`. */
 export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBatch> {
   const { client, group, clock, timers, terminal, waitSeconds } = desk
   const wait = Math.min(POLL_SECONDS[isTty(terminal.errors) ? 'terminal' : 'log'], waitSeconds)
@@ -103,7 +106,7 @@ export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBat
   return batch
 }
 
-/** Follows the batch that an operation has allowed. Resolves with the exit code. */
+/** Follows the batch that has just been approved by this operation. Resolves with the exit code. */
 export async function followAllowed(desk: Desk, operation: Operation): Promise<number> {
   const allowed = await desk.client.call('getBatch', { group: desk.group, id: operation.id })
   const batch = await followBatch(desk, allowed)
@@ -130,7 +133,7 @@ export async function printBatches(desk: Desk, all: boolean, limit: number): Pro
   })
 }
 
-/** Throws `SERVICE_NOT_FOUND`. */
+/** Finds a batch by its short number or id. Throws `SERVICE_NOT_FOUND`. */
 async function batchNamed(desk: Desk, number: string): Promise<ListBatch> {
   for (const unfinished of [true, false]) {
     const [found, other] = (await read(desk, unfinished, Infinity)).items.filter(isNamed(number))

@@ -1,5 +1,5 @@
 /**
- * Pays a list: shows what the service has read, asks, stores the batch, and follows it.
+ * The command `pay --list`: shows what the service has read, asks the user, stores the batch, and follows it.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -30,7 +30,10 @@ export interface ListOptions extends Omit<
   readonly isAgreed: boolean
 }
 
-/** Resolves with the exit code. Throws `CLI_USAGE` for a wrong row or an ambiguous file, and `SERVICE_REFUSED` for too low a balance. */
+/**
+ * Pays a list, and resolves with the exit code. Throws `CLI_USAGE` for an invalid row or an ambiguous file, and `SERVICE_REFUSED`
+ * if the balance is too low.
+ */
 export async function payList(desk: Desk, options: ListOptions): Promise<number> {
   const { client, group, terminal } = desk
   const { file, continued, skippedLines, isAgreed, ...rest } = options
@@ -72,7 +75,7 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       )
       return EXIT_UNFINISHED
     }
-    // Another list may have been stored since the check.
+    // Check the file again to explain the refusal, because another list may have been stored since the first check.
     const present = await checkFile()
     if (present.digest === undefined) return refuse(desk, file, present)
     throw error
@@ -85,17 +88,17 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
   return report(desk, batch, await resultsOf(desk, batch, check))
 }
 
-/** A list of 20,000 rows takes seconds. A log gets no such line. */
+/** Shows a status line during slow work, because a list of 20,000 rows takes seconds. It is shown only on a terminal. */
 function during<T>({ terminal }: Desk, status: string, work: Promise<T>): Promise<T> {
   if (isTty(terminal.errors)) terminal.status(status)
   return work.finally(() => terminal.clearStatus())
 }
 
-/** No other command needs the rest of that package. */
+/** Reads a file. The package is imported here, because no other command needs the rest of it. */
 const bytesOf = async (file: string): Promise<Uint8Array> =>
   (await import('@bcos-ts/shell')).readBytes(file)
 
-/** A resumed batch can have the rows in another order than the file. */
+/** Returns the result of each row in the order of the file. They are matched by key, because a resumed batch can have another order. */
 async function resultsOf(
   desk: Desk,
   batch: ListBatch,
@@ -126,7 +129,7 @@ async function refuse(desk: Desk, file: string, check: ListCheck): Promise<never
   return fail('SERVICE_REFUSED', safe(summary))
 }
 
-/** It asks only if the file would order or cancel a row. */
+/** Asks the user whether to pay. It asks only if the file would order or cancel a row, and `--yes` is not given. */
 async function agree(
   desk: Desk,
   { totals, replacedRows, resumes }: ListCheck,

@@ -37,7 +37,7 @@ export function countsText(counts: Readonly<Partial<Record<string, number>>>): s
   return texts.join(', ')
 }
 
-/** Such as `2-40, 43`. */
+/** Formats the line numbers of rows as ranges, such as `2-40, 43`. */
 function rangesOf(rows: readonly ListRow[]): string {
   const ranges: [first: number, last: number][] = []
   for (const { line } of rows) {
@@ -58,7 +58,7 @@ function tell({ terminal, isJson }: Desk, text: string): void {
   terminal[isJson ? 'say' : 'print'](text)
 }
 
-/** A table of thousands of rows would take minutes, so a long list gets plain lines. */
+/** Prints rows as a table. A long list gets plain lines, because formatting thousands of rows as a table would take minutes. */
 export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = false): void {
   if (rows.length === 0) return
   const columns: (readonly [string, (row: ListRow) => string])[] = [
@@ -129,7 +129,7 @@ export function showCheck(
   if (needsApproval) tell(desk, 'A second person approves the whole list.')
 }
 
-/** Resolves with the exit code, which is 0 only if each row has a payment. */
+/** Prints the result of a list, and returns the exit code, which is 0 only if every row is paid. */
 export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]): number {
   const { terminal } = desk
   const isAsked = batch.state === 'awaitingApproval'
