@@ -61,7 +61,7 @@ export interface Vote {
 }
 
 /** What a folder with a new root key takes over from the backup of the previous folder: its secret, approval rules and pinned names. */
-export interface FormerGuards {
+export interface PreviousFolderState {
   readonly rootKey: string
   /**
    * Whether the user distrusts the newest backup and has chosen this one. Its rules and names then replace those that were taken
@@ -110,7 +110,7 @@ export type AnyCall =
    * Takes over from the folder of an earlier root key. Without `guards`, the service starts without the earlier idempotency keys
    * and rules.
    */
-  | { readonly name: 'takeOverGuards'; readonly guards: FormerGuards | undefined }
+  | { readonly name: 'takeOverGuards'; readonly guards: PreviousFolderState | undefined }
 
 /** The running service of a folder. */
 export interface RunningService {

@@ -25,7 +25,7 @@ const HANDOVER_MS = 250
 /** How often a call is repeated when the service moves to another process. The call's idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
 /** The agent gets two minutes to open the service, which is enough also on an overloaded machine. */
-const START_LOOKS_MAX = 120_000 / HANDOVER_MS
+const START_POLLS_MAX = 120_000 / HANDOVER_MS
 const PATH_BYTES_MAX = 4096
 
 /**
@@ -67,7 +67,7 @@ export class ServiceGateway {
     const { folder, isRunByAgent } = this.#init
     const journal = memberPath(folder, 'journal')
     const address = memberPath(folder, 'serviceAddress')
-    const look = (): void => {
+    const poll = (): void => {
       const isWanted = isRunByAgent?.() !== true
       const hasEnded = this.#remote !== undefined && !existsSync(address)
       if (isWanted ? hasEnded : this.#own !== undefined) {
@@ -77,8 +77,8 @@ export class ServiceGateway {
       // The error is ignored here, because the next request reports why the service does not start.
       if (isWanted && existsSync(journal)) this.#open().catch(() => {})
     }
-    look()
-    this.#stopWatching = every(systemTimers, WATCH_MS, look)
+    poll()
+    this.#stopWatching = every(systemTimers, WATCH_MS, poll)
   }
 
   async close(): Promise<void> {
@@ -178,12 +178,12 @@ export class ServiceGateway {
     const { folder, isRunByAgent } = this.#init
     this.#own = undefined
     this.#remote = undefined
-    for (let looks = 0, tries = 0; looks < START_LOOKS_MAX && tries < HANDOVERS_MAX;) {
+    for (let polls = 0, tries = 0; polls < START_POLLS_MAX && tries < HANDOVERS_MAX;) {
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       this.#remote = await findService(folder, onLost)
       if (this.#remote !== undefined) return this.#remote
       if (isRunByAgent?.() === true) {
-        looks += 1
+        polls += 1
         // An agent that has not started may be waiting for the key manager, and the caller should learn that.
         if (!existsSync(memberPath(folder, 'control'))) await unlockMember(folder)
         await this.#askAgent()

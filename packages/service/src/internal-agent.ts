@@ -13,7 +13,7 @@ import { shareService } from './open.ts'
 import { Service } from './service.ts'
 import { Upkeep } from './upkeep.ts'
 
-const LOOK_MS = 500
+const POLL_MS = 500
 /** The pauses before the service is opened again after a failure. */
 const BACKOFF = { firstMs: 1000, maxMs: 16_000 }
 
@@ -42,7 +42,7 @@ export class AgentService implements Startable {
   readonly #init: ServiceInit
   readonly #parts: AgentServiceParts
   #session: Session | undefined
-  #looking: Promise<void> | undefined
+  #polling: Promise<void> | undefined
   #cancel: (() => void) | undefined
   #problem: string | undefined
   readonly #backoff = new Backoff(BACKOFF)
@@ -54,17 +54,17 @@ export class AgentService implements Startable {
   }
 
   start(): void {
-    const look = (): void => {
-      this.#looking ??= this.#look().finally(() => (this.#looking = undefined))
+    const poll = (): void => {
+      this.#polling ??= this.#poll().finally(() => (this.#polling = undefined))
     }
-    look()
-    this.#cancel = every(systemTimers, LOOK_MS, look)
+    poll()
+    this.#cancel = every(systemTimers, POLL_MS, poll)
   }
 
   /** Stops the service. Unfinished operations continue at the next start. */
   async stop(): Promise<void> {
     this.#cancel?.()
-    await this.#looking
+    await this.#polling
     await this.#close()
   }
 
@@ -77,7 +77,7 @@ export class AgentService implements Startable {
     return hasJournal || keys.accountNames().includes(LINK_ACCOUNT)
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const session = (this.#session ??= this.#begin())
     const { clock } = session.connection
     try {

@@ -20,7 +20,7 @@ export { ServiceGateway } from './gateway.ts'
 export { LOCAL_ACTOR } from './host.ts'
 export { operationOf } from './errors.ts'
 export type { InvoiceFlags } from './commands/invoices.ts'
-export type { Desk } from './commands/desk.ts'
+export type { MemberContext } from './commands/member-context.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './business/typed-amount.ts'

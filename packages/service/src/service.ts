@@ -15,10 +15,10 @@ import { findGroup } from './business/group-names.ts'
 import { Names } from './business/names.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
-import { Guards } from './emergency/guards.ts'
+import { InheritedState } from './emergency/inherited-state.ts'
 import { fail } from './errors.ts'
 import type { GroupContext, GroupScope } from './group-context.ts'
-import { GuardWatch } from './guards/guard-watch.ts'
+import { AccessPolicyWatch } from './guards/access-policy-watch.ts'
 import { handle, unlessFailed } from './handlers.ts'
 import { type Actor, SERVICE_ACTOR } from './host.ts'
 import { isListRow } from './lists/keys.ts'
@@ -42,7 +42,7 @@ const UPLOAD_MS = 86_400_000
  * The routes, besides single operations, that a new folder refuses until it has taken over from its predecessor. They would deny an
  * earlier payment or rule.
  */
-const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
+const NEEDS_INHERITED_STATE: ReadonlySet<RouteName> = new Set([
   'payMany',
   'checkList',
   'payList',
@@ -65,8 +65,8 @@ export class Service {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
-  readonly #guards: Guards
-  readonly #watch: GuardWatch
+  readonly #inherited: InheritedState
+  readonly #watch: AccessPolicyWatch
   readonly #clearing: Clearing
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
@@ -79,8 +79,8 @@ export class Service {
     this.#settings = settings
     this.#marks = marks
     this.#secretStamp = stampOf(memberPath(connection.init.folder, 'serviceSecret'))
-    this.#guards = new Guards(connection, settings, marks)
-    this.#watch = new GuardWatch(connection, settings, marks)
+    this.#inherited = new InheritedState(connection, settings, marks)
+    this.#watch = new AccessPolicyWatch(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
     this.#clearing = new Clearing(connection, {
       contextOf: (number) => this.#contextOf(number),
@@ -153,7 +153,7 @@ export class Service {
     if (call.name === 'reviewGuards') return this.#watch.review(call.code)
     if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
-      ? this.#guards.takeOver(call.guards)
+      ? this.#inherited.takeOver(call.guards)
       : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
   }
 
@@ -169,8 +169,8 @@ export class Service {
 
   async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
     const { group, lists } = await this.#contextOf(number)
-    if (this.#guards.areUnchecked) await this.#guards.check(group)
-    return lists.formerCommands.find(wanted)
+    if (this.#inherited.isUnchecked) await this.#inherited.check(group)
+    return lists.legacyCommands.find(wanted)
   }
 
   /**
@@ -217,8 +217,8 @@ export class Service {
     if (name === 'getMember') return this.#member(actor)
     const { number } = await this.#connection.groupNamed(String(input['group']))
     const context = await this.#contextOf(number)
-    if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
-      await this.#guards.check(context.group)
+    if (this.#inherited.isUnchecked && (isKind(name) || NEEDS_INHERITED_STATE.has(name)))
+      await this.#inherited.check(context.group)
     const isRuleChange = isAboutRule(context, call)
     // A change of the rule is allowed under a distrusted policy, because the owner may have to correct the rule before confirming
     // it.
@@ -252,7 +252,7 @@ export class Service {
    * operations of the chain.
    */
   async #assertCurrent({ group, freshness, operations }: GroupContext): Promise<void> {
-    if (this.#guards.areUnchecked) await this.#guards.check(group)
+    if (this.#inherited.isUnchecked) await this.#inherited.check(group)
     await this.#watch.assertNewest(SERVICE_ACTOR)
     await freshness.assertCurrent()
     await operations.scanner.height()
@@ -276,7 +276,7 @@ export class Service {
     try {
       checked = await context.operations.check(submission)
       const start = () => checked.start()
-      await (isListRow(submission) ? context.lists.formerCommands.admit(call, start) : start())
+      await (isListRow(submission) ? context.lists.legacyCommands.admit(call, start) : start())
     } finally {
       this.#dropUpload(context, call)
     }
@@ -284,7 +284,7 @@ export class Service {
     const operation = await context.operations.outcome(checked.id, seconds, checked.digest)
     // The first write of a new folder has registered an account, so the check can now clear `isNew`. If it fails, the next request
     // reports that.
-    if (this.#guards.areUnchecked) await this.#guards.check(context.group).catch(() => {})
+    if (this.#inherited.isUnchecked) await this.#inherited.check(context.group).catch(() => {})
     return unlessFailed(operation)
   }
 
@@ -334,14 +334,14 @@ export class Service {
       )
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const { timers, init } = this.#connection
-      const assertGuards = (): Promise<void> => this.#watch.assertNewest()
+      const assertNewestPolicy = (): Promise<void> => this.#watch.assertNewest()
       const operations: Operations = new Operations({
         scope,
         store,
         marks,
         settings,
         hostedGroups,
-        assertGuards,
+        assertNewestPolicy,
         checkLinks: (request) => this.#clearing.check(context, request),
         claimStock: (record) => this.#clearing.claimStock(context, record),
         timers,

@@ -37,7 +37,7 @@ export class Upkeep {
     this.#connection = connection
     this.#logger = logger
     this.#isOnlySigner = isOnlySigner
-    this.#cancel = every(connection.timers, PERIOD_MS, () => void this.#lookAtAll())
+    this.#cancel = every(connection.timers, PERIOD_MS, () => void this.#pollAll())
   }
 
   stop(): void {
@@ -45,7 +45,7 @@ export class Upkeep {
     this.#cancel()
   }
 
-  async #lookAtAll(): Promise<void> {
+  async #pollAll(): Promise<void> {
     if (this.#isRunning) return
     this.#isRunning = true
     // The error is ignored here, because the agent already reports a node that does not answer.

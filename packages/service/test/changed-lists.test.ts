@@ -17,7 +17,7 @@ function run(name: string, content: string, options?: Partial<ListOptions>) {
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((desk) => commands.payList(desk, all), { client, folder })
+  return runCommand((context) => commands.payList(context, all), { client, folder })
 }
 
 const balance = async (): Promise<number> =>

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { pendingKey } from '../src/commands/pending-key.ts'
 import { digestOf } from '../src/digest.ts'
-import { commands, type Desk, ServiceClient } from '../src/internal.ts'
+import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { expectBalance, write } from './support.ts'
@@ -19,17 +19,17 @@ let folder = ''
 
 const run = (
   command: Parameters<typeof runCommand>[0],
-  options?: Partial<Desk> & { isLost?: boolean },
+  options?: Partial<MemberContext> & { isLost?: boolean },
 ) => runCommand(command, { client, folder, ...options })
 
 const pay = (amount: string, options?: Parameters<typeof run>[1], to = 'bank-b') =>
-  run((desk) => commands.pay(desk, { to, amount, asset: 'usd' }), options)
+  run((context) => commands.pay(context, { to, amount, asset: 'usd' }), options)
 
 function payList(content: string | Buffer, options: Partial<ListOptions> = {}) {
   const file = join(folder, 'list.csv')
   writeFileSync(file, content)
   const usual = { file, asset: 'usd', batch: undefined, decimalMark: undefined, isAgreed: true }
-  return run((desk) => commands.payList(desk, { ...usual, ...options }))
+  return run((context) => commands.payList(context, { ...usual, ...options }))
 }
 
 /** What bank-b has got since the last call. */
@@ -60,11 +60,11 @@ describe('a command', { concurrent: false }, () => {
       issue: '10,000.00',
       decimalMark: undefined,
     }
-    await run((desk) => commands.createAsset(desk, asset), { isLost: true })
-    expect((await run((desk) => commands.createAsset(desk, asset))).text).toMatch(
+    await run((context) => commands.createAsset(context, asset), { isLost: true })
+    expect((await run((context) => commands.createAsset(context, asset))).text).toMatch(
       /^Created the public asset usd, and issued 10,000.00 usd. .* nothing was repeated/,
     )
-    expect((await run((desk) => commands.printBalances(desk, 'usd'))).text).toContain(
+    expect((await run((context) => commands.printBalances(context, 'usd'))).text).toContain(
       ' 10,000.00 usd',
     )
   })
@@ -146,7 +146,7 @@ describe('a list', { concurrent: false }, () => {
     writeFileSync(file, JSON.stringify({ ...settings, pins }))
     client = members.open('bank-a')
     expect((await payList('bank-b,1,cny')).text).toContain('1 bank-a/cny in all, 1 paid before')
-    expect((await run((desk) => commands.pay(desk, request))).text).toContain(
+    expect((await run((context) => commands.pay(context, request))).text).toContain(
       'nothing was repeated',
     )
     await expectBalance(receiver, 'cny', '2')
@@ -162,10 +162,12 @@ describe('a list', { concurrent: false }, () => {
 
 describe('with a second person', { concurrent: false }, () => {
   const anna = { name: 'anna', credential: 'a', isPerson: true }
-  const decide = async (decision: (desk: Desk, number: string) => Promise<number | void>) => {
-    const { text } = await run((desk) => commands.printOperations(desk, false, 50))
+  const decide = async (
+    decision: (context: MemberContext, number: string) => Promise<number | void>,
+  ) => {
+    const { text } = await run((context) => commands.printOperations(context, false, 50))
     const [number = ''] = /\d{3}-\d{3}-\d{3}/.exec(text) ?? []
-    return run((desk) => decision(desk, number), {
+    return run((context) => decision(context, number), {
       client: new ServiceClient(client.gateway, anna),
     })
   }
@@ -199,12 +201,12 @@ describe('with a second person', { concurrent: false }, () => {
       text: expect.stringContaining('2 awaiting a second person'),
     })
     const [number = ''] = /\d{3}-\d{3}-\d{3}/.exec(first.text) ?? []
-    const { text } = await run((desk) => commands.printBatch(desk, number))
+    const { text } = await run((context) => commands.printBatch(context, number))
     expect(text).toContain(String.raw`Late\u001b[2J\u202e`)
     await decide(commands.declineOperation)
     const again = () => payList('bank-b,8,,LATE\u001B[2J\u202E\nbank-b,1,,a')
     await again()
-    expect((await run((desk) => commands.printBatches(desk, true, 2))).text).toMatch(
+    expect((await run((context) => commands.printBatches(context, true, 2))).text).toMatch(
       /awaits a second.*was declined/s,
     )
     expect((await decide(commands.approveOperation)).text).toContain(
@@ -217,10 +219,10 @@ describe('with a second person', { concurrent: false }, () => {
   it('a list can be cancelled by its number', async () => {
     const [number = ''] =
       /\d{3}-\d{3}-\d{3}/.exec((await payList('bank-b,7,,c', { batch: 'c' })).text) ?? []
-    expect((await run((desk) => commands.cancelBatch(desk, number))).text).toContain(
+    expect((await run((context) => commands.cancelBatch(context, number))).text).toContain(
       '0 paid, 1 cancelled',
     )
-    expect((await run((desk) => commands.printOperations(desk, false, 50))).text).toContain(
+    expect((await run((context) => commands.printOperations(context, false, 50))).text).toContain(
       'No operation',
     )
   })

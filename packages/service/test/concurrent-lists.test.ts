@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/digest.ts'
-import { commands, type Desk, LOCAL_ACTOR, type ServiceClient } from '../src/internal.ts'
+import { commands, type MemberContext, LOCAL_ACTOR, type ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
 import { quickTime, write } from './support.ts'
@@ -14,12 +14,17 @@ let client: ServiceClient
 
 const open = (): ServiceClient => members.open('bank', { parts: { time: quickTime } })
 
-function run(name: string, content: string, options?: Partial<ListOptions>, desk?: Partial<Desk>) {
+function run(
+  name: string,
+  content: string,
+  options?: Partial<ListOptions>,
+  context?: Partial<MemberContext>,
+) {
   const { folder } = members.initOf('bank')
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk })
+  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...context })
 }
 
 const balance = async (): Promise<number> =>

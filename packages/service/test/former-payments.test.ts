@@ -32,7 +32,7 @@ function payList(content: string) {
   const file = join(folder, `${digestOf([content])}.csv`)
   writeFileSync(file, content)
   const list = { file, asset: 'eur', batch: undefined, isAgreed: true }
-  return runCommand((desk) => commands.payList(desk, list), { client: buyer, folder })
+  return runCommand((context) => commands.payList(context, list), { client: buyer, folder })
 }
 
 beforeAll(async () => {

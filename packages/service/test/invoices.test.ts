@@ -437,7 +437,7 @@ describe('a payment that names an open invoice', () => {
     const receivable = await shownInvoice('A-34', token)
     const typed = { to: 'seller', amount: '100', asset: 'eur', reference: 'A-34' }
     const run = (options: { readonly answer?: string; readonly isLost?: boolean }) =>
-      runCommand((desk) => commands.pay(desk, typed), {
+      runCommand((context) => commands.pay(context, typed), {
         client: buyer.service,
         folder: members.initOf('buyer').folder,
         ...options,

@@ -9,7 +9,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/digest.ts'
-import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
+import { commands, type MemberContext, type ServiceClient } from '../src/internal.ts'
 import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
@@ -33,15 +33,17 @@ async function run(
   name: string,
   content: string | Uint8Array,
   options?: Options,
-  { days = 0, ...desk }: Partial<Desk> & { days?: number } = {},
+  { days = 0, ...context }: Partial<MemberContext> & { days?: number } = {},
 ) {
   aheadMs = days * 86_400_000
   const file = join(folder, name)
   writeFileSync(file, content)
   const all = { file, asset: 'cny', batch: undefined, isAgreed: true, ...options }
-  return runCommand((opened) => commands.payList(opened, all), { client, folder, ...desk }).finally(
-    () => (aheadMs = 0),
-  )
+  return runCommand((opened) => commands.payList(opened, all), {
+    client,
+    folder,
+    ...context,
+  }).finally(() => (aheadMs = 0))
 }
 
 /** Leaves a list with only some of its rows paid. */

@@ -130,7 +130,8 @@ describe('a folder with an old copy of its guards', { concurrent: false }, () =>
     const file = join(folder, 'list')
     writeFileSync(file, 'shop,11\nshop,12')
     const options = { file, asset: 'usd', batch: undefined, isAgreed: true }
-    const payList = () => runCommand((desk) => commands.payList(desk, options), { client, folder })
+    const payList = () =>
+      runCommand((context) => commands.payList(context, options), { client, folder })
     const waiting = async () =>
       (await client.call('listOperations', { group, unfinished: true })).items
     const confirmLater = async () => {

@@ -3,16 +3,17 @@ import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 // The bank test runs the built service, also when it loads this file from its source.
 import { Operations } from '@bcos-ts/service/internal'
 import { exitCodeOf, Terminal } from '@bcos-ts/shell'
-import { commands, type Desk, type ServiceClient } from '../src/internal.ts'
+import { commands, type MemberContext, type ServiceClient } from '../src/internal.ts'
 
 /** Runs a command of a member. With `isLost`, its terminal is gone. With `answer`, a person types that. */
 export async function runCommand(
-  command: (desk: Desk) => Promise<number | void>,
+  command: (context: MemberContext) => Promise<number | void>,
   {
     isLost = false,
     answer,
     ...options
-  }: Partial<Desk> & Pick<Desk, 'client' | 'folder'> & { isLost?: boolean; answer?: string },
+  }: Partial<MemberContext> &
+    Pick<MemberContext, 'client' | 'folder'> & { isLost?: boolean; answer?: string },
 ): Promise<{ exitCode: number; text: string }> {
   let text = ''
   const output = new Writable({
@@ -23,7 +24,7 @@ export async function runCommand(
   }).on('error', () => {})
   const input = Object.assign(new PassThrough(), { isTTY: answer !== undefined })
   if (answer !== undefined) input.write(`${answer}\n`)
-  const desk = await commands.openDesk({
+  const context = await commands.openMemberContext({
     terminal: new Terminal({ input, output, errors: output, hasColors: false }),
     clock: systemClock,
     timers: systemTimers,
@@ -34,7 +35,7 @@ export async function runCommand(
     isJson: false,
     ...options,
   })
-  const exitCode = await command(desk).catch((error: unknown) => {
+  const exitCode = await command(context).catch((error: unknown) => {
     text += messageOf(error)
     return exitCodeOf(error)
   })

@@ -23,7 +23,7 @@ function verdictWith(texts: Readonly<Record<string, string>>) {
     settings: parseSettings(JSON.stringify(settings)),
     logins: new LoginFiles(folder).read(),
     noted,
-    wasDoubted: false,
+    wasDistrusted: false,
     tagOf: (text) => new Marks(fromHex(secret)).tagOf(text),
   })
 }

@@ -122,7 +122,8 @@ describe('an issuer that is removed from the other group', () => {
     await expect(all.order(asset, 1)).rejects.toThrow('has no open link')
     await untilProblem(doubtful, 'transfers end')
 
-    const end = (id: string) => all.run('bank', (desk) => commands.endTransfer(desk, id, undefined))
+    const end = (id: string) =>
+      all.run('bank', (context) => commands.endTransfer(context, id, undefined))
     expect(await end(doubtful)).toMatchObject({ exitCode: 0 })
     expect(await all.end(doubtful)).toMatchObject({ state: 'returned', reason: 'decided' })
     expect((await end(later)).exitCode).not.toBe(0)
@@ -151,7 +152,8 @@ describe('an issuer that is removed from the other group', () => {
     all.members.inSecondGroup.delete('bank')
     await all.startBank({ holds: [2], lacks: [2, payment ?? ''] })
     await untilProblem(id, 'transfers end')
-    const end = (hash?: string) => all.run('bank', (desk) => commands.endTransfer(desk, id, hash))
+    const end = (hash?: string) =>
+      all.run('bank', (context) => commands.endTransfer(context, id, hash))
     for (const wrong of [id, `0x${'ab'.repeat(32)}`])
       expect((await end(wrong)).text).toContain('is not the delivery of this transfer')
     expect(await end(payment)).toMatchObject({ exitCode: 0 })

@@ -6,7 +6,14 @@ import { rmSync } from 'node:fs'
 import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { memberPath } from '@bcos-ts/shell/internal'
-import type { Api, Desk, Kind, Operation, ServiceClient, Transfer } from '../src/internal.ts'
+import type {
+  Api,
+  MemberContext,
+  Kind,
+  Operation,
+  ServiceClient,
+  Transfer,
+} from '../src/internal.ts'
 import { GROUP, type Members, SECOND_GROUP, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { HoldingLink, type quickTime, write } from './support.ts'
@@ -175,7 +182,7 @@ export class TwoGroups {
   run(
     name: Name,
     command: Parameters<typeof runCommand>[0],
-    options: Partial<Desk> = {},
+    options: Partial<MemberContext> = {},
   ): ReturnType<typeof runCommand> {
     const { folder } = this.members.initOf(name)
     return runCommand(command, { client: this.of[name], folder, group: GROUP, ...options })

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { commands, type Desk } from '../src/internal.ts'
+import { commands, type MemberContext } from '../src/internal.ts'
 import { statementFile } from '../src/statements/files.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { write } from './support.ts'
@@ -28,10 +28,10 @@ describe('a hidden transfer', () => {
   it('takes one command of the issuer, and one of the payer', async () => {
     asset = await all.createAsset({ isPublic: false })
     const linking = { asset, toGroup, limit: '500', issue: '600' }
-    const linked = await all.run('bank', (desk) => commands.linkAsset(desk, linking))
+    const linked = await all.run('bank', (context) => commands.linkAsset(context, linking))
     expect(linked).toMatchObject({ exitCode: 0, text: expect.stringContaining('Issued 600') })
     const payment = { to: 'Mill', toGroup: 'Trade', amount: '123', asset, reference }
-    const paid = await all.run('shop', (desk) => commands.payAcross(desk, payment), {
+    const paid = await all.run('shop', (context) => commands.payAcross(context, payment), {
       isJson: true,
     })
     const { transfer } = JSON.parse(paid.text.slice(paid.text.indexOf('{"')))
@@ -99,7 +99,7 @@ describe('a transfer that cannot be delivered', () => {
       isVerified: true,
     })
     const payment = { to: 'mill', toGroup, amount: '101', asset }
-    const unpaid = await all.run('shop', (desk) => commands.payAcross(desk, payment))
+    const unpaid = await all.run('shop', (context) => commands.payAcross(context, payment))
     expect(unpaid).toMatchObject({ exitCode: 1, text: expect.stringContaining('lack of money') })
     expect(await all.balances(asset)).toEqual([1000, 0])
   })
@@ -147,7 +147,7 @@ describe('a link', () => {
     const begun = await all.order(asset, 7)
     await until('its delivery is signed', () => all.link.held.length > 0)
     all.link.heldGroup = undefined
-    const closed = await all.run('bank', (desk) => commands.unlinkAsset(desk, asset, toGroup))
+    const closed = await all.run('bank', (context) => commands.unlinkAsset(context, asset, toGroup))
     expect([closed.exitCode, (await all.end(begun)).state]).toEqual([0, 'delivered'])
     await expect(all.order(asset, 8)).rejects.toThrow('has no open link')
   })
@@ -156,8 +156,8 @@ describe('a link', () => {
 describe('while the issuer is away', () => {
   it('the payer is told so, and the same command ends the one transfer later', async () => {
     const asset = await all.linkedAsset(100)
-    const pay = (desk: Desk) =>
-      commands.payAcross(desk, { to: 'mill', toGroup, amount: '9', asset })
+    const pay = (context: MemberContext) =>
+      commands.payAcross(context, { to: 'mill', toGroup, amount: '9', asset })
     await all.stopBank()
     await until('the order is in a block', async () => {
       const { exitCode, text } = await all.run('shop', pay, { waitSeconds: 0 })

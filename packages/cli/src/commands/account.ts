@@ -20,7 +20,12 @@ import {
 import { type Command, Option } from 'commander'
 import { addAccountCommands } from './alliance/account-commands.ts'
 import { addAccountReplacement, addRecoveryAnswer } from './alliance/emergencies.ts'
-import { atDesk, type DeskFlags, reading, WAIT_OPTION } from './business/desk.ts'
+import {
+  withMemberContext,
+  type MemberFlags,
+  reading,
+  WAIT_OPTION,
+} from './business/member-context.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 
@@ -110,8 +115,8 @@ function addOpen({ program, action, ...parts }: CommandContext): void {
     .argument('[assets...]', 'hidden assets in which it can be paid (default: all present ones)')
     .option(...WAIT_OPTION)
     .action(
-      action((name: string, assets: readonly string[], flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.openAccount(desk, name, assets)),
+      action((name: string, assets: readonly string[], flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.openAccount(member, name, assets)),
       ),
     )
 }

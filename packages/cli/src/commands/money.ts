@@ -1,13 +1,13 @@
 import { UsageError, wholeNumber } from '@bcos-ts/shell/internal/client'
 import {
-  atDesk,
-  type DeskFlags,
+  withMemberContext,
+  type MemberFlags,
   limitOf,
   listing,
   paying,
   reading,
   WAIT_OPTION,
-} from './business/desk.ts'
+} from './business/member-context.ts'
 import { addOwnerCommands, loadStaff } from './business/owner-commands.ts'
 import type { CommandContext } from './context.ts'
 import { addLinks } from './transfers.ts'
@@ -16,13 +16,13 @@ const DECIMALS_MAX = 18
 /** The name travels in the mark of each payment. */
 const BATCH_NAME_MAX = 1000
 
-interface CreateFlags extends DeskFlags {
+interface CreateFlags extends MemberFlags {
   readonly decimals: string
   readonly public?: boolean
   readonly issue?: string
 }
 
-interface PayFlags extends DeskFlags {
+interface PayFlags extends MemberFlags {
   readonly reference?: string
   readonly invoice?: string
   readonly keepInvoiceOpen?: boolean
@@ -38,7 +38,7 @@ interface PayFlags extends DeskFlags {
   readonly yes?: boolean
 }
 
-type Flags<T> = DeskFlags & Partial<T>
+type Flags<T> = MemberFlags & Partial<T>
 
 export function addAsset({ program, action, ...parts }: CommandContext): void {
   const asset = program.command('asset')
@@ -52,8 +52,8 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
       action((name: string, flags: CreateFlags) => {
         const decimals = wholeNumber('--decimals', flags.decimals, { min: 0, max: DECIMALS_MAX })
         const { public: isPublic = false, issue, decimalMark } = flags
-        return atDesk(parts, flags, (all, desk) =>
-          all.createAsset(desk, { name, decimals, isPublic, issue, decimalMark }),
+        return withMemberContext(parts, flags, (all, member) =>
+          all.createAsset(member, { name, decimals, isPublic, issue, decimalMark }),
         )
       }),
     )
@@ -64,22 +64,26 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
     .option('--to <receiver>', 'who gets it (default: this member)')
     .action(
       action((amount: string, name: string, flags: Flags<{ to: string }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.issueAsset(desk, { ...flags, amount, asset: name }),
+        withMemberContext(parts, flags, (all, member) =>
+          all.issueAsset(member, { ...flags, amount, asset: name }),
         ),
       ),
     )
   listing(asset.command('redemptions'))
     .description('list what holders have redeemed of the assets of this member')
     .action(
-      action((flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.printRedemptions(desk, limitOf(flags))),
+      action((flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.printRedemptions(member, limitOf(flags)),
+        ),
       ),
     )
   reading(asset.command('list'))
     .description('list the assets of the group')
     .action(
-      action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printAssets(desk))),
+      action((flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.printAssets(member)),
+      ),
     )
   addLinks({ ...parts, program: asset, action })
 }
@@ -90,8 +94,10 @@ export function addRedeem({ program, action, ...parts }: CommandContext): void {
     .argument('<asset>', 'such as cny')
     .option('--reference <text>', 'a text that the issuer and the regulator read too')
     .action(
-      action((amount: string, asset: string, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.redeem(desk, { ...flags, amount, asset })),
+      action((amount: string, asset: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.redeem(member, { ...flags, amount, asset }),
+        ),
       ),
     )
 }
@@ -101,8 +107,8 @@ export function addBalance({ program, action, ...parts }: CommandContext): void 
     .argument('[asset]', 'only this asset')
     .option('--account <name>', 'only this account')
     .action(
-      action((asset: string | undefined, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.printBalances(desk, asset)),
+      action((asset: string | undefined, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.printBalances(member, asset)),
       ),
     )
 }
@@ -154,17 +160,17 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
             '--invoice',
             'an invoice is paid in its own group, without --to-group',
           )
-        return atDesk(parts, flags, (all, desk) =>
+        return withMemberContext(parts, flags, (all, member) =>
           toGroup === undefined
-            ? all.pay(desk, payment)
-            : all.payAcross(desk, { ...payment, toGroup }),
+            ? all.pay(member, payment)
+            : all.payAcross(member, { ...payment, toGroup }),
         )
       }),
     )
 }
 
 function payList(
-  parts: Parameters<typeof atDesk>[0],
+  parts: Parameters<typeof withMemberContext>[0],
   file: string,
   receiver: string | undefined,
   flags: PayFlags,
@@ -192,8 +198,8 @@ function payList(
     decimalMark,
     keepsInvoiceOpen: flags.keepInvoiceOpen,
   }
-  return atDesk(parts, flags, (all, desk) =>
-    all.payList(desk, { file, asset, batch, continued, isAgreed, ...reader }),
+  return withMemberContext(parts, flags, (all, member) =>
+    all.payList(member, { file, asset, batch, continued, isAgreed, ...reader }),
   )
 }
 
@@ -202,8 +208,8 @@ export function addPayments({ program, action, ...parts }: CommandContext): void
     .option('--all', 'those of all members; a regulator reads their hidden amounts')
     .action(
       action((flags: Flags<{ all: boolean }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.printPayments(desk, flags.all === true, limitOf(flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.printPayments(member, flags.all === true, limitOf(flags)),
         ),
       ),
     )
@@ -216,8 +222,8 @@ export function addLists({ program, action, ...parts }: CommandContext): void {
     .option('--all', 'also the finished ones')
     .action(
       action((flags: Flags<{ all: boolean }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.printBatches(desk, flags.all === true, limitOf(flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.printBatches(member, flags.all === true, limitOf(flags)),
         ),
       ),
     )
@@ -229,8 +235,8 @@ export function addLists({ program, action, ...parts }: CommandContext): void {
       .description(description)
       .argument('<number>', 'its number in the list')
       .action(
-        action((number: string, flags: DeskFlags) =>
-          atDesk(parts, flags, (all, desk) => all[command](desk, number)),
+        action((number: string, flags: MemberFlags) =>
+          withMemberContext(parts, flags, (all, member) => all[command](member, number)),
         ),
       )
 }
@@ -242,8 +248,8 @@ export function addOperations({ program, action, ...parts }: CommandContext): vo
     .option('--all', 'also the finished ones, the newest first')
     .action(
       action((flags: Flags<{ all: boolean }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.printOperations(desk, flags.all === true, limitOf(flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.printOperations(member, flags.all === true, limitOf(flags)),
         ),
       ),
     )
@@ -252,9 +258,9 @@ export function addOperations({ program, action, ...parts }: CommandContext): vo
     .argument('<number>', 'its number in the list')
     .option(...WAIT_OPTION)
     .action(
-      action((number: string, flags: DeskFlags) =>
-        atDesk(parts, flags, async (all, desk) =>
-          all.approveOperation(desk, number, await (await loadStaff()).staffOf(desk.folder)),
+      action((number: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, async (all, member) =>
+          all.approveOperation(member, number, await (await loadStaff()).staffOf(member.folder)),
         ),
       ),
     )
@@ -262,8 +268,8 @@ export function addOperations({ program, action, ...parts }: CommandContext): vo
     .description('end an operation that awaits a second person')
     .argument('<number>', 'its number in the list')
     .action(
-      action((number: string, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.declineOperation(desk, number)),
+      action((number: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.declineOperation(member, number)),
       ),
     )
   addOwnerCommands({ ...parts, program: operations, action })

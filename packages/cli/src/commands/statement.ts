@@ -1,9 +1,9 @@
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import { Option } from 'commander'
-import { atDesk, type DeskFlags, reading } from './business/desk.ts'
+import { withMemberContext, type MemberFlags, reading } from './business/member-context.ts'
 import type { CommandContext } from './context.ts'
 
-type StatementFlags = DeskFlags &
+type StatementFlags = MemberFlags &
   Partial<Record<'since' | 'until' | 'timeZone' | 'member' | 'csv' | 'camt' | 'currency', string>>
 
 export function addStatement({ program, action, ...parts }: CommandContext): void {
@@ -24,7 +24,9 @@ export function addStatement({ program, action, ...parts }: CommandContext): voi
       action((asset: string, flags: StatementFlags) => {
         if (flags.currency !== undefined && flags.camt === undefined)
           throw new UsageError('--currency', 'it needs --camt')
-        return atDesk(parts, flags, (all, desk) => all.printStatement(desk, { ...flags, asset }))
+        return withMemberContext(parts, flags, (all, member) =>
+          all.printStatement(member, { ...flags, asset }),
+        )
       }),
     )
 }

@@ -3,8 +3,8 @@ import type { InvoiceFlags } from '@bcos-ts/service/internal'
 import { wholeNumber } from '@bcos-ts/shell/internal/client'
 import type { Command } from 'commander'
 import {
-  atDesk,
-  type DeskFlags,
+  withMemberContext,
+  type MemberFlags,
   limitOf,
   listing,
   numberOf,
@@ -12,7 +12,7 @@ import {
   reading,
   withAmount,
   writing,
-} from './business/desk.ts'
+} from './business/member-context.ts'
 import type { CommandContext } from './context.ts'
 import { append } from './options.ts'
 
@@ -25,7 +25,7 @@ const BUYER = ['--buyer <member>', 'whose offer, if there are several'] as const
 
 const YES = ['-y, --yes', 'do not ask at a terminal'] as const
 
-type Flags<T> = DeskFlags & Partial<T>
+type Flags<T> = MemberFlags & Partial<T>
 
 export function addInvoice({ program, action, ...parts }: CommandContext): void {
   const invoice = program.command('invoice')
@@ -40,7 +40,9 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
     .option('--also <members>', 'further readers, separated by commas', append)
     .action(
       action((file: string, debtor: string, flags: Flags<InvoiceFlags>) =>
-        atDesk(parts, flags, (all, desk) => all.sendInvoice(desk, file, debtor, flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.sendInvoice(member, file, debtor, flags),
+        ),
       ),
     )
   listing(invoice.command('list'))
@@ -50,7 +52,9 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
     .option('--due [date]', 'only its confirmed ones that are due by this date (default: today)')
     .action(
       action((flags: Flags<{ open: true; awaiting: true; due: string | true }>) =>
-        atDesk(parts, flags, (all, desk) => all.printInvoices(desk, limitOf(flags), flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.printInvoices(member, limitOf(flags), flags),
+        ),
       ),
     )
   reading(invoice.command('save'))
@@ -58,9 +62,9 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
     .argument(...INVOICE)
     .argument(...TARGET)
     .action(
-      action((number: string, file: string | undefined, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.saveInvoice(desk, numberOf('invoice', number), file),
+      action((number: string, file: string | undefined, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.saveInvoice(member, numberOf('invoice', number), file),
         ),
       ),
     )
@@ -69,9 +73,9 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
     .argument(...INVOICE)
     .argument('<member>', 'the reader')
     .action(
-      action((number: string, reader: string, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.shareInvoice(desk, numberOf('invoice', number), reader),
+      action((number: string, reader: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.shareInvoice(member, numberOf('invoice', number), reader),
         ),
       ),
     )
@@ -117,8 +121,12 @@ function addDecisions(
             asset: string | undefined,
             flags: Flags<InvoiceFlags>,
           ) =>
-            atDesk(parts, flags, (all, desk) =>
-              all[`${name}Invoice`](desk, numberOf('invoice', number), { ...flags, amount, asset }),
+            withMemberContext(parts, flags, (all, member) =>
+              all[`${name}Invoice`](member, numberOf('invoice', number), {
+                ...flags,
+                amount,
+                asset,
+              }),
             ),
         ),
       )
@@ -132,8 +140,8 @@ function addDecisions(
       .option(...YES)
       .action(
         action((number: string, flags: Flags<InvoiceFlags>) =>
-          atDesk(parts, flags, (all, desk) =>
-            all.endInvoice(desk, name, numberOf('invoice', number), flags),
+          withMemberContext(parts, flags, (all, member) =>
+            all.endInvoice(member, name, numberOf('invoice', number), flags),
           ),
         ),
       )
@@ -152,23 +160,25 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ minutes: string }>) => {
         const minutes = wholeNumber('--minutes', flags.minutes ?? '', { max: OFFER_MINUTES_MAX })
-        return atDesk(parts, flags, (all, desk) =>
-          all.makeOffer(desk, numberOf('invoice', number), { ...flags, amount, asset, minutes }),
+        return withMemberContext(parts, flags, (all, member) =>
+          all.makeOffer(member, numberOf('invoice', number), { ...flags, amount, asset, minutes }),
         )
       }),
     )
   reading(offer.command('list'))
     .description('list the offers that this member has made or received')
     .action(
-      action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printOffers(desk))),
+      action((flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.printOffers(member)),
+      ),
     )
   priced('accept')
     .description('sell an invoice or accept its repayment, but only for exactly this price')
     .option(...BUYER)
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ buyer: string }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.acceptOffer(desk, numberOf('invoice', number), { ...flags, amount, asset }),
+        withMemberContext(parts, flags, (all, member) =>
+          all.acceptOffer(member, numberOf('invoice', number), { ...flags, amount, asset }),
         ),
       ),
     )
@@ -178,8 +188,8 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
     .option(...BUYER)
     .action(
       action((number: string, flags: Flags<{ buyer: string }>) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.declineOffer(desk, numberOf('invoice', number), flags.buyer),
+        withMemberContext(parts, flags, (all, member) =>
+          all.declineOffer(member, numberOf('invoice', number), flags.buyer),
         ),
       ),
     )
@@ -187,9 +197,9 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
     .description('free the money of own offers that have expired')
     .argument('[invoice]', 'only those for this invoice')
     .action(
-      action((number: string | undefined, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.releaseOffers(desk, number === undefined ? undefined : numberOf('invoice', number)),
+      action((number: string | undefined, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.releaseOffers(member, number === undefined ? undefined : numberOf('invoice', number)),
         ),
       ),
     )
@@ -202,15 +212,17 @@ export function addDocument({ program, action, ...parts }: CommandContext): void
     .argument('<file>', 'up to 1 GiB')
     .argument('<members...>', 'the recipients')
     .action(
-      action((file: string, members: readonly string[], flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.sendDocument(desk, file, members)),
+      action((file: string, members: readonly string[], flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.sendDocument(member, file, members)),
       ),
     )
   listing(document.command('list'))
     .description('list the documents of this member, the newest first')
     .action(
-      action((flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.printDocuments(desk, limitOf(flags))),
+      action((flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.printDocuments(member, limitOf(flags)),
+        ),
       ),
     )
   reading(document.command('save'))
@@ -218,8 +230,10 @@ export function addDocument({ program, action, ...parts }: CommandContext): void
     .argument('<document>', 'its number')
     .argument(...TARGET)
     .action(
-      action((number: string, file: string | undefined, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.saveDocument(desk, number.normalize('NFKC'), file)),
+      action((number: string, file: string | undefined, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.saveDocument(member, number.normalize('NFKC'), file),
+        ),
       ),
     )
 }

@@ -1,26 +1,26 @@
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Command } from 'commander'
 import {
-  atDesk,
-  type DeskFlags,
+  withMemberContext,
+  type MemberFlags,
   limitOf,
   listing,
   reading,
   WAIT_OPTION,
   withDecimalMark,
-} from './business/desk.ts'
+} from './business/member-context.ts'
 import type { CommandContext } from './context.ts'
 
 const TO_GROUP = ['--to-group <group>', 'name or number of the other group'] as const
 
-interface LinkFlags extends DeskFlags {
+interface LinkFlags extends MemberFlags {
   readonly toGroup: string
   readonly limit: string
   readonly corrected?: boolean
   readonly issue?: string
 }
 
-interface TransferFlags extends DeskFlags {
+interface TransferFlags extends MemberFlags {
   readonly all?: boolean
   readonly return?: boolean
   readonly deliveredBy?: string
@@ -39,7 +39,9 @@ export function addLinks({ program, action, ...parts }: CommandContext): void {
     .option('--corrected', 'the transfers that have stopped the link are corrected')
     .action(
       action((asset: string, flags: LinkFlags) =>
-        atDesk(parts, flags, (all, desk) => all.linkAsset(desk, { ...flags, asset })),
+        withMemberContext(parts, flags, (all, member) =>
+          all.linkAsset(member, { ...flags, asset }),
+        ),
       ),
     )
   waiting(program.command('unlink'))
@@ -48,12 +50,18 @@ export function addLinks({ program, action, ...parts }: CommandContext): void {
     .requiredOption(...TO_GROUP)
     .action(
       action((asset: string, flags: LinkFlags) =>
-        atDesk(parts, flags, (all, desk) => all.unlinkAsset(desk, asset, flags.toGroup)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.unlinkAsset(member, asset, flags.toGroup),
+        ),
       ),
     )
   reading(program.command('links'))
     .description('list the assets that can be paid to other groups')
-    .action(action((flags: DeskFlags) => atDesk(parts, flags, (all, desk) => all.printLinks(desk))))
+    .action(
+      action((flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.printLinks(member)),
+      ),
+    )
 }
 
 export function addTransfers({ program, action, ...parts }: CommandContext): void {
@@ -63,8 +71,8 @@ export function addTransfers({ program, action, ...parts }: CommandContext): voi
     .option('--all', 'those of all members; a regulator reads their hidden amounts')
     .action(
       action((flags: TransferFlags) =>
-        atDesk(parts, flags, (all, desk) =>
-          all.printTransfers(desk, flags.all === true, limitOf(flags)),
+        withMemberContext(parts, flags, (all, member) =>
+          all.printTransfers(member, flags.all === true, limitOf(flags)),
         ),
       ),
     )
@@ -73,8 +81,8 @@ export function addTransfers({ program, action, ...parts }: CommandContext): voi
     .argument('<id>', 'the hash of its order')
     .option(WAIT_OPTION[0], 'how long to wait for its end', '0')
     .action(
-      action((id: string, flags: DeskFlags) =>
-        atDesk(parts, flags, (all, desk) => all.printTransfer(desk, id)),
+      action((id: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) => all.printTransfer(member, id)),
       ),
     )
   waiting(transfers.command('end'))
@@ -92,7 +100,9 @@ export function addTransfers({ program, action, ...parts }: CommandContext): voi
             'transfers end',
             'give either --return, or --delivered-by with a hash',
           )
-        return atDesk(parts, flags, (all, desk) => all.endTransfer(desk, id, flags.deliveredBy))
+        return withMemberContext(parts, flags, (all, member) =>
+          all.endTransfer(member, id, flags.deliveredBy),
+        )
       }),
     )
 }

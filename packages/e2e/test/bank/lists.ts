@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import {
   type Api,
   commands,
-  type Desk,
+  type MemberContext,
   LOCAL_ACTOR,
   ServiceClient,
 } from '@bcos-ts/service/internal'
@@ -19,7 +19,7 @@ import { until } from './time.ts'
 
 type Row = Api['pay'][0]
 
-interface Command extends Partial<Pick<Desk, 'client' | 'waitSeconds' | 'isJson'>> {
+interface Command extends Partial<Pick<MemberContext, 'client' | 'waitSeconds' | 'isJson'>> {
   /** It ends the name of the file, and begins its serial numbers. Rows with references have no serial numbers. */
   readonly prefix?: string
   readonly batch?: string
@@ -35,13 +35,13 @@ export class ListCommands {
   readonly #rows: readonly Row[]
   readonly #batch: string
   /** That of the service. */
-  readonly #clock: Desk['clock']
+  readonly #clock: MemberContext['clock']
 
   constructor(
     init: NetworkInit,
     client: ServiceClient,
     rows: readonly Row[],
-    clock: Desk['clock'] = init.time,
+    clock: MemberContext['clock'] = init.time,
   ) {
     this.#clock = clock
     this.#init = init
@@ -157,7 +157,7 @@ export class ListCommands {
     )
   }
 
-  #run({ prefix = 'A', batch = this.#batch, continued, rows = this.#rows, ...desk }: Command) {
+  #run({ prefix = 'A', batch = this.#batch, continued, rows = this.#rows, ...context }: Command) {
     const { folder, time } = this.#init
     const file = join(folder, `${this.#batch}${prefix}.csv`)
     const lines = rows.map(({ to, amount, reference }, at) =>
@@ -166,7 +166,7 @@ export class ListCommands {
     const first = rows[0]?.reference === undefined ? 'Payment ID' : 'reference'
     writeFileSync(file, [`${first},to,amount`, ...lines].join('\n'))
     const options = { file, asset: rows[0]?.asset, batch, continued, isAgreed: true }
-    const parts = { client: this.#client, folder, clock: this.#clock, timers: time, ...desk }
+    const parts = { client: this.#client, folder, clock: this.#clock, timers: time, ...context }
     return runCommand((opened) => commands.payList(opened, options), parts)
   }
 

@@ -1,7 +1,7 @@
 import { recordOf } from '@bcos-ts/common'
 import type { ServiceCall } from '../call.ts'
 import { fail } from '../errors.ts'
-import { checked } from './http.ts'
+import { checked } from './checked.ts'
 import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 

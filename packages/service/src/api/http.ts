@@ -11,6 +11,7 @@ import type { ServiceErrorCode } from '../error-guide.ts'
 import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import type { Actor } from '../host.ts'
+import { checked } from './checked.ts'
 import { assertExactNumbers } from './exact-numbers.ts'
 import { API_PATH, isRouteName, type Route, ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
@@ -233,15 +234,6 @@ function decoded(text: string): string {
   } catch {
     return fail('SERVICE_INVALID_REQUEST', 'the path is not in UTF-8')
   }
-}
-
-/** Validates a value against a schema. Throws `SERVICE_INVALID_REQUEST`, which names the first invalid field. */
-export function checked(form: Route['parameters'][string], value: unknown, name: string): unknown {
-  const { data, error } = form.safeParse(value)
-  const [issue] = error?.issues ?? []
-  return issue === undefined
-    ? data
-    : fail('SERVICE_INVALID_REQUEST', `${issue.path.join('.') || name}: ${issue.message}`)
 }
 
 /** Sends a file as a download. Its sender has chosen its name and content, so a browser must save it and never display it. */

@@ -64,8 +64,8 @@ interface ActionStore {
       hasArrived: boolean,
     ): AsyncIterable<StoredPayment>
     comparedUntilMs(): number
-    saveFormerPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
-    formerPaymentOf(receivable: number): StoredPayment | undefined
+    saveLegacyPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
+    legacyPaymentOf(receivable: number): StoredPayment | undefined
   }
   readonly lists: {
     unbatchedSince(timeMs: number): AsyncIterable<StoredPayment>

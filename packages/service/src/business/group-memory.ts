@@ -183,8 +183,8 @@ export class InvoiceMemory {
   /** Runs the updates of the open receivables one at a time, because each continues from the result of the previous one. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
   /** Lets concurrent repayments wait for a single comparison of open invoices with the payments of older releases. */
-  readonly formerComparisons: SerialQueue = new SerialQueue()
-  hasComparedFormerPayments = false
+  readonly legacyComparisons: SerialQueue = new SerialQueue()
+  hasComparedLegacyPayments = false
   openClaims: OpenClaims | undefined
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
   /** The index of open invoices. A stream of payments rebuilds it about once a second. */

@@ -29,7 +29,7 @@ import type { Group } from './group.ts'
 import type { KnownAsset } from './names.ts'
 import { type KeyPlace, ReaderKeys } from './reader-keys.ts'
 import { isRedemption, NO_PARTY, ReferenceReader } from './references.ts'
-import { lineOf } from './successors.ts'
+import { successionOf } from './successors.ts'
 
 /** The roles that can read a hidden payment, in the order of their keys in its event. */
 const READERS = ['sender', 'receiver', 'auditor'] as const
@@ -265,9 +265,10 @@ export class PaymentReader {
     if (sender !== to || from === to) return { kind: 'payment' }
     // Compare the last successors. A new root key gives all old accounts one successor, so the payer's chain of successors may no
     // longer include the receiver.
-    const line = await lineOf(this.#scope.group, from)
+    const succession = await successionOf(this.#scope.group, from)
     const isInherited =
-      line.length > 1 && line.at(-1) === (await lineOf(this.#scope.group, to)).at(-1)
+      succession.length > 1 &&
+      succession.at(-1) === (await successionOf(this.#scope.group, to)).at(-1)
     return { kind: isInherited ? 'succession' : 'payment' }
   }
 }

@@ -26,7 +26,7 @@ import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
 import { memberOf } from './parties.ts'
 import { ReaderKeys } from './reader-keys.ts'
-import { lineOf } from './successors.ts'
+import { successionOf } from './successors.ts'
 
 /** The zero address, which appears as the payer of an issue and the receiver of a redemption. */
 export const NO_PARTY: string = `0x${ZERO_ADDRESS}`
@@ -60,17 +60,18 @@ async function receiversOf(
   to: string,
 ): Promise<readonly [addresses: readonly string[], hiddenAsset: string | undefined]> {
   if (!isRedemption(to, asset.token ?? '')) return [[to], hiddenIdOf(asset)]
-  const line = await lineOf(group, asset.issuer.address)
+  const succession = await successionOf(group, asset.issuer.address)
   // A take-over points all retired keys to the newest one, so the chain of successors can lack an earlier successor. Search the
   // member's accounts for those.
   const member =
-    line.length > 1
+    succession.length > 1
       ? await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
       : undefined
   const former: string[] = []
   for (const one of member?.accounts.filter((it) => it.group === group.number) ?? [])
-    if ((await lineOf(group, one.address)).at(-1) === line.at(-1)) former.push(one.address)
-  return [[...former, ...line], undefined]
+    if ((await successionOf(group, one.address)).at(-1) === succession.at(-1))
+      former.push(one.address)
+  return [[...former, ...succession], undefined]
 }
 
 const hiddenIdOf = ({ id, isHidden }: KnownAsset): string | undefined => (isHidden ? id : undefined)

@@ -4,11 +4,11 @@ import type { Group } from './group.ts'
 const SUCCESSORS_MAX = 256
 
 /** An account and its successors. The last one is active, unless it was retired without a successor. */
-export async function lineOf({ client }: Group, first: string): Promise<readonly string[]> {
-  const line = [first]
-  for (const address of line) {
+export async function successionOf({ client }: Group, first: string): Promise<readonly string[]> {
+  const succession = [first]
+  for (const address of succession) {
     const { successor } = (await ownershipOf(client, address)) ?? {}
-    if (successor !== undefined && line.length < SUCCESSORS_MAX) line.push(successor)
+    if (successor !== undefined && succession.length < SUCCESSORS_MAX) succession.push(successor)
   }
-  return line
+  return succession
 }

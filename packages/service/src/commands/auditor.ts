@@ -10,14 +10,14 @@ import { digestOf } from '../digest.ts'
 import { fail } from '../errors.ts'
 import { createDurably } from '../store/files.ts'
 import { safe } from '../text.ts'
-import type { Desk } from './desk.ts'
+import type { MemberContext } from './member-context.ts'
 
 /**
  * Resolves with the key of an asset's auditor, which the payment must name. If there is a warning about that auditor, it throws
  * `SERVICE_REFUSED` until the user has accepted it once with `--accept-auditor`.
  */
-export async function acceptedAuditor(desk: Desk, asset: string): Promise<string> {
-  const { client, group, folder, acceptedAuditors = [] } = desk
+export async function acceptedAuditor(context: MemberContext, asset: string): Promise<string> {
+  const { client, group, folder, acceptedAuditors = [] } = context
   const { name, assetId, auditor = '', notice } = await client.call('getAsset', { group, asset })
   if (notice === undefined) return auditor
   const file = join(memberPath(folder, 'acceptedAuditors'), digestOf([group, assetId, notice]))

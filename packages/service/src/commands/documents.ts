@@ -17,7 +17,14 @@ import type { Operation } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, partyName, safe } from '../text.ts'
-import { type Desk, readPages, show, showList, signerOf, timeText } from './desk.ts'
+import {
+  type MemberContext,
+  readPages,
+  show,
+  showList,
+  signerOf,
+  timeText,
+} from './member-context.ts'
 import { perform, type Step } from './perform.ts'
 
 /** A file name that is safe on every system: no path, no hidden file, no option, and nothing invisible. */
@@ -32,18 +39,18 @@ interface Outgoing {
 
 /** Uploads a file to the service. Each of `members` is a name, or a comma-separated list of names. Throws `CLI_FILE_UNREADABLE`. */
 export async function prepareDocument(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   members: readonly string[],
 ): Promise<Outgoing> {
   const names = members.flatMap((list) => list.split(/[,，、]/)).map(partyName)
   const to = [...new Set(names.filter((name) => name !== ''))].toSorted().join(',')
-  const request = { name: basename(file), to, ...signerOf(desk) }
+  const request = { name: basename(file), to, ...signerOf(context) }
   const unreadable = (error: unknown): never => {
     throw isBcosError(error) ? error : new UnreadableFileError(file, systemReasonOf(error), error)
   }
   const handle = await open(file).catch(unreadable)
-  const upload = await desk.client.gateway
+  const upload = await context.client.gateway
     .storeUpload(handle.createReadStream(), (await handle.stat()).size)
     .catch(unreadable)
   return {
@@ -56,24 +63,24 @@ export const sentText = ({ terms }: Operation): string =>
   `Sent "${terms.name}" to ${terms.to?.replaceAll(',', ', ')}`
 
 export async function sendDocument(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   members: readonly string[],
 ): Promise<number> {
-  const document = await prepareDocument(desk, file, members)
+  const document = await prepareDocument(context, file, members)
   return perform(
-    desk,
+    context,
     ['sendDocument', document.request],
     async (step) => `${sentText(await document.send(step))}.`,
   )
 }
 
-export async function printDocuments(desk: Desk, limit: number): Promise<void> {
-  const { client, group } = desk
+export async function printDocuments(context: MemberContext, limit: number): Promise<void> {
+  const { client, group } = context
   const page = await readPages(limit, (paging) =>
     client.call('listDocuments', { group, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['number', 'name', 'from', 'to', 'time'],
     empty: 'This member has no document yet.',
     cellsOf: ({ number, name, isErased, sender, signer, recipients, time }) => [
@@ -90,8 +97,12 @@ export async function printDocuments(desk: Desk, limit: number): Promise<void> {
  * Saves a document as `target`, which is a new file or an existing folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` if the
  * sender's file name is needed and unsafe.
  */
-export async function saveDocument(desk: Desk, document: string, target = '.'): Promise<void> {
-  const { client, group } = desk
+export async function saveDocument(
+  context: MemberContext,
+  document: string,
+  target = '.',
+): Promise<void> {
+  const { client, group } = context
   const { sender, signer } = await client.call('getDocument', { group, document })
   const content = await client.readDocument({ group, document })
   const { name, size } = content
@@ -116,7 +127,7 @@ export async function saveDocument(desk: Desk, document: string, target = '.'): 
     await handle.close()
   }
   show(
-    desk,
+    context,
     `Saved "${name}" from ${partyText(signer ?? sender)} as ${file}, with ${counted(size, 'byte')}.`,
     {
       file,

@@ -12,7 +12,7 @@ import { fail } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
-import { type Desk, show } from './desk.ts'
+import { type MemberContext, show } from './member-context.ts'
 
 /** Writes to the log of actions. */
 type Log = (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
@@ -51,10 +51,10 @@ function assertPeople(people: readonly string[], known: readonly Actor[]): void 
 
 /** Sets the approval rule again without a second person. It trusts no password or token that one user has set for another. */
 export async function resetRule(
-  desk: Desk,
+  context: MemberContext,
   { people, knownActors = [], renew, log }: RuleReset,
 ): Promise<void> {
-  const { client, group } = desk
+  const { client, group } = context
   const before = await client.call('getApprovalRule', { group })
   if (before.people.length === 0 && people === undefined)
     fail(
@@ -68,25 +68,28 @@ export async function resetRule(
   try {
     const key = `reset-${randomUUID()}`
     const { Settings } = await import('../store/settings.ts')
-    await unlockMember(desk.folder)
-    const listed = new Settings(desk.folder, true).ruleOf(Number(group))?.people ?? []
+    await unlockMember(context.folder)
+    const listed = new Settings(context.folder, true).ruleOf(Number(group))?.people ?? []
     const options = { key, knownActors: await renew(rule.people, listed), isReset: true } as const
     const operation = await client.call('setApprovalRule', { group, ...rule }, options)
-    show(desk, `${operation.text}: done.`, operation)
+    show(context, `${operation.text}: done.`, operation)
   } catch (error) {
     await log('failed', { action: 'resetApprovalRule', reason: messageOf(error) })
     throw error
   }
 }
 
-interface Confirmation extends Pick<Desk, 'terminal'> {
+interface Confirmation extends Pick<MemberContext, 'terminal'> {
   readonly gateway: ServiceGateway
   /** The value of `--code`, which identifies the policy that the owner has seen in an earlier run. */
   readonly code: string | undefined
   readonly log: Log
 }
 
-function printReview(terminal: Desk['terminal'], { doubts, rules, logins }: GuardsReview): void {
+function printReview(
+  terminal: MemberContext['terminal'],
+  { doubts, rules, logins }: GuardsReview,
+): void {
   terminal.print(safe(`These guards may not be the newest: ${doubts.join('; ')}.`))
   const ofRules = rules.map(({ group, text }) => [group, text].map(safe))
   const ofLogins = logins.map(({ name, role }) => [name, role].map(safe))

@@ -2,7 +2,7 @@
  * The commands of a member. `@bcos-ts/cli` gives them their names and options.
  * @module
  */
-export { openDesk } from './desk.ts'
+export { openMemberContext } from './member-context.ts'
 export { printDocuments, saveDocument, sendDocument } from './documents.ts'
 export {
   confirmInvoice,

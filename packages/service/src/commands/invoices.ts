@@ -8,8 +8,8 @@ import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { owedText, termsText } from '../invoices/terms-text.ts'
 import { partyName, safe } from '../text.ts'
-import { type Desk, readPages, sayIssuers, showList, signerOf } from './desk.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'
+import { type MemberContext, readPages, sayIssuers, showList, signerOf } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
@@ -30,8 +30,10 @@ export type InvoiceFlags = Pick<TypedMoney, 'decimalMark'> & {
   readonly overpay?: boolean
 }
 
-export const receivableOf = ({ client, group }: Desk, receivable: number): Promise<Receivable> =>
-  client.call('getReceivable', { group, receivable })
+export const receivableOf = (
+  { client, group }: MemberContext,
+  receivable: number,
+): Promise<Receivable> => client.call('getReceivable', { group, receivable })
 
 /**
  * Validates a typed invoice number or date. The schemas are imported here, so that commands without such an option need not load
@@ -48,14 +50,14 @@ export async function typed(
   throw new UsageError(flag, error.issues[0]?.message ?? error.message)
 }
 
-async function typedMoney(desk: Desk, { amount, asset, decimalMark }: InvoiceFlags) {
+async function typedMoney(context: MemberContext, { amount, asset, decimalMark }: InvoiceFlags) {
   if (amount === undefined) return undefined
   if (asset === undefined) throw new UsageError('asset', 'name it after the amount')
-  return moneyOf(desk, { amount, asset, decimalMark })
+  return moneyOf(context, { amount, asset, decimalMark })
 }
 
 /** Validates the typed terms of an invoice, so that a mistake is found before the document is sent. */
-async function typedTerms(desk: Desk, flags: InvoiceFlags) {
+async function typedTerms(context: MemberContext, flags: InvoiceFlags) {
   const missing = TERMS.filter((name) => flags[name] === undefined)
   if (missing.length === TERMS.length) return undefined
   if (missing.length > 0)
@@ -63,30 +65,30 @@ async function typedTerms(desk: Desk, flags: InvoiceFlags) {
   return {
     invoiceNumber: await typed('--number', 'invoiceNumber', flags.number),
     dueDate: await typed('--due', 'dueDate', flags.due),
-    ...(await typedMoney(desk, flags)),
+    ...(await typedMoney(context, flags)),
   }
 }
 
 export async function sendInvoice(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   typedDebtor: string,
   flags: InvoiceFlags,
 ): Promise<number> {
-  const [debtor, owed] = [partyName(typedDebtor), await typedTerms(desk, flags)]
+  const [debtor, owed] = [partyName(typedDebtor), await typedTerms(context, flags)]
   const readers = [debtor.split('/')[0] ?? '', ...(flags.also ?? [])]
-  const document = await prepareDocument(desk, file, readers)
+  const document = await prepareDocument(context, file, readers)
   const command = ['sendInvoice', document.request, debtor, ...(owed ? [owed] : [])]
-  return perform(desk, command, async (step) => {
+  return perform(context, command, async (step) => {
     const sent = await document.send(step)
-    const request = { document: sent.result?.document ?? '', debtor, ...owed, ...signerOf(desk) }
+    const request = { document: sent.result?.document ?? '', debtor, ...owed, ...signerOf(context) }
     const { result, terms } = await step('createReceivable', request)
     return `${sentText(sent)} as invoice ${result?.receivable}${termsText(terms)}, which ${terms.debtor} can now confirm.`
   })
 }
 
 /** Returns today's date in the user's time zone. */
-function today({ clock }: Desk): string {
+function today({ clock }: MemberContext): string {
   const nowMs = clock.nowMs()
   return new Date(nowMs - 60_000 * new Date(nowMs).getTimezoneOffset()).toISOString().slice(0, 10)
 }
@@ -108,7 +110,7 @@ function termsCell(one: Receivable): string {
 }
 
 export async function printInvoices(
-  desk: Desk,
+  context: MemberContext,
   limit: number,
   {
     open,
@@ -116,15 +118,15 @@ export async function printInvoices(
     due,
   }: { readonly open?: true; readonly awaiting?: true; readonly due?: string | true },
 ): Promise<void> {
-  const { client, group } = desk
+  const { client, group } = context
   const dueBy =
     due === undefined
       ? undefined
-      : await typed('--due', 'dueDate', due === true ? today(desk) : due)
+      : await typed('--due', 'dueDate', due === true ? today(context) : due)
   const page = await readPages(limit, (paging) =>
     client.call('listReceivables', { group, open, awaiting, dueBy, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner', 'state', 'terms'],
     empty:
       (open ?? awaiting ?? due)
@@ -141,29 +143,33 @@ export async function printInvoices(
       termsCell(one),
     ],
   })
-  sayIssuers(desk, page.items)
+  sayIssuers(context, page.items)
 }
 
 const isOpen = ({ state = 'confirmed' }: Receivable): boolean =>
   state === 'confirmed' || state === 'unconfirmed'
 
-export async function saveInvoice(desk: Desk, number: number, target?: string): Promise<void> {
-  return saveDocument(desk, (await receivableOf(desk, number)).document, target)
+export async function saveInvoice(
+  context: MemberContext,
+  number: number,
+  target?: string,
+): Promise<void> {
+  return saveDocument(context, (await receivableOf(context, number)).document, target)
 }
 
 /** Whether to ask before acting. A person at a terminal is asked, because a mistyped number would mean another invoice. */
-const asks = ({ terminal }: Desk, { yes }: InvoiceFlags, invoice: Receivable): boolean =>
+const asks = ({ terminal }: MemberContext, { yes }: InvoiceFlags, invoice: Receivable): boolean =>
   yes !== true && isTty(terminal.input) && isOpen(invoice)
 
 async function declines(
-  desk: Desk,
+  context: MemberContext,
   invoice: Receivable,
   question: string,
   done: string,
 ): Promise<boolean> {
-  sayIssuers(desk, [invoice])
-  if (await askYesNo(desk.terminal, safe(question))) return false
-  desk.terminal.say(`Nothing is ${done}.`)
+  sayIssuers(context, [invoice])
+  if (await askYesNo(context.terminal, safe(question))) return false
+  context.terminal.say(`Nothing is ${done}.`)
   return true
 }
 
@@ -181,26 +187,29 @@ function typedLoss({ lostUpTo }: InvoiceFlags) {
 
 /** The command `invoice confirm`. It confirms only an amount that the user has typed, or has read in the question. */
 export async function confirmInvoice(
-  desk: Desk,
+  context: MemberContext,
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
-  const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
+  const [money, invoice] = [
+    await typedMoney(context, flags),
+    await receivableOf(context, receivable),
+  ]
   const { creditor, documentName, isConfirmed } = invoice
   const debt = (name: string | undefined): string =>
     `the debt to ${creditor.name} for invoice ${receivable}${name === undefined ? '' : `, "${name}"`}`
-  const isAsked = asks(desk, flags, invoice) && !isConfirmed
+  const isAsked = asks(context, flags, invoice) && !isConfirmed
   const question = `Confirm ${debt(documentName)}${termsText(invoice)}?`
-  if (isAsked && (await declines(desk, invoice, question, 'confirmed'))) return EXIT_FAILURE
+  if (isAsked && (await declines(context, invoice, question, 'confirmed'))) return EXIT_FAILURE
   const seen = isAsked || isConfirmed ? owedIn(invoice) : undefined
   const request = {
     receivable,
     ...(money ?? seen),
     ...typedLoss(flags),
     ...(flags.inFull === true && { paysInFull: true }),
-    ...signerOf(desk),
+    ...signerOf(context),
   }
-  return perform(desk, ['confirmReceivable', request], async (step) => {
+  return perform(context, ['confirmReceivable', request], async (step) => {
     const { terms } = await step('confirmReceivable', request)
     return `Confirmed ${debt(terms.name ?? documentName)}${termsText(terms)}.`
   })
@@ -209,19 +218,22 @@ export async function confirmInvoice(
 export const repayQuestion = (invoice: Receivable): string =>
   `Repay invoice ${invoice.number}${termsText(invoice)}, which ${invoice.owner.name} owns?`
 
-export async function repaidText(desk: Desk, done: Operation): Promise<string> {
+export async function repaidText(context: MemberContext, done: Operation): Promise<string> {
   const { receivable = 0 } = done.terms
   // The repayment has succeeded, so failing to read the name of its receiver must not fail the command.
-  const ended = await receivableOf(desk, receivable).catch(() => undefined)
+  const ended = await receivableOf(context, receivable).catch(() => undefined)
   return `Repaid invoice ${receivable} with ${moneyIn(done)} to ${ended?.owner.name ?? 'its owner'}.`
 }
 
 export async function repayInvoice(
-  desk: Desk,
+  context: MemberContext,
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
-  const [money, invoice] = [await typedMoney(desk, flags), await receivableOf(desk, receivable)]
+  const [money, invoice] = [
+    await typedMoney(context, flags),
+    await receivableOf(context, receivable),
+  ]
   if (flags.rest === true && flags.inFull === true)
     throw new UsageError('--rest', 'it excludes --in-full')
   if (flags.overpay === true && flags.rest !== true)
@@ -229,24 +241,27 @@ export async function repayInvoice(
   if (invoice.hasTerms !== true || flags.rest === true) {
     if (flags.reference !== undefined)
       throw new UsageError('--reference', 'a repayment that the owner must accept carries none')
-    return offerRepayment(desk, invoice, money, flags)
+    return offerRepayment(context, invoice, money, flags)
   }
-  if (asks(desk, flags, invoice) && (await declines(desk, invoice, repayQuestion(invoice), 'paid')))
+  if (
+    asks(context, flags, invoice) &&
+    (await declines(context, invoice, repayQuestion(invoice), 'paid'))
+  )
     return EXIT_FAILURE
   const request = {
     receivable,
     ...(money ?? owedIn(invoice)),
     reference: flags.reference,
-    ...signerOf(desk),
+    ...signerOf(context),
     ...(flags.inFull === true && { paysInFull: true }),
   }
-  return perform(desk, ['repayReceivable', request], async (step) =>
-    repaidText(desk, await step('repayReceivable', request)),
+  return perform(context, ['repayReceivable', request], async (step) =>
+    repaidText(context, await step('repayReceivable', request)),
   )
 }
 
 function offerRepayment(
-  desk: Desk,
+  context: MemberContext,
   { number: receivable, hasTerms }: Receivable,
   money: ReturnType<typeof owedIn>,
   { overpay }: InvoiceFlags,
@@ -264,9 +279,9 @@ function offerRepayment(
     isRepayment: true,
     minutes: REPAYMENT_MINUTES,
     ...(overpay === true && { allowsOverpayment: true }),
-    ...signerOf(desk),
+    ...signerOf(context),
   }
-  return perform(desk, ['makeOffer', request], async (step) => {
+  return perform(context, ['makeOffer', request], async (step) => {
     const done = await step('makeOffer', request)
     const { to, amount, asset } = done.terms
     return `Offered ${moneyIn(done)} to ${to} as the ${hasTerms === true ? 'rest' : 'repayment'} of invoice ${receivable}${owedText(done.terms)}. The money is locked for one day. The invoice ${hasTerms === true ? '' : 'has no terms, so it '}ends only when ${to} runs "bcos-ts offer accept ${receivable} ${amount} ${asset}".`
@@ -279,29 +294,33 @@ const ENDINGS = {
 } as const
 
 export async function endInvoice(
-  desk: Desk,
+  context: MemberContext,
   how: keyof typeof ENDINGS,
   receivable: number,
   flags: InvoiceFlags,
 ): Promise<number> {
   const [kind, verb, done] = ENDINGS[how]
-  const invoice = await receivableOf(desk, receivable)
+  const invoice = await receivableOf(context, receivable)
   const what = `invoice ${receivable} from ${invoice.creditor.name} to ${invoice.debtor.name}${termsText(invoice)}`
   if (
-    asks(desk, flags, invoice) &&
-    (await declines(desk, invoice, `${verb} ${what}?`, done.toLowerCase()))
+    asks(context, flags, invoice) &&
+    (await declines(context, invoice, `${verb} ${what}?`, done.toLowerCase()))
   )
     return EXIT_FAILURE
-  const request = { receivable, ...signerOf(desk) }
-  return perform(desk, [kind, request], async (step) => {
+  const request = { receivable, ...signerOf(context) }
+  return perform(context, [kind, request], async (step) => {
     await step(kind, request)
     return `${done} ${what}.`
   })
 }
 
-export function shareInvoice(desk: Desk, receivable: number, reader: string): Promise<number> {
-  const request = { receivable, to: partyName(reader), ...signerOf(desk) }
-  return perform(desk, ['shareReceivable', request], async (step) => {
+export function shareInvoice(
+  context: MemberContext,
+  receivable: number,
+  reader: string,
+): Promise<number> {
+  const request = { receivable, to: partyName(reader), ...signerOf(context) }
+  return perform(context, ['shareReceivable', request], async (step) => {
     const { terms } = await step('shareReceivable', request)
     return `${terms.to} can now read number, amount and due date of invoice ${receivable}.`
   })

@@ -11,7 +11,14 @@ import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
 import { partyName } from '../text.ts'
-import { type Desk, readPages, sayIssuers, showList, signerOf, timeText } from './desk.ts'
+import {
+  type MemberContext,
+  readPages,
+  sayIssuers,
+  showList,
+  signerOf,
+  timeText,
+} from './member-context.ts'
 import { perform } from './perform.ts'
 
 /** An amount and an asset as the user has typed them. */
@@ -30,7 +37,7 @@ interface Money {
  * Resolves a typed amount and asset, so that every spelling of the same money gives the same request. Throws `CLI_USAGE` and
  * `SERVICE_NOT_FOUND`.
  */
-export async function moneyOf({ client, group }: Desk, typed: TypedMoney): Promise<Money> {
+export async function moneyOf({ client, group }: MemberContext, typed: TypedMoney): Promise<Money> {
   const asset = await client.call('getAsset', { group, asset: typed.asset.normalize('NFKC') })
   return requestMoney(typedUnits(typed.amount, asset, 'amount', typed.decimalMark), asset)
 }
@@ -40,7 +47,7 @@ const cellOf = (party: Party | undefined): string => (party === undefined ? '' :
 export const moneyIn = ({ terms }: Operation): string => moneyText(terms.amount, terms.asset)
 
 export function createAsset(
-  desk: Desk,
+  context: MemberContext,
   given: {
     readonly name: string
     readonly decimals: number
@@ -56,23 +63,23 @@ export function createAsset(
     issue === undefined
       ? undefined
       : amountText(typedUnits(issue, unit, '--issue', decimalMark), unit)
-  const request = { name, decimals, isPublic, ...signerOf(desk) }
-  return perform(desk, ['createAsset', request, amount], async (step) => {
+  const request = { name, decimals, isPublic, ...signerOf(context) }
+  return perform(context, ['createAsset', request, amount], async (step) => {
     await step('createAsset', request)
     const created = `Created the ${isPublic ? 'public' : 'hidden'} asset ${name}`
     if (amount === undefined) return `${created}.`
-    const issued = await step('issue', { asset: name, amount, ...signerOf(desk) })
+    const issued = await step('issue', { asset: name, amount, ...signerOf(context) })
     return `${created}, and issued ${moneyIn(issued)}.`
   })
 }
 
 export async function issueAsset(
-  desk: Desk,
+  context: MemberContext,
   given: TypedMoney & { readonly to?: string | undefined },
 ): Promise<number> {
   const to = given.to === undefined ? undefined : partyName(given.to)
-  const request = { ...(await moneyOf(desk, given)), to, ...signerOf(desk) }
-  return perform(desk, ['issue', request], async (step) => {
+  const request = { ...(await moneyOf(context, given)), to, ...signerOf(context) }
+  return perform(context, ['issue', request], async (step) => {
     const done = await step('issue', request)
     return `Issued ${moneyIn(done)}${to === undefined ? '' : ` to ${done.terms.to}`}.`
   })
@@ -80,16 +87,16 @@ export async function issueAsset(
 
 /** Creates a named account, and opens it in the given hidden assets, or in all. */
 export async function openAccount(
-  desk: Desk,
+  context: MemberContext,
   typedName: string,
   given: readonly string[],
 ): Promise<number> {
-  const { client, group } = desk
+  const { client, group } = context
   const name = foldedName(typedName)
   const known = given.length > 0 ? [] : (await client.call('listAssets', { group })).items
   const assets = [...given, ...known.filter(({ isHidden }) => isHidden).map((one) => one.name)]
   const { name: member } = await client.call('getMember', {})
-  return perform(desk, ['openAccount', name, assets], async (step) => {
+  return perform(context, ['openAccount', name, assets], async (step) => {
     for (const asset of assets.length === 0 ? [undefined] : assets)
       await step('openAccount', { name, asset })
     const where = assets.length === 0 ? '' : ` in ${assets.join(', ')}`
@@ -97,8 +104,8 @@ export async function openAccount(
   })
 }
 
-export async function printAssets(desk: Desk): Promise<void> {
-  showList(desk, await desk.client.call('listAssets', { group: desk.group }), {
+export async function printAssets(context: MemberContext): Promise<void> {
+  showList(context, await context.client.call('listAssets', { group: context.group }), {
     head: ['asset', 'decimals', 'amounts', 'issuer', 'supply'],
     empty: 'The group has no asset yet. Create one with: bcos-ts asset create',
     cellsOf: ({ name, decimals, isHidden, issuer, supply }) => [
@@ -111,14 +118,17 @@ export async function printAssets(desk: Desk): Promise<void> {
   })
 }
 
-export async function printBalances(desk: Desk, only: string | undefined): Promise<void> {
-  const { client, group, account: wanted } = desk
+export async function printBalances(
+  context: MemberContext,
+  only: string | undefined,
+): Promise<void> {
+  const { client, group, account: wanted } = context
   const page = await client.call('listBalances', { group, asset: only })
   const items = page.items.filter(({ account }) => (wanted ?? account) === account)
   if (wanted !== undefined && wanted !== MAIN && items.length === 0)
     fail('SERVICE_NOT_FOUND', `the service has no account "${wanted}" with a balance`)
   showList(
-    desk,
+    context,
     { ...page, items },
     {
       head: ['account', 'balance', 'locked in offers'],
@@ -131,17 +141,21 @@ export async function printBalances(desk: Desk, only: string | undefined): Promi
     },
   )
   sayIssuers(
-    desk,
+    context,
     items.map(({ asset }) => Object.assign({ asset: asset.name }, asset)),
   )
 }
 
-export async function printPayments(desk: Desk, all: boolean, limit: number): Promise<void> {
-  const { client, group } = desk
+export async function printPayments(
+  context: MemberContext,
+  all: boolean,
+  limit: number,
+): Promise<void> {
+  const { client, group } = context
   const page = await readPages(limit, (paging) =>
     client.call('listPayments', { group, all, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['time', 'from', 'to', 'amount', 'kind', 'reference'],
     empty: all
       ? 'The group has no payment yet.'
@@ -155,5 +169,5 @@ export async function printPayments(desk: Desk, all: boolean, limit: number): Pr
       labelsOf(one).join('; '),
     ],
   })
-  sayIssuers(desk, page.items)
+  sayIssuers(context, page.items)
 }

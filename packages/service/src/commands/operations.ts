@@ -7,8 +7,8 @@ import type { Operation, Page, State } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
-import { type Desk, readPages, show, showList, timeText } from './desk.ts'
 import { followAllowed } from './lists/batches.ts'
+import { type MemberContext, readPages, show, showList, timeText } from './member-context.ts'
 import { isNamed, numberOf } from './numbers.ts'
 import { follow, progressOf, reportUnsuccessful } from './perform.ts'
 
@@ -23,14 +23,18 @@ const STATES: Readonly<Record<State, string>> = {
 }
 
 const read = (
-  { client, group }: Desk,
+  { client, group }: MemberContext,
   unfinished: boolean,
   limit: number,
 ): Promise<Page<Operation>> =>
   readPages(limit, (paging) => client.call('listOperations', { group, unfinished, ...paging }))
 
-export async function printOperations(desk: Desk, all: boolean, limit: number): Promise<void> {
-  showList(desk, await read(desk, !all, limit), {
+export async function printOperations(
+  context: MemberContext,
+  all: boolean,
+  limit: number,
+): Promise<void> {
+  showList(context, await read(context, !all, limit), {
     head: ['number', 'time', 'by', 'operation', 'state'],
     empty: all ? 'This member has no operation yet.' : 'No operation is unfinished.',
     cellsOf: (operation) => {
@@ -50,8 +54,8 @@ export async function printOperations(desk: Desk, all: boolean, limit: number): 
 }
 
 /** Finds an unfinished operation by its short number or id. Throws `SERVICE_NOT_FOUND`. */
-async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
-  const [found, other] = (await read(desk, true, Infinity)).items.filter(isNamed(number))
+async function unfinishedNamed(context: MemberContext, number: string): Promise<Operation> {
+  const [found, other] = (await read(context, true, Infinity)).items.filter(isNamed(number))
   if (other !== undefined)
     fail('SERVICE_NOT_FOUND', 'two operations have this number; name the id that --json shows')
   return (
@@ -64,21 +68,21 @@ async function unfinishedNamed(desk: Desk, number: string): Promise<Operation> {
 }
 
 export async function approveOperation(
-  desk: Desk,
+  context: MemberContext,
   number: string,
   knownActors?: readonly Actor[],
 ): Promise<number> {
-  const { client, group } = desk
-  const { id, state, approvalId } = await unfinishedNamed(desk, number)
+  const { client, group } = context
+  const { id, state, approvalId } = await unfinishedNamed(context, number)
   // A number or a plain id approves only the original request. A changed request needs its `approvalId`.
   const named = number === approvalId ? approvalId : id
   const operation = await follow(
-    desk,
+    context,
     (timing, isFirst) =>
       isFirst && state === 'awaitingApproval'
         ? client.call('approveOperation', { group, id: named, ...timing }, { key: id, knownActors })
         : client.call('getOperation', { group, id, ...timing }),
-    progressOf(desk),
+    progressOf(context),
   )
   if (operation.state === 'awaitingApproval' && !operation.approvedBy.includes(LOCAL_ACTOR.name))
     fail(
@@ -88,21 +92,21 @@ export async function approveOperation(
       ),
     )
   if (operation.state !== 'succeeded')
-    return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
-  if (operation.kind === 'payList') return followAllowed(desk, operation)
-  show(desk, `${operation.text}: approved and done.`, operation)
+    return reportUnsuccessful(context, operation, '"bcos-ts operations --all" shows the outcome.')
+  if (operation.kind === 'payList') return followAllowed(context, operation)
+  show(context, `${operation.text}: approved and done.`, operation)
   return EXIT_OK
 }
 
-export async function declineOperation(desk: Desk, number: string): Promise<number> {
-  const { id } = await unfinishedNamed(desk, number)
-  const operation = await desk.client.call(
+export async function declineOperation(context: MemberContext, number: string): Promise<number> {
+  const { id } = await unfinishedNamed(context, number)
+  const operation = await context.client.call(
     'declineOperation',
-    { group: desk.group, id },
+    { group: context.group, id },
     { key: id },
   )
   if (operation.outcome === 'unknown')
-    return reportUnsuccessful(desk, operation, '"bcos-ts operations --all" shows the outcome.')
-  show(desk, `${operation.text}: declined.`, operation)
+    return reportUnsuccessful(context, operation, '"bcos-ts operations --all" shows the outcome.')
+  show(context, `${operation.text}: declined.`, operation)
   return EXIT_OK
 }

@@ -7,8 +7,8 @@ import type { Operation, Receivable } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { operationOf, problemOf } from '../errors.ts'
 import { partyName, safe } from '../text.ts'
-import { type Desk, sayIssuers, signerOf } from './desk.ts'
 import { mentionsText, owedIn, receivableOf, repaidText, repayQuestion, typed } from './invoices.ts'
+import { type MemberContext, sayIssuers, signerOf } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
@@ -20,37 +20,39 @@ interface TypedPayment extends TypedMoney {
   readonly overpay?: boolean | undefined
 }
 
-export async function pay(desk: Desk, given: TypedPayment): Promise<number> {
+export async function pay(context: MemberContext, given: TypedPayment): Promise<number> {
   const request = {
     to: partyName(given.to),
-    ...(await moneyOf(desk, given)),
+    ...(await moneyOf(context, given)),
     reference: given.reference?.trim() || undefined,
-    ...signerOf(desk),
+    ...signerOf(context),
     ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
     ...(given.overpay === true && { allowsOverpayment: true }),
     ...(given.invoice !== undefined && {
       invoiceNumber: await typed('--invoice', 'invoiceNumber', given.invoice),
     }),
   }
-  return perform(desk, ['pay', request], async (step) => {
+  return perform(context, ['pay', request], async (step) => {
     try {
       const done = await step('pay', request)
       if (done.result?.isReferencePrivate === true)
-        desk.terminal.say('warning: the receiver has no known key, so it has not got the reference')
-      return `Paid ${moneyIn(done)} to ${done.terms.to}.${safe(await invoiceText(desk, done))}`
+        context.terminal.say(
+          'warning: the receiver has no known key, so it has not got the reference',
+        )
+      return `Paid ${moneyIn(done)} to ${done.terms.to}.${safe(await invoiceText(context, done))}`
     } catch (error) {
-      const invoice = await invoiceInstead(desk, error)
+      const invoice = await invoiceInstead(context, error)
       if (invoice === undefined) throw error
       // The repayment gets the idempotency key of the payment. So the same command finds it after an interruption, and does not pay
       // as well.
-      const repayment = { receivable: invoice.number, ...owedIn(invoice), ...signerOf(desk) }
-      return repaidText(desk, await step('repayReceivable', repayment))
+      const repayment = { receivable: invoice.number, ...owedIn(invoice), ...signerOf(context) }
+      return repaidText(context, await step('repayReceivable', repayment))
     }
   })
 }
 
 /** Describes what a payment has done for the invoices that it names. */
-async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
+async function invoiceText(context: MemberContext, { terms }: Operation): Promise<string> {
   const { receivable, invoiceNumber, creditor, keptInvoices = [] } = terms
   const name = `invoice ${JSON.stringify(invoiceNumber)} of ${creditor}`
   if (terms.endsInvoice === true) return ` That has repaid ${name}.`
@@ -59,7 +61,7 @@ async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
       ? keptInvoices.map((one) => ` The payment does not end invoice ${one}.`).join('')
       : ` The ${name} has not arrived, so this counts as its prepayment.`
   // The payment has succeeded, so failing to read the open amount must not fail the command.
-  const invoice = await receivableOf(desk, receivable).catch(() => {})
+  const invoice = await receivableOf(context, receivable).catch(() => {})
   if (invoice?.state !== 'confirmed' && invoice?.state !== 'unconfirmed') return ''
   const { openAmount = '', waitingAmount = '', asset } = invoice
   if (/[1-9]/.test(openAmount))
@@ -73,17 +75,21 @@ async function invoiceText(desk: Desk, { terms }: Operation): Promise<string> {
  * Returns the invoice to repay in place of a refused payment, if the user agrees now or did so in an interrupted run. This is never
  * offered with `--key`, because a script's key must have one meaning.
  */
-async function invoiceInstead(desk: Desk, error: unknown): Promise<Receivable | undefined> {
-  const { terminal, key, isJson } = desk
+async function invoiceInstead(
+  context: MemberContext,
+  error: unknown,
+): Promise<Receivable | undefined> {
+  const { terminal, key, isJson } = context
   if (key !== undefined) return undefined
   const earlier = operationOf(error)
-  if (earlier?.kind === 'repayReceivable') return receivableOf(desk, earlier.terms.receivable ?? 0)
+  if (earlier?.kind === 'repayReceivable')
+    return receivableOf(context, earlier.terms.receivable ?? 0)
   const { receivable, reason = 'reference' } = { ...problemOf(error), ...problemOf(error).invoice }
   if (receivable === undefined || reason !== 'reference' || isJson || !isTty(terminal.input))
     return undefined
-  const invoice = await receivableOf(desk, receivable)
+  const invoice = await receivableOf(context, receivable)
   if (invoice.state !== 'confirmed' || invoice.owner.isOwn) return undefined
   terminal.say('The reference names an open invoice, which a payment would not end.')
-  sayIssuers(desk, [invoice])
+  sayIssuers(context, [invoice])
   return (await askYesNo(terminal, safe(repayQuestion(invoice)))) ? invoice : undefined
 }

@@ -9,7 +9,7 @@ import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
 import { safe } from '../text.ts'
 import { acceptedAuditor } from './auditor.ts'
-import { type Desk, sayIssuers, show, timeText } from './desk.ts'
+import { type MemberContext, sayIssuers, show, timeText } from './member-context.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
 /** The exit code of a command that may still take effect. */
@@ -60,8 +60,8 @@ function unlessFailed(error: unknown): Operation {
   return operation
 }
 
-async function findOperation(desk: Desk, key: string): Promise<Operation | undefined> {
-  return (await desk.client.call('listOperations', { group: desk.group, key })).items[0]
+async function findOperation(context: MemberContext, key: string): Promise<Operation | undefined> {
+  return (await context.client.call('listOperations', { group: context.group, key })).items[0]
 }
 
 /**
@@ -69,7 +69,7 @@ async function findOperation(desk: Desk, key: string): Promise<Operation | undef
  * only for the first request.
  */
 export async function follow(
-  { clock, timers, waitSeconds }: Desk,
+  { clock, timers, waitSeconds }: MemberContext,
   send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
@@ -92,7 +92,7 @@ export async function follow(
 
 /** Sends a write with its idempotency key, and waits for its outcome. */
 function submit<TKind extends Kind>(
-  desk: Desk,
+  context: MemberContext,
   write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
@@ -103,11 +103,11 @@ function submit<TKind extends Kind>(
   const { kind, request, isRetry, ...options } = write
   const input: Requests[Kind] = request
   return follow(
-    desk,
+    context,
     (timing, isFirst) =>
-      desk.client.call<Kind>(
+      context.client.call<Kind>(
         kind,
-        { group: desk.group, ...input, ...timing, retry: isRetry && isFirst },
+        { group: context.group, ...input, ...timing, retry: isRetry && isFirst },
         options,
       ),
     onWaiting,
@@ -115,7 +115,7 @@ function submit<TKind extends Kind>(
 }
 
 /** Returns a function that shows that an operation is waiting. If the output is not a terminal, it prints only problems, each once. */
-export function progressOf({ terminal }: Desk): (operation: Operation) => void {
+export function progressOf({ terminal }: MemberContext): (operation: Operation) => void {
   let shown = ''
   return ({ text, problem }) => {
     const line = safe(`${text}: ${problem === undefined ? 'waiting' : problem.message} …`)
@@ -125,15 +125,19 @@ export function progressOf({ terminal }: Desk): (operation: Operation) => void {
 }
 
 /** Reports an operation that has not succeeded. Throws its problem if it has had no effect. */
-export function reportUnsuccessful(desk: Desk, operation: Operation, advice: string): number {
+export function reportUnsuccessful(
+  context: MemberContext,
+  operation: Operation,
+  advice: string,
+): number {
   const { text, state, outcome, problem } = operation
   const reason = problem === undefined ? '' : ` (${problem.message})`
   if (outcome !== 'unknown') {
-    if (desk.isJson) show(desk, '', operation)
+    if (context.isJson) show(context, '', operation)
     fail(problem?.code ?? 'SERVICE_REFUSED', safe(`${text}: no effect${reason}`))
   }
   show(
-    desk,
+    context,
     state === 'awaitingApproval'
       ? `${text}: this awaits a second person, who approves it in the web console. Nothing has happened yet. ${advice}`
       : `${text}: the outcome is unknown${reason}, so it may still take effect. ${advice}`,
@@ -150,28 +154,28 @@ const REPEAT = 'Type the same command again to learn the outcome; it takes effec
  * command can safely begin anew.
  */
 export async function perform(
-  desk: Desk,
+  context: MemberContext,
   request: unknown,
   steps: (step: Step) => Promise<string | Conclusion>,
 ): Promise<number> {
   const pending =
-    desk.key === undefined
-      ? pendingKey(desk.folder, [desk.group, request])
-      : { key: desk.key, isNew: false, forget: () => {} }
+    context.key === undefined
+      ? pendingKey(context.folder, [context.group, request])
+      : { key: context.key, isNew: false, forget: () => {} }
   const operations: Operation[] = []
   const earlier: Operation[] = []
-  const step: Step = async (kind, input, { group = desk.group, ...options } = {}) => {
-    const inGroup = { ...desk, group }
+  const step: Step = async (kind, input, { group = context.group, ...options } = {}) => {
+    const inGroup = { ...context, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
     const known = pending.isNew ? undefined : await findOperation(inGroup, key)
     // Do not retry a declined operation by default. The user must learn of the refusal before the approver is asked again.
-    const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
+    const isRetry = known !== undefined && (known.state !== 'declined' || context.key !== undefined)
     let auditor = known?.terms.auditor
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
-      auditor = await acceptedAuditor(desk, input.asset ?? '')
+      auditor = await acceptedAuditor(context, input.asset ?? '')
     const write = { kind, request: input, key, isRetry, auditor, ...options }
-    const operation = await submit(inGroup, write, progressOf(desk))
+    const operation = await submit(inGroup, write, progressOf(context))
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()
     return operation
@@ -179,8 +183,8 @@ export async function perform(
   try {
     const conclusion = await steps(step)
     const [first] = earlier.length >= operations.length ? earlier : []
-    const exitCode = reportSuccess(desk, operations, conclusion, first)
-    if (exitCode !== EXIT_UNFINISHED && (await isWritten(desk))) pending.forget()
+    const exitCode = reportSuccess(context, operations, conclusion, first)
+    if (exitCode !== EXIT_UNFINISHED && (await isWritten(context))) pending.forget()
     return exitCode
   } catch (error) {
     const last = error instanceof Stopped ? operations.pop() : undefined
@@ -189,11 +193,11 @@ export async function perform(
     // Nothing has taken effect, so the key can be dropped: a new one is as safe as the old one.
     if (hasNoEffect && operations.length === 0) pending.forget()
     for (const { text } of operations)
-      desk.terminal.say(safe(`${text}: done. The same command continues after this step.`))
-    if (last !== undefined) return reportUnsuccessful(desk, last, REPEAT)
+      context.terminal.say(safe(`${text}: done. The same command continues after this step.`))
+    if (last !== undefined) return reportUnsuccessful(context, last, REPEAT)
     if (!isOutage(error)) throw error
     const problem = problemOf(error)
-    show(desk, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
+    show(context, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
       outcome: 'unknown',
       problem,
     })
@@ -206,7 +210,7 @@ export async function perform(
  * its first operation.
  */
 function reportSuccess(
-  desk: Desk,
+  context: MemberContext,
   operations: readonly Operation[],
   conclusion: string | Conclusion,
   first: Operation | undefined,
@@ -214,12 +218,16 @@ function reportSuccess(
   const { sentence, exitCode, ...more } =
     typeof conclusion === 'string' ? { sentence: conclusion, exitCode: EXIT_OK } : conclusion
   sayIssuers(
-    desk,
+    context,
     operations.filter(({ kind }) => kind !== 'issue').map(({ terms }) => terms),
   )
-  const repetition = first === undefined ? '' : repetitionText(desk, first)
+  const repetition = first === undefined ? '' : repetitionText(context, first)
   const advice = exitCode === EXIT_UNFINISHED ? ` ${REPEAT}` : repetition
-  show(desk, sentence + advice, { ...operations.at(-1), isRepeated: first !== undefined, ...more })
+  show(context, sentence + advice, {
+    ...operations.at(-1),
+    isRepeated: first !== undefined,
+    ...more,
+  })
   return exitCode
 }
 
@@ -228,7 +236,7 @@ function reportSuccess(
  * the user could mistake for the outcome of that earlier run.
  */
 export function warnOfEarlierRuns(
-  { folder, terminal }: Pick<Desk, 'folder' | 'terminal'>,
+  { folder, terminal }: Pick<MemberContext, 'folder' | 'terminal'>,
   error: unknown,
 ): void {
   if (isBcosError(error, 'CLI_USAGE') || !isOutage(error) || !hasPendingKeys(folder)) return
@@ -239,12 +247,12 @@ export function warnOfEarlierRuns(
 const isRefusal = ({ code }: Problem): boolean =>
   ['SERVICE_INVALID_REQUEST', 'SERVICE_NOT_FOUND', 'SERVICE_REFUSED'].includes(code)
 
-function repetitionText({ key }: Desk, { time }: Operation): string {
+function repetitionText({ key }: MemberContext, { time }: Operation): string {
   const anew = key === undefined ? 'type the command again' : 'use another key'
   return ` This is the outcome of the same command of ${timeText(time)}, and nothing was repeated. To do it once more, ${anew}.`
 }
 
 /** Resolves with whether everything that was printed has been written out. */
-function isWritten({ terminal }: Desk): Promise<boolean> {
+function isWritten({ terminal }: MemberContext): Promise<boolean> {
   return new Promise((resolve) => void terminal.output.write('', (error) => resolve(!error)))
 }

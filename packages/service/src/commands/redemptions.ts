@@ -4,29 +4,29 @@
  */
 import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
-import { type Desk, readPages, showList, signerOf, timeText } from './desk.ts'
+import { type MemberContext, readPages, showList, signerOf, timeText } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
 export async function redeem(
-  desk: Desk,
+  context: MemberContext,
   given: TypedMoney & { readonly reference?: string | undefined },
 ): Promise<number> {
   const reference = given.reference?.trim() || undefined
-  const request = { ...(await moneyOf(desk, given)), reference, ...signerOf(desk) }
+  const request = { ...(await moneyOf(context, given)), reference, ...signerOf(context) }
   return perform(
-    desk,
+    context,
     ['redeem', request],
     async (step) => `Redeemed ${moneyIn(await step('redeem', request))}.`,
   )
 }
 
-export async function printRedemptions(desk: Desk, limit: number): Promise<void> {
-  const { client, group } = desk
+export async function printRedemptions(context: MemberContext, limit: number): Promise<void> {
+  const { client, group } = context
   const page = await readPages(limit, (paging) =>
     client.call('listRedemptions', { group, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['time', 'holder', 'amount', 'block', 'reference'],
     empty: 'No holder has redeemed an asset of this member.',
     cellsOf: ({ time, from, amount, asset, block, reference = '' }) => [

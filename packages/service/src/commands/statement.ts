@@ -13,10 +13,10 @@ import {
 import type { Holding, Statement, StatementRequest } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { statementFile, wholeStatement } from '../statements/files.ts'
-import { labelsOf, noteOf, otherPartyOf, underWayText } from '../statements/notes.ts'
+import { labelsOf, noteOf, otherPartyOf, inFlightText } from '../statements/notes.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, safe } from '../text.ts'
-import { type Desk, sayIssuers, show } from './desk.ts'
+import { type MemberContext, sayIssuers, show } from './member-context.ts'
 
 interface Given extends StatementRequest {
   readonly csv?: string | undefined
@@ -28,8 +28,8 @@ const grouped = (amount: string): string => moneyText(amount, '').trim()
 const isZero = (amount: string): boolean => !/[1-9]/.test(amount)
 const clockTime = (time: string): string => time.slice(0, 19).replace('T', ' ')
 
-export async function printStatement(desk: Desk, given: Given): Promise<void> {
-  const { client, group, account, terminal } = desk
+export async function printStatement(context: MemberContext, given: Given): Promise<void> {
+  const { client, group, account, terminal } = context
   // Send the user's time zone, because the service can run in another process with another zone.
   const {
     asset,
@@ -49,8 +49,8 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
   )
   const title = `Statement of ${statement.account} in ${statement.asset.name}, ${statement.start.slice(0, 10)} to ${statement.end.slice(0, 10)} (${statement.timeZone})`
   if (path === undefined) {
-    show(desk, title, statement)
-    if (!desk.isJson) printTable(desk, statement)
+    show(context, title, statement)
+    if (!context.isJson) printTable(context, statement)
   } else {
     const { text } = statementFile(statement, {
       format: csv === undefined ? 'camt053' : 'csv',
@@ -63,13 +63,13 @@ export async function printStatement(desk: Desk, given: Given): Promise<void> {
     const number =
       csv === undefined ? ` Its account number for your accounting program is ${accountId}.` : ''
     show(
-      desk,
+      context,
       `${title}: ${counted(movements.length, 'movement')} from ${grouped(opening.balance)} to ${grouped(closing.balance)}, written to ${path}.${number}`,
       statement,
     )
   }
   for (const gap of statement.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
-  sayIssuers(desk, [{ asset: statement.asset.name, issuer: statement.asset.issuer }])
+  sayIssuers(context, [{ asset: statement.asset.name, issuer: statement.asset.issuer }])
 }
 
 const balanceRow = (time: string, kind: string, { balance, locked }: Holding) => [
@@ -82,7 +82,7 @@ const balanceRow = (time: string, kind: string, { balance, locked }: Holding) =>
 ]
 
 function printTable(
-  { terminal }: Desk,
+  { terminal }: MemberContext,
   { start, end, opening, movements, closing, underWay = [] }: Statement,
 ): void {
   const rows = [
@@ -107,12 +107,12 @@ function printTable(
       rows.map((row) => row.map(safe)),
     ),
   )
-  for (const one of underWay) terminal.print(safe(`${underWayText(one)}.`))
+  for (const one of underWay) terminal.print(safe(`${inFlightText(one)}.`))
 }
 
 /** Validates `--currency`. The schemas are imported here, so that a command without this option need not load them. */
 async function checkCurrency(currency: string): Promise<void> {
-  const { checked } = await import('../api/http.ts')
+  const { checked } = await import('../api/checked.ts')
   const { FORMAT_PARAMETERS } = await import('../api/statement-schemas.ts')
   checked(FORMAT_PARAMETERS.currency, currency, '--currency')
 }

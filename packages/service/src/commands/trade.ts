@@ -9,19 +9,19 @@ import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { owedText } from '../invoices/terms-text.ts'
 import { counted, partyName, safe } from '../text.ts'
-import { type Desk, sayIssuers, showList, signerOf, timeText } from './desk.ts'
 import { receivableOf } from './invoices.ts'
+import { type MemberContext, sayIssuers, showList, signerOf, timeText } from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
 export async function makeOffer(
-  desk: Desk,
+  context: MemberContext,
   receivable: number,
   given: TypedMoney & { readonly minutes: number },
 ): Promise<number> {
   const { minutes } = given
-  const request = { receivable, ...(await moneyOf(desk, given)), minutes, ...signerOf(desk) }
-  return perform(desk, ['makeOffer', request], async (step) => {
+  const request = { receivable, ...(await moneyOf(context, given)), minutes, ...signerOf(context) }
+  return perform(context, ['makeOffer', request], async (step) => {
     const done = await step('makeOffer', request)
     const { to, debtor } = done.terms
     return `Offered ${moneyIn(done)} to ${to} for invoice ${receivable}, which ${debtor} owes${owedText(done.terms)}. The money is locked for ${counted(minutes, 'minute')}.`
@@ -29,16 +29,16 @@ export async function makeOffer(
 }
 
 export async function acceptOffer(
-  desk: Desk,
+  context: MemberContext,
   receivable: number,
   given: TypedMoney & { readonly buyer?: string | undefined },
 ): Promise<number> {
   const buyer = given.buyer === undefined ? undefined : partyName(given.buyer)
-  const request = { receivable, ...(await moneyOf(desk, given)), buyer, ...signerOf(desk) }
-  return perform(desk, ['acceptOffer', request], async (step) => {
+  const request = { receivable, ...(await moneyOf(context, given)), buyer, ...signerOf(context) }
+  return perform(context, ['acceptOffer', request], async (step) => {
     const done = await step('acceptOffer', request)
     // The sale has succeeded, so failing to read the name of its buyer must not fail the command.
-    const sold = await receivableOf(desk, receivable).catch(() => undefined)
+    const sold = await receivableOf(context, receivable).catch(() => undefined)
     if (sold?.state === 'repaid' && sold.owner.isOwn)
       return `Accepted ${moneyIn(done)} as the repayment of invoice ${receivable}${owedText(done.terms)}.`
     const to = sold === undefined || sold.owner.isOwn ? '' : ` to ${sold.owner.name}`
@@ -46,9 +46,9 @@ export async function acceptOffer(
   })
 }
 
-export async function printOffers(desk: Desk): Promise<void> {
-  const page = await desk.client.call('listOffers', { group: desk.group })
-  showList(desk, page, {
+export async function printOffers(context: MemberContext): Promise<void> {
+  const page = await context.client.call('listOffers', { group: context.group })
+  showList(context, page, {
     head: ['invoice', 'from', 'to', 'price', 'owed', 'state', 'until'],
     empty: 'This member has no open offer.',
     cellsOf: ({ receivable, isRepayment, delivery, from, to, amount, asset, state, expiresAt }) => [
@@ -63,17 +63,24 @@ export async function printOffers(desk: Desk): Promise<void> {
       timeText(expiresAt),
     ],
   })
-  sayIssuers(desk, page.items)
+  sayIssuers(context, page.items)
 }
 
-async function offersOf({ client, group }: Desk, number?: number): Promise<readonly Offer[]> {
+async function offersOf(
+  { client, group }: MemberContext,
+  number?: number,
+): Promise<readonly Offer[]> {
   const { items } = await client.call('listOffers', { group })
   return items.filter(({ receivable }) => number === undefined || receivable?.number === number)
 }
 
 /** Ends the offers of one buyer for an invoice. */
-export async function declineOffer(desk: Desk, number: number, buyer?: string): Promise<number> {
-  const offers = (await offersOf(desk, number)).filter(
+export async function declineOffer(
+  context: MemberContext,
+  number: number,
+  buyer?: string,
+): Promise<number> {
+  const offers = (await offersOf(context, number)).filter(
     ({ from, to }) =>
       to.isOwn && (buyer === undefined || partyName(from.name) === partyName(buyer)),
   )
@@ -81,14 +88,14 @@ export async function declineOffer(desk: Desk, number: number, buyer?: string): 
   if (buyers.length === 0)
     fail('SERVICE_NOT_FOUND', `this member has received no such open offer for invoice ${number}`)
   if (buyers.length > 1) throw new UsageError('--buyer', safe(`name one of ${buyers.join(', ')}`))
-  return endOffers(desk, offers, 'Declined', 'to')
+  return endOffers(context, offers, 'Declined', 'to')
 }
 
 /** Frees the money of this member's offers that have expired. */
-export async function releaseOffers(desk: Desk, number?: number): Promise<number> {
-  const own = (await offersOf(desk, number)).filter(({ from }) => from.isOwn)
+export async function releaseOffers(context: MemberContext, number?: number): Promise<number> {
+  const own = (await offersOf(context, number)).filter(({ from }) => from.isOwn)
   const offers = own.filter(({ state }) => state !== 'open')
-  if (offers.length > 0) return endOffers(desk, offers, 'Released', 'from')
+  if (offers.length > 0) return endOffers(context, offers, 'Released', 'from')
   const [open] = own
   return open === undefined
     ? fail('SERVICE_NOT_FOUND', 'no such offer of this member locks money')
@@ -99,16 +106,16 @@ export async function releaseOffers(desk: Desk, number?: number): Promise<number
 }
 
 function endOffers(
-  desk: Desk,
+  context: MemberContext,
   offers: readonly Offer[],
   verb: string,
   signer: 'from' | 'to',
 ): Promise<number> {
   const requests = offers.map((offer) => ({
     offer: offer.id,
-    account: desk.account ?? offer[signer].name.split('/')[1],
+    account: context.account ?? offer[signer].name.split('/')[1],
   }))
-  return perform(desk, ['releaseOffer', requests], async (step) => {
+  return perform(context, ['releaseOffer', requests], async (step) => {
     for (const request of requests) await step('releaseOffer', request)
     const returns = offers.map(
       ({ amount, asset, from }) => `${moneyText(amount, asset)} to ${from.name}`,

@@ -12,7 +12,15 @@ import { fail, problemOf } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { partyName, safe } from '../text.ts'
 import { REASONS, transferText } from '../transfers/texts.ts'
-import { type Desk, readPages, sayIssuers, show, showList, signerOf, timeText } from './desk.ts'
+import {
+  type MemberContext,
+  readPages,
+  sayIssuers,
+  show,
+  showList,
+  signerOf,
+  timeText,
+} from './member-context.ts'
 import { moneyOf, type TypedMoney } from './money.ts'
 import { type Conclusion, EXIT_UNFINISHED, perform } from './perform.ts'
 
@@ -36,27 +44,27 @@ interface TypedTransfer extends TypedMoney {
 }
 
 /** Looks up the command's group, and the other group if this member is in it. */
-async function groupsOf(desk: Desk, other: string) {
-  const { groups, name } = await desk.client.call('getMember', {})
-  const here = findGroup(groups, desk.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
+async function groupsOf(context: MemberContext, other: string) {
+  const { groups, name } = await context.client.call('getMember', {})
+  const here = findGroup(groups, context.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
   return { member: name, here, there: findGroup(groups, other) }
 }
 
 /** Links an asset between two groups, in both directions. Each group's approval rule decides on its own link. */
-export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
-  const { member, here, there } = await groupsOf(desk, given.toGroup)
+export async function linkAsset(context: MemberContext, given: TypedLink): Promise<number> {
+  const { member, here, there } = await groupsOf(context, given.toGroup)
   if (there === undefined || there === here)
     throw new UsageError('--to-group', `name another group of this member than ${safe(here.name)}`)
-  const { amount: limit, asset } = await moneyOf(desk, { ...given, amount: given.limit })
+  const { amount: limit, asset } = await moneyOf(context, { ...given, amount: given.limit })
   const { issue } = given
   const link = { limit, ...(given.corrected === true && { isCorrected: true }) }
-  const issued = issue && (await moneyOf(desk, { ...given, amount: issue })).amount
+  const issued = issue && (await moneyOf(context, { ...given, amount: issue })).amount
   const to = `${member}/${LINK_ACCOUNT}`
-  return perform(desk, ['linkAsset', asset, there.number, limit, issued], async (step) => {
+  return perform(context, ['linkAsset', asset, there.number, limit, issued], async (step) => {
     const { terms } = await step('linkAsset', { asset, toGroup: String(there.number), ...link })
     const otherAsset = terms.transfer?.otherAsset ?? ''
     const inOther = { group: String(there.number) }
-    await step('linkAsset', { asset: otherAsset, toGroup: desk.group, ...link }, inOther)
+    await step('linkAsset', { asset: otherAsset, toGroup: context.group, ...link }, inOther)
     const linked = `Linked ${terms.asset} in ${here.name} and ${there.name}, for up to ${moneyText(terms.limit, terms.asset)} a day in each direction.`
     if (!issued)
       return `${linked} Transfers are paid from the account ${to}, and returned while that has too little.`
@@ -67,7 +75,7 @@ export async function linkAsset(desk: Desk, given: TypedLink): Promise<number> {
 }
 
 async function isLinked(
-  { client, group }: Desk,
+  { client, group }: MemberContext,
   assetId: string,
   toGroup: string,
 ): Promise<boolean> {
@@ -77,29 +85,36 @@ async function isLinked(
 }
 
 /** Closes the link of an asset in this group, and also the opposite link if this member still writes in the other group. */
-export async function unlinkAsset(desk: Desk, typed: string, toGroup: string): Promise<number> {
-  const { client } = desk
-  const { here, there } = await groupsOf(desk, toGroup)
-  const { assetId: asset = '' } = await client.call('getAsset', { group: desk.group, asset: typed })
-  return perform(desk, ['unlinkAsset', asset, there?.number ?? toGroup], async (step) => {
+export async function unlinkAsset(
+  context: MemberContext,
+  typed: string,
+  toGroup: string,
+): Promise<number> {
+  const { client } = context
+  const { here, there } = await groupsOf(context, toGroup)
+  const { assetId: asset = '' } = await client.call('getAsset', {
+    group: context.group,
+    asset: typed,
+  })
+  return perform(context, ['unlinkAsset', asset, there?.number ?? toGroup], async (step) => {
     const other = String(there?.number ?? toGroup)
     const { terms } = await step('linkAsset', { asset, toGroup: other, limit: '0' })
     const otherAsset = terms.transfer?.otherAsset ?? ''
     if (
       there?.mayWrite === true &&
-      (await isLinked({ ...desk, group: other }, otherAsset, here.name))
+      (await isLinked({ ...context, group: other }, otherAsset, here.name))
     )
       await step(
         'linkAsset',
-        { asset: otherAsset, toGroup: desk.group, limit: '0' },
+        { asset: otherAsset, toGroup: context.group, limit: '0' },
         { group: other },
       )
     return `Closed the link of ${terms.asset} between ${here.name} and ${terms.toGroup}. Transfers that have not begun there are returned.`
   })
 }
 
-export async function printLinks(desk: Desk): Promise<void> {
-  showList(desk, await desk.client.call('listLinks', { group: desk.group }), {
+export async function printLinks(context: MemberContext): Promise<void> {
+  showList(context, await context.client.call('listLinks', { group: context.group }), {
     head: ['asset', 'issuer', 'to group', 'limit of a day'],
     empty: 'No asset of this group is linked. Its issuer does that with: bcos-ts asset link',
     cellsOf: ({ asset, issuer, toGroup, limit, isOpen }) => [
@@ -112,8 +127,8 @@ export async function printLinks(desk: Desk): Promise<void> {
 }
 
 /** Follows a transfer until it has ended, or the time of `--wait` is over. An outage is thrown only for the first request. */
-async function awaitEnd(desk: Desk, id: string): Promise<Transfer> {
-  const { client, group, clock, timers, terminal, waitSeconds } = desk
+async function awaitEnd(context: MemberContext, id: string): Promise<Transfer> {
+  const { client, group, clock, timers, terminal, waitSeconds } = context
   const endMs = clock.nowMs() + 1000 * waitSeconds
   const read = () =>
     client.call('getTransfer', { group, id, wait: Math.min(POLL_SECONDS, waitSeconds) })
@@ -142,20 +157,20 @@ function conclusionOf(transfer: Transfer): Conclusion {
   return { sentence, exitCode: EXIT_UNFINISHED, transfer }
 }
 
-export async function payAcross(desk: Desk, given: TypedTransfer): Promise<number> {
-  const { there } = await groupsOf(desk, given.toGroup)
+export async function payAcross(context: MemberContext, given: TypedTransfer): Promise<number> {
+  const { there } = await groupsOf(context, given.toGroup)
   const request = {
     to: partyName(given.to),
     toGroup: partyName(there?.name ?? given.toGroup),
-    ...(await moneyOf(desk, given)),
+    ...(await moneyOf(context, given)),
     reference: given.reference?.trim() || undefined,
-    ...signerOf(desk),
+    ...signerOf(context),
     ...(given.keepInvoiceOpen === true && { keepsInvoiceOpen: true }),
     ...(given.overpay === true && { allowsOverpayment: true }),
   }
-  return perform(desk, ['transfer', request], async (step) => {
+  return perform(context, ['transfer', request], async (step) => {
     const { transaction = '' }: Operation = await step('transfer', request)
-    return conclusionOf(await awaitEnd(desk, transaction))
+    return conclusionOf(await awaitEnd(context, transaction))
   })
 }
 
@@ -165,27 +180,31 @@ function idOf(name: string, typed: string): string {
   return id
 }
 
-export async function printTransfer(desk: Desk, typed: string): Promise<number> {
-  const transfer = await awaitEnd(desk, idOf('id', typed))
+export async function printTransfer(context: MemberContext, typed: string): Promise<number> {
+  const transfer = await awaitEnd(context, idOf('id', typed))
   const { sentence, exitCode } = conclusionOf(transfer)
   const { payment, isVerified } = transfer
   const source = isVerified === true ? 'This member has read' : 'The issuer reports'
   show(
-    desk,
+    context,
     payment === undefined ? sentence : `${sentence} ${source} the payment ${payment}.`,
     transfer,
   )
-  for (const gap of desk.isJson ? [] : (transfer.gaps ?? []))
-    desk.terminal.say(`warning: ${safe(gap)}`)
+  for (const gap of context.isJson ? [] : (transfer.gaps ?? []))
+    context.terminal.say(`warning: ${safe(gap)}`)
   return exitCode
 }
 
-export async function printTransfers(desk: Desk, all: boolean, limit: number): Promise<void> {
-  const { client, group } = desk
+export async function printTransfers(
+  context: MemberContext,
+  all: boolean,
+  limit: number,
+): Promise<void> {
+  const { client, group } = context
   const page = await readPages(limit, (paging) =>
     client.call('listTransfers', { group, all, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['time', 'from', 'to', 'amount', 'state', 'reference'],
     empty: `${all ? 'The group' : 'This member'} has no transfer between groups yet.`,
     cellsOf: ({
@@ -208,20 +227,20 @@ export async function printTransfers(desk: Desk, all: boolean, limit: number): P
       reference ?? '',
     ],
   })
-  for (const one of desk.isJson ? [] : page.items.filter(({ state }) => state === 'waiting'))
-    desk.terminal.say(safe(`${one.id}: ${transferText(one)}.`))
-  sayIssuers(desk, page.items)
+  for (const one of context.isJson ? [] : page.items.filter(({ state }) => state === 'waiting'))
+    context.terminal.say(safe(`${one.id}: ${transferText(one)}.`))
+  sayIssuers(context, page.items)
 }
 
 /** Ends a stuck transfer by hand. With `deliveredBy`, it reports that transaction as the delivery. Otherwise it returns the money. */
 export function endTransfer(
-  desk: Desk,
+  context: MemberContext,
   typed: string,
   deliveredBy: string | undefined,
 ): Promise<number> {
   const transfer = idOf('id', typed)
   const request = { transfer, deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy) }
-  return perform(desk, ['endTransfer', request], async (step) => {
+  return perform(context, ['endTransfer', request], async (step) => {
     const { text } = await step('endTransfer', request, { isRetry: true })
     return `${text}: done.`
   })

@@ -25,7 +25,7 @@ import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
 import { safe } from '../text.ts'
@@ -114,7 +114,7 @@ async function takenOverIn(
   if (count === 0n || openOffers.length > 0) return undefined
   const { from, to, blockNumber } = (await readRecord(hidden, { asset, owner }, Number(count) - 1))
     .record
-  const [own, other] = [await lineOf(group, owner), await lineOf(group, to)]
+  const [own, other] = [await successionOf(group, owner), await successionOf(group, to)]
   if (from !== owner || to === owner || own.at(-1) !== other.at(-1)) return undefined
   const filter = { from, to, fromBlock: blockNumber, toBlock: blockNumber, limit: 1000 }
   const { items } = await fullPage(client.index.transfers, {

@@ -13,7 +13,7 @@ import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { ServiceError, unlessOutage } from '../errors.ts'
 import { invoiceContracts } from '../invoices/claims.ts'
 import { safe } from '../text.ts'
@@ -52,7 +52,7 @@ async function successorOf(
   group: Group,
   address: string,
 ): Promise<SigningAccount | undefined> {
-  const last = (await lineOf(group, address)).slice(1).at(-1)
+  const last = (await successionOf(group, address)).slice(1).at(-1)
   const account = last === undefined ? undefined : await group.keys.accountAt(last, group.suite)
   if (account === undefined) {
     const reason =

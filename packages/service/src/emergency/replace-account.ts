@@ -6,7 +6,7 @@ import { bareHex, isHex } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { presentLabel } from '@bcos-ts/sdk/internal'
 import type { Group } from '../business/group.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
 import { moveAssets } from './move-assets.ts'
@@ -48,15 +48,15 @@ async function addressesNamed(emergency: Emergency, name: string): Promise<reado
 }
 
 /** Returns the groups in which the member has this address, each with the address followed by its successors. */
-async function linesOf(
+async function successionsOf(
   emergency: Emergency,
   address: string,
 ): Promise<readonly (readonly [Group, readonly string[]])[]> {
-  const lines: (readonly [Group, readonly string[]])[] = []
+  const successions: (readonly [Group, readonly string[]])[] = []
   for (const group of await emergency.groups())
     if ((await group.parties.ownAddresses()).includes(address))
-      lines.push([group, await lineOf(group, address)])
-  return lines
+      successions.push([group, await successionOf(group, address)])
+  return successions
 }
 
 async function activeAmong(
@@ -65,7 +65,7 @@ async function activeAmong(
 ): Promise<readonly string[]> {
   const active: string[] = []
   for (const address of addresses)
-    if ((await linesOf(emergency, address)).some(([, line]) => line.length === 1))
+    if ((await successionsOf(emergency, address)).some(([, succession]) => succession.length === 1))
       active.push(address)
   return active
 }
@@ -73,8 +73,8 @@ async function activeAmong(
 /** Returns the successor that an earlier run has named for this address, or creates a new key. */
 export async function successorFor(emergency: Emergency, address: string): Promise<string> {
   const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
-  for (const [, line] of await linesOf(emergency, address)) {
-    const last = line.slice(1).at(-1)
+  for (const [, succession] of await successionsOf(emergency, address)) {
+    const last = succession.slice(1).at(-1)
     if (last !== undefined && (await keys.accountAt(last, suite)) !== undefined) return last
   }
   const refusal = (await keys.isInHardware(address, suite))

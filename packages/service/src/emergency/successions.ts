@@ -12,7 +12,7 @@ import { ownershipOf } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { unlessRefused } from '../errors.ts'
 import { addressOfKey, MAIN } from '../store/keys.ts'
 import type { Emergency, FormerBackup } from './emergency.ts'
@@ -98,7 +98,7 @@ async function plan(
     ...others.filter((one) => own.has(one)).map((one) => [one, undefined] as const),
   ]) {
     // Replace all successors too, except those whose keys this folder has, because an earlier run has named them.
-    for (const address of await lineOf(group, first))
+    for (const address of await successionOf(group, first))
       if (address === first || (await keys.accountAt(address, suite)) === undefined)
         add(address, name)
   }

@@ -11,7 +11,7 @@ import { ownershipOf } from '@bcos-ts/sdk'
 import { readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
-import type { FormerGuards } from '../call.ts'
+import type { PreviousFolderState } from '../call.ts'
 import { fail, problemOf, unlessRefused } from '../errors.ts'
 import { ServiceGateway } from '../gateway.ts'
 import { follows } from '../guards/version.ts'
@@ -62,7 +62,7 @@ export function takeOver(
     await Promise.all((await emergency.groups()).map(wait))
     const retired = await retireFormerAccounts(emergency, former)
     try {
-      if (former !== undefined) await bringGuards(emergency, former, roots)
+      if (former !== undefined) await inheritState(emergency, former, roots)
     } catch (error) {
       // A backup that a thief has spoilt must not keep the assets from moving.
       emergency.left.push(safe(`the idempotency keys and approval rules: ${messageOf(error)}`))
@@ -125,7 +125,7 @@ async function untilPassed(
 }
 
 /** Parses the service's secret and settings in a backup. Throws `SERVICE_DAMAGED` if it has only one of the two files. */
-function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settings'> {
+function settingsIn(former: FormerBackup): Pick<PreviousFolderState, 'secret' | 'settings'> {
   const secret = parseSecret(former.secret ?? '')
   const settings = former.settings === undefined ? undefined : parseSettings(former.settings)
   if (settings === undefined ? secret !== undefined : secret === undefined && !settings.isNew)
@@ -140,7 +140,7 @@ function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settin
  * Takes over the viewing keys, logins, secret and settings from the backup of the previous folder. `roots` are the earlier root
  * keys, the oldest first.
  */
-async function bringGuards(
+async function inheritState(
   emergency: Emergency,
   former: FormerBackup,
   roots: readonly string[],
@@ -157,7 +157,7 @@ async function bringGuards(
     )
   // A repetition must not bring back a token that was removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
-  const doubts = isTaken ? await doubtsAbout(init, former, settings, later) : undefined
+  const doubts = isTaken ? await distrustReasonsOfBackup(init, former, settings, later) : undefined
   if (isTaken) await former.restoreLogins()
   const isComplete = !settings.isNew || rootKey === roots[0]
   const guards = {
@@ -198,7 +198,7 @@ async function bringGuards(
     )
 }
 
-async function doubtsAbout(
+async function distrustReasonsOfBackup(
   { host }: ServiceInit,
   { rootKey, doubts, isEarlier }: FormerBackup,
   { version }: SettingsContent,
@@ -220,7 +220,7 @@ async function doubtsAbout(
  */
 async function chainFacts(
   emergency: Emergency,
-): Promise<Pick<FormerGuards, 'heights' | 'labelled'>> {
+): Promise<Pick<PreviousFolderState, 'heights' | 'labelled'>> {
   const heights: Record<string, number | null> = {}
   for (const number of emergency.skipped) heights[number] = null
   for (const { number, client } of await emergency.groups())

@@ -23,12 +23,12 @@ class Folder {
     return Object.assign(new Folder(), { settings: this.settings, places: new Map(this.places) })
   }
 
-  look(noted: GuardsVersion | undefined, wasDoubted = false): Verdict {
+  look(noted: GuardsVersion | undefined, wasDistrusted = false): Verdict {
     const { settings, revision } = this
     const logins = new Map(
       Array.from(this.places, ([path, all]) => [path, { logins: all, revision }]),
     )
-    const verdict = judge({ settings, logins, noted, wasDoubted, tagOf })
+    const verdict = judge({ settings, logins, noted, wasDistrusted, tagOf })
     if (verdict.doubts.length === 0) this.settings = { ...settings, version: verdict.stored }
     return verdict
   }

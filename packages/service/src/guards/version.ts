@@ -23,7 +23,7 @@ export interface Situation {
   /** The latest version in the alliance's log. */
   readonly noted: GuardsVersion | undefined
   /** Whether the previous comparison has found a reason to distrust the policy. */
-  readonly wasDoubted: boolean
+  readonly wasDistrusted: boolean
   readonly tagOf: (text: string) => string
 }
 
@@ -138,8 +138,8 @@ function nextOf(
   return { number, tags: [...new Set([...pending, tagAt(number)])] }
 }
 
-function doubtsOf(
-  { settings: { version: before = NO_VERSION }, noted, wasDoubted }: Situation,
+function distrustReasonsOf(
+  { settings: { version: before = NO_VERSION }, noted, wasDistrusted }: Situation,
   returned: readonly string[],
   tagAt: (number: number) => string,
 ): readonly string[] {
@@ -149,7 +149,12 @@ function doubtsOf(
     doubts.push(`the log of the alliance has the later version ${noted?.number}`)
   if (returned.length > 0)
     doubts.push(`the removed or outdated logins of ${returned.join(', ')} are back`)
-  if (doubts.length === 0 && wasDoubted && !isNoted && !before.tags.includes(tagAt(before.number)))
+  if (
+    doubts.length === 0 &&
+    wasDistrusted &&
+    !isNoted &&
+    !before.tags.includes(tagAt(before.number))
+  )
     doubts.push('they have changed while an old copy was in use')
   return doubts
 }
@@ -170,7 +175,7 @@ export function judge(situation: Situation): Verdict {
     : nextOf(before, noted, tagAt)
   const revisions = revisionsOf(situation.logins, before)
   return {
-    doubts: doubtsOf(situation, returned, tagAt),
+    doubts: distrustReasonsOf(situation, returned, tagAt),
     returned,
     text,
     stored: { number, tags, logins, revisions, ended: endedOf(before, present) },

@@ -64,7 +64,7 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
   await confirmationChecks.run(async () => {
     // Check the running operations before reading the chain. In this order, another account's confirmation cannot slip between the
     // two.
-    assertNoneUnderWay(step, identity, plannedConfirmations)
+    assertNoneInFlight(step, identity, plannedConfirmations)
     await followChain(step)
     await readMissing(step, terms.to?.split('/')[0] ?? '')
     for (const [entry, words] of entriesOf(identity)) {
@@ -80,7 +80,7 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
 const identityIn = ({ terms, result }: StoredOperation): InvoiceIdentity | undefined =>
   result?.digest === undefined ? undefined : { ...terms, digest: result.digest }
 
-function assertNoneUnderWay(
+function assertNoneInFlight(
   { store, terms }: Step,
   own: InvoiceIdentity,
   plans: Map<number, InvoiceIdentity>,

@@ -12,7 +12,7 @@ import type { Debt } from '../business/group-memory.ts'
 import { shortNameIn } from '../business/names.ts'
 import { linkAccountsOf } from '../transfers/links.ts'
 import { debtsWithNumber, type MemberOf, membersOf } from './debts.ts'
-import { formerPaymentOf } from './former-payments.ts'
+import { legacyPaymentOf } from './legacy-payments.ts'
 import { matcherOf } from './number-index.ts'
 import { foldedNumber, namedNumberOf, namingTextsOf } from './numbers.ts'
 
@@ -79,7 +79,7 @@ async function collect(
     const role = seen.has(payment.key) ? undefined : roleOf(payment)
     add(role, role && (await presentStateOf(scope, payment)))
   }
-  if (invoice !== undefined) add('mentions', await formerPaymentOf(scope, invoice))
+  if (invoice !== undefined) add('mentions', await legacyPaymentOf(scope, invoice))
   for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
   if (scope.operation === undefined)
     for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
@@ -111,7 +111,7 @@ async function* candidatesOf(
   const { creditor, invoiceNumber, invoice } = subject
   if (invoice !== undefined) {
     // This call also indexes the references of payments by older releases, which the searches below need.
-    await formerPaymentOf(scope, invoice)
+    await legacyPaymentOf(scope, invoice)
     yield* invoices.paymentsFor(invoice.number)
   }
   for (const name of new Set([creditor, party]))

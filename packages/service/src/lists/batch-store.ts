@@ -24,6 +24,7 @@ export interface StoredRow extends ListRow {
 export interface BatchRecord extends Omit<ListBatch, 'time' | 'outcome' | 'approvalId'> {
   /** The normalised list name (`--batch`) that is part of the rows' idempotency keys. Empty for a list without a name. */
   readonly listName: string
+  /** The digest of all rows of the file. */
   readonly edition: string
   readonly rows: number
   readonly timeMs: number

@@ -8,7 +8,7 @@
  * - A row counts towards the approval rule's daily limit from the moment its batch is stored, unless it ends without effect.
  * @module
  */
-import { sleep, type Timers } from '@bcos-ts/common'
+import { assert, sleep, type Timers } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import type { BatchState, ListBatch, ListRow, RowStatus } from '../api/list-types.ts'
 import type { Problem } from '../api/types.ts'
@@ -18,7 +18,13 @@ import { foldedNumber } from '../invoices/numbers.ts'
 import type { OperationStore } from '../operations/operation-store.ts'
 import type { Operations } from '../operations/operations.ts'
 import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
-import { type BatchRecord, type BatchStore, isUnfinished, type StoredRow } from './batch-store.ts'
+import {
+  type BatchRecord,
+  type BatchStore,
+  isUnfinished,
+  outcomeOf,
+  type StoredRow,
+} from './batch-store.ts'
 import { resultOf } from './plan.ts'
 
 /**
@@ -49,6 +55,8 @@ export interface BatchParts {
   readonly inspect: (batch: Batch) => Promise<void>
   readonly onFinished: (batch: Batch) => void
 }
+
+const isPaid = ({ status }: StoredRow): boolean => status === 'paid' || status === 'paidBefore'
 
 export class Batch {
   readonly rows: StoredRow[]
@@ -194,6 +202,7 @@ export class Batch {
       })
     await exclusively(this.#record.account, () => {
       if (this.#isStopped || this.rows[index]?.order === undefined) return
+      assert(this.#record.state === 'running', 'a row begins only in an approved batch')
       // The error of a failed write can be ignored here, because it closes the service.
       if (!isOrdered()) store?.().catch(() => {})
       this.#change({}, [index], { status: 'unknown' })
@@ -241,6 +250,10 @@ export class Batch {
     const changed = indexes.flatMap((index) => {
       const before = this.rows[index]
       if (before === undefined) return []
+      assert(
+        before.status === 'notStarted' || before.status === 'unknown',
+        'the result of a row is final',
+      )
       const { counter, units } = before.order?.counted ?? {}
       if (counter !== undefined)
         store.setCounter(counter, store.counter(counter) - BigInt(units ?? 0))
@@ -251,6 +264,10 @@ export class Batch {
     })
     const record = { ...this.#record, ...change, counts }
     const hasFinished = !isUnfinished(record)
+    assert(
+      outcomeOf(record) !== 'paid' || this.rows.filter(isPaid).length === record.rows,
+      'a paid batch has a payment for each row',
+    )
     this.#record =
       hasFinished && record.state === 'running' ? { ...record, state: 'finished' } : record
     batches.save(this.#record, changed)

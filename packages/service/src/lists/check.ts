@@ -94,7 +94,7 @@ export async function checkList(
     resumed !== undefined || (stop === undefined && plan.refusals.length === 0 && isFunded)
   const agreed = [
     list.id,
-    file.edition,
+    file.contentDigest,
     assets.map(({ auditor }) => auditor),
     paidInvoices(plan.rows),
   ]
@@ -151,9 +151,9 @@ async function fundedTotal(
   if (balance >= due)
     await scope.operations.assertUnreserved({ account, asset: id, amount: amountText(due, asset) })
   // Payments in flight may or may not have left the balance yet, so a balance that covers only the new rows is `uncertain`.
-  const doubt = balance < due ? 'short' : 'uncertain'
+  const shortfall = balance < due ? 'short' : 'uncertain'
   const funding =
-    balance >= due + unitsIn(rows, asset, 'unknown', 'awaitingApproval') ? 'enough' : doubt
+    balance >= due + unitsIn(rows, asset, 'unknown', 'awaitingApproval') ? 'enough' : shortfall
   return { ...total, balance: amountText(balance, asset), funding }
 }
 

@@ -12,7 +12,7 @@ import type { ListedFile, Row } from './listed-file.ts'
 import { type Pairing, pairingOf } from './pairs.ts'
 
 /** One reason to reject a file: an earlier payment or waiting row (`entry`), and the row of the file that may repeat it. */
-export interface Doubt {
+export interface Conflict {
   readonly kind: ListDoubt['kind']
   readonly entry: Entry
   readonly row?: Row
@@ -21,6 +21,7 @@ export interface Doubt {
 /** One request to pay a version of a file. It comes from a stored batch, or from a payment whose batch the journal does not have. */
 interface Order {
   readonly file: string
+  /** The digest of all rows of the file. */
   readonly edition: string
   readonly rows: number
   readonly timeMs: number
@@ -36,7 +37,7 @@ export interface Comparison extends EarlierList, Pairing {
   /** How many rows of the file the list has paid or has waiting. */
   readonly sharedCount: number
   /** The unmatched rows that have the receiver of an unmatched payment or waiting row, and also its amount or its reference. */
-  readonly similar: readonly Doubt[]
+  readonly similar: readonly Conflict[]
   /** The payments from earlier versions of this file that match none of its present rows. */
   readonly missing: readonly Entry[]
   /** The unfinished batches of earlier versions of this file. */
@@ -85,7 +86,7 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
     similar,
     missing: unpaired.filter(({ operation, terms }) => operation && isVersion(terms.list?.file)),
     earlierBatches: batches.filter((one) => isUnfinished(one) && isVersion(one.file)),
-    accepted: latest?.edition === file.edition ? latest : undefined,
+    accepted: latest?.edition === file.contentDigest ? latest : undefined,
     last: orders.at(-1),
     lastMs: Math.max(...[payments, waiting].map((entries) => entries.at(-1)?.timeMs ?? 0)),
     isIncomplete: isIncomplete(list),
@@ -93,7 +94,7 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
   }
 }
 
-function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
+function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Conflict[] {
   const byMoney = groupBy(entries, ({ money }) => money)
   const bySubject = groupBy(entries, ({ subject }) => subject)
   bySubject.delete('')

@@ -5,27 +5,27 @@
  */
 import { groupBy } from '@bcos-ts/common/internal'
 import type { ListStop } from '../api/list-types.ts'
-import type { Comparison, Doubt } from './comparison.ts'
+import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, RECENT_MS } from './entries.ts'
 import type { History } from './history.ts'
-import { isLasting } from './keys.ts'
+import { isStableSerial } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { type ListedFile, type Row, shortDigest } from './listed-file.ts'
+import { sameOrNew, rejectionOf } from './rejections.ts'
 import {
   repeatedPayments,
   repeatsOtherChoice,
   repeatsSerialNumber,
   unpaired,
 } from './repetitions.ts'
-import { sameOrNew, stopOf } from './stops.ts'
 
 /** Rules that lead to the same kind of rejection. */
 interface RuleGroup {
   /** Each rule returns its conflicts, and none if it does not apply. */
-  readonly rules: readonly ((history: History, list: Comparison) => readonly Doubt[])[]
+  readonly rules: readonly ((history: History, list: Comparison) => readonly Conflict[])[]
   /** Builds the rejection from the conflicts of all rules, or returns `undefined` if the user has already accepted them. */
   readonly reject: (
-    conflicts: readonly Doubt[],
+    conflicts: readonly Conflict[],
     history: History,
     list: Comparison,
   ) => Promise<ListStop> | ListStop | undefined
@@ -36,11 +36,11 @@ const RULE_GROUPS: readonly RuleGroup[] = [
   { rules: [matchesLoosely, lacksPayment, replacesUnrelatedBatch], reject: askSameOrNew },
   {
     rules: [changesPaidRow, mayBeUnpaidTwin],
-    reject: (conflicts) => stopOf('changedPayment', conflicts),
+    reject: (conflicts) => rejectionOf('changedPayment', conflicts),
   },
   {
     rules: [repeatsSerialNumber, repeatsOtherChoice],
-    reject: (conflicts) => stopOf('paidElsewhere', conflicts),
+    reject: (conflicts) => rejectionOf('paidElsewhere', conflicts),
   },
   { rules: [repeatsOutsidePayment], reject: askForConfirmation },
 ]
@@ -49,7 +49,7 @@ const RULE_GROUPS: readonly RuleGroup[] = [
  * Returns why a file that continues `list` is rejected, or `undefined` if it can be paid. Sorting rows, adding rows, and changing
  * or removing rows that have not begun are no reasons by themselves.
  */
-export async function stopOfContinued(
+export async function rejectionOfContinued(
   history: History,
   list: Comparison,
 ): Promise<ListStop | undefined> {
@@ -63,7 +63,7 @@ export async function stopOfContinued(
 
 /** Asks whether the file is this list or a new one, unless `--continue` or an earlier order of the same file has answered that. */
 function askSameOrNew(
-  conflicts: readonly Doubt[],
+  conflicts: readonly Conflict[],
   history: History,
   list: Comparison,
 ): Promise<ListStop> | undefined {
@@ -76,14 +76,14 @@ function askSameOrNew(
  * the file and on the repeated payments, so it covers neither a later change of the file nor a later payment.
  */
 function askForConfirmation(
-  conflicts: readonly Doubt[],
+  conflicts: readonly Conflict[],
   { file }: History,
   list: Comparison,
 ): ListStop | undefined {
   const keys = conflicts.map(({ entry }) => entry.key).toSorted()
-  const confirmation = list.id + shortDigest([file.edition, keys]).slice(0, 6)
+  const confirmation = list.id + shortDigest([file.contentDigest, keys]).slice(0, 6)
   if (file.continued === confirmation) return undefined
-  return { ...stopOf('paidElsewhere', conflicts), continue: confirmation }
+  return { ...rejectionOf('paidElsewhere', conflicts), continue: confirmation }
 }
 
 /**
@@ -95,22 +95,22 @@ function askForConfirmation(
 function matchesLoosely(
   { file }: History,
   { pairs, rewritten, kept }: Comparison,
-): readonly Doubt[] {
-  return [...pairs, ...kept.pairs].flatMap(([row, entry]): Doubt | [] => {
+): readonly Conflict[] {
+  return [...pairs, ...kept.pairs].flatMap(([row, entry]): Conflict | [] => {
     if (rewritten.has(row)) return { kind: 'rewritten', row, entry }
     const isOfOtherFile = (entry.terms.list?.file ?? file.name) !== file.name
-    return isOfOtherFile && !isLasting(row.serial) ? { kind: 'equal', row, entry } : []
+    return isOfOtherFile && !isStableSerial(row.serial) ? { kind: 'equal', row, entry } : []
   })
 }
 
-const asMissing = (entry: Entry): Doubt => ({ kind: 'missing', entry })
+const asMissing = (entry: Entry): Conflict => ({ kind: 'missing', entry })
 
 /**
  * An earlier version of the file has paid a row that this version lacks.
  *
  * Example: the list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
  */
-function lacksPayment(_history: History, { missing }: Comparison): readonly Doubt[] {
+function lacksPayment(_history: History, { missing }: Comparison): readonly Conflict[] {
   return missing.map(asMissing)
 }
 
@@ -123,7 +123,7 @@ function lacksPayment(_history: History, { missing }: Comparison): readonly Doub
 function replacesUnrelatedBatch(
   _history: History,
   { sharedCount, earlierBatches, waiting }: Comparison,
-): readonly Doubt[] {
+): readonly Conflict[] {
   return sharedCount === 0 && earlierBatches.length > 0 ? waiting.map(asMissing) : []
 }
 
@@ -133,7 +133,7 @@ function replacesUnrelatedBatch(
  *
  * Example: the list has paid `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
  */
-function changesPaidRow(_history: History, { missing, open }: Comparison): readonly Doubt[] {
+function changesPaidRow(_history: History, { missing, open }: Comparison): readonly Conflict[] {
   const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
   const bySubject = groupBy(missing, ({ member, subject }) => subject || member)
   const byMoney = groupBy(missing, ({ money }) => money)
@@ -144,7 +144,7 @@ function changesPaidRow(_history: History, { missing, open }: Comparison): reado
   )
   return open.flatMap((row) => {
     const [entry] =
-      (isLasting(row.serial) ? bySerial.get(row.serial) : undefined) ??
+      (isStableSerial(row.serial) ? bySerial.get(row.serial) : undefined) ??
       bySubject.get(row.subject || row.member) ??
       byMoney.get(row.money) ??
       byMember.get(row.member) ??
@@ -162,7 +162,7 @@ function changesPaidRow(_history: History, { missing, open }: Comparison): reado
 function mayBeUnpaidTwin(
   { file }: History,
   { pairs, rewritten, payments, missing }: Comparison,
-): readonly Doubt[] {
+): readonly Conflict[] {
   /** Returns a test of whether the earlier file had more copies of a row than this file has, and more than are paid. */
   const lacksCopies = (cell: 'period' | 'details', copies: ListedFile['copies']) => {
     const nameOf = ({ debt, terms }: Entry): string => `${debt} ${terms.list?.[cell]}`
@@ -174,7 +174,8 @@ function mayBeUnpaidTwin(
   const lacksDatedRows = lacksCopies('details', file.dateCopies)
   const isPossibleTwin = (row: Row, entry: Entry): boolean => {
     const place = entry.terms.list
-    if (place === undefined || (isLasting(row.serial) && row.serial === place.serial)) return false
+    if (place === undefined || (isStableSerial(row.serial) && row.serial === place.serial))
+      return false
     if (!rewritten.has(row)) return lacksEqualRows(row, entry, place.copies)
     if (lacksDatedRows(row, entry, place.dateCopies ?? place.copies)) return true
     // Older releases stored no count of equal rows, and the count does not apply if the file's unread columns have changed. In
@@ -196,7 +197,7 @@ const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
  *
  * Example: the list was cancelled before `shop,10,INV-1`, another list has paid that row since, and the file still has it.
  */
-function repeatsOutsidePayment(history: History, list: Comparison): readonly Doubt[] {
+function repeatsOutsidePayment(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history
   const { accepted, open, kept } = list
   // An earlier order of this file counts as the user's answer only if it was a batch or had a name. Older releases let an unnamed

@@ -12,12 +12,12 @@ import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { type BatchRecord, isUnfinished } from './batch-store.ts'
 import { compare, type Comparison, likeliest } from './comparison.ts'
-import { stopOfContinued } from './continued-list.ts'
+import { rejectionOfContinued } from './continued-list.ts'
 import { RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
 import { continuesLegacyList } from './legacy/matching.ts'
 import { ID_LENGTH, type ListName } from './listed-file.ts'
-import { stopOfNew } from './new-list.ts'
+import { rejectionOfNew } from './new-list.ts'
 
 export interface Decision {
   /** The list that the file continues or begins. */
@@ -51,7 +51,7 @@ export async function decide(history: History): Promise<Decision> {
       same === own ? own : await compare(file, await history.withBareKeys(same)),
     )
   const begun = others.filter(({ payments, waiting }) => payments.length + waiting.length > 0)
-  return { list: own, stop: await stopOfNew(history, own, begun) }
+  return { list: own, stop: await rejectionOfNew(history, own, begun) }
 }
 
 const refuse = (reason: string): never => fail('SERVICE_INVALID_REQUEST', `--continue: ${reason}`)
@@ -80,14 +80,14 @@ function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean 
 }
 
 async function continueList(history: History, list: Comparison): Promise<Decision> {
-  const { edition, name, continued } = history.file
+  const { contentDigest, name, continued } = history.file
   const resumed = list.earlierBatches.find(
     (batch) =>
-      batch.edition === edition &&
+      batch.edition === contentDigest &&
       (continued !== undefined || batch.file === name) &&
       (batch.state === 'awaitingApproval' || batch.state === 'running'),
   )
   return resumed === undefined
-    ? { list, stop: await stopOfContinued(history, list) }
+    ? { list, stop: await rejectionOfContinued(history, list) }
     : { list, resumed }
 }

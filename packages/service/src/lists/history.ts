@@ -12,7 +12,7 @@ import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/r
 import { mapInSlices } from '../operations/slices.ts'
 import type { BatchRecord, BatchStore } from './batch-store.ts'
 import { type Entry, entryOf, RECENT_MS } from './entries.ts'
-import { contentOf, isLasting, keyMaker } from './keys.ts'
+import { contentOf, isStableSerial, keyMaker } from './keys.ts'
 import { isLegacyPayment, LEGACY_LIST, legacyContentOf } from './legacy/keys.ts'
 import { legacyPaymentsOfList, legacyTermsOf } from './legacy/matching.ts'
 import { hintsOf } from './list-index.ts'
@@ -58,7 +58,7 @@ export class History {
   readonly entries: Entry[] = []
   readonly #parts: HistoryParts
   readonly #waiting: ReadonlyMap<string, readonly Entry[]>
-  readonly #formerByBatch = new Map<string, Promise<readonly Entry[]>>()
+  readonly #bareKeysByName = new Map<string, Promise<readonly Entry[]>>()
 
   private constructor(parts: HistoryParts, file: ListedFile) {
     this.nowMs = parts.nowMs
@@ -113,7 +113,7 @@ export class History {
   async #renumbered(): Promise<readonly Entry[]> {
     const { store, operations, batches } = this.#parts
     const found = await mapInSlices(this.file.rows, ({ serial }): Entry[] => {
-      const key = isLasting(serial)
+      const key = isStableSerial(serial)
         ? batches.renumbered(this.file.account ?? MAIN, serial)
         : undefined
       const record = key === undefined ? undefined : store.get(operations.idOf(key))
@@ -170,9 +170,9 @@ export class History {
    * that is about to be paid.
    */
   async withBareKeys(list: EarlierList): Promise<EarlierList> {
-    const former = this.#formerByBatch.get(list.batch) ?? this.#readBareKeys(list.batch)
-    this.#formerByBatch.set(list.batch, former)
-    const found = (await former).filter(({ terms }) => terms.list?.id !== list.id)
+    const reading = this.#bareKeysByName.get(list.batch) ?? this.#readBareKeys(list.batch)
+    this.#bareKeysByName.set(list.batch, reading)
+    const found = (await reading).filter(({ terms }) => terms.list?.id !== list.id)
     return { ...list, payments: [...found, ...list.payments].toSorted(byTime) }
   }
 
@@ -196,10 +196,10 @@ export class History {
   async #readBareKeys(batch: string): Promise<readonly Entry[]> {
     const { store, operations } = this.#parts
     const presentKey = keyMaker()
-    const formerKey = keyMaker()
+    const legacyKey = keyMaker()
     const keys = await mapInSlices(this.file.rows, (row) => [
       presentKey(contentOf(batch, row), row.serial),
-      formerKey(legacyContentOf(batch, row)),
+      legacyKey(legacyContentOf(batch, row)),
     ])
     const found = await this.#settled(async () => {
       const records = await mapInSlices([...new Set(keys.flat())], (key) => {
@@ -210,7 +210,7 @@ export class History {
     })
     for (const entry of found) if (!isLegacyPayment(entry)) this.entries.push(entry)
     const bare = found.filter(
-      (entry) => isLegacyPayment(entry) || isLasting(entry.terms.list?.serial),
+      (entry) => isLegacyPayment(entry) || isStableSerial(entry.terms.list?.serial),
     )
     const ofThatDay = await legacyPaymentsOfList(this.file, batch, {
       byKey: found,
@@ -244,7 +244,7 @@ async function hintedBy(
   store: OperationStore,
   file: ListedFile,
 ): Promise<readonly OperationRecord[]> {
-  const place = { ...file.own, file: file.name, edition: file.edition, rows: 0, period: '' }
+  const place = { ...file.own, file: file.name, edition: file.contentDigest, rows: 0, period: '' }
   const hints = await mapInSlices(file.rows, (row) => {
     const { request, serial, invoice } = row
     const terms = { ...request, list: { ...place, serial, invoice } }

@@ -26,7 +26,7 @@ export async function inspect(
 ): Promise<void> {
   const { account, timeMs, totals } = batch.record
   const recent = await paymentsSince(scope.store.lists, { account, timeMs }, batch.rows)
-  if (recent.hasFormerRows)
+  if (recent.hasLegacyRows)
     fail(
       'SERVICE_REFUSED',
       `an earlier release has paid a list of this account meanwhile. ${PAY_AGAIN}`,

@@ -12,7 +12,7 @@ import { foldedNumber } from '../invoices/numbers.ts'
 import { choiceText } from '../invoices/stops.ts'
 import { Slices } from '../operations/slices.ts'
 import type { RowOrder } from './batch-store.ts'
-import { isLasting } from './keys.ts'
+import { isStableSerial } from './keys.ts'
 import type { Row } from './listed-file.ts'
 
 export type Meaning =
@@ -70,7 +70,7 @@ async function checkRow(
 ): Promise<{ readonly meaning: Meaning; readonly terms?: Terms }> {
   const { request, asset, invoice, serial } = row
   // Only a stable serial number may be an invoice number. A short one just counts the rows.
-  const remarks = isLasting(serial) ? `${serial} and ${row.remarks}` : row.remarks
+  const remarks = isStableSerial(serial) ? `${serial} and ${row.remarks}` : row.remarks
   const invoiceNumber = foldedNumber(invoice) === '' ? undefined : invoice
   const given = { ...request, asset: asset.name, invoiceNumber }
   try {

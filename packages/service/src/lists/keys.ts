@@ -29,7 +29,7 @@ export const comparable = (reference = ''): string =>
  * Whether a serial number identifies its row across files. An empty one, or one of up to five digits, may only count the rows, and
  * change when they are sorted.
  */
-export const isLasting = (serial = ''): boolean => !/^\d{0,5}$/.test(serial)
+export const isStableSerial = (serial = ''): boolean => !/^\d{0,5}$/.test(serial)
 
 export const isListRow = ({
   kind,
@@ -67,7 +67,7 @@ export function keyMaker(
 ): (content: string, serial?: string) => string {
   const counts = new Map<string, number>()
   return (content, serial = '') => {
-    if (isLasting(serial)) return `list-${content}-s${digestOf(serial).slice(0, 20)}`
+    if (isStableSerial(serial)) return `list-${content}-s${digestOf(serial).slice(0, 20)}`
     for (let count = (counts.get(content) ?? 0) + 1; ; count++) {
       const key = `list-${content}-${count}`
       counts.set(content, count)

@@ -11,7 +11,7 @@ import type { Terms } from '../api/types.ts'
 import { MAIN } from '../host.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
-import { comparable, contentIn, isLasting, isListRow, listedTerms } from './keys.ts'
+import { comparable, contentIn, isStableSerial, isListRow, listedTerms } from './keys.ts'
 import { LEGACY_LIST } from './legacy/keys.ts'
 
 const digestsOf = (account: string, facts: readonly unknown[]): readonly string[] =>
@@ -23,7 +23,7 @@ export function hintsOf(terms: Terms): readonly string[] {
   // This hint finds a row whose reference has changed, as a date does in a spreadsheet.
   facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
-  if (isLasting(list?.serial ?? '')) facts.push(['serial', list?.serial])
+  if (isStableSerial(list?.serial ?? '')) facts.push(['serial', list?.serial])
   if (list?.invoice) facts.push(['invoice', to, amount, comparable(list.invoice)])
   return digestsOf(account, facts)
 }
@@ -69,8 +69,8 @@ export class ListIndex {
   }
 
   /** Whether a row that gets this key from a legacy command was already ordered under another key. */
-  async hasOrderFor(formerKey: string): Promise<boolean> {
-    const range = below(`${this.#prefix}former/${contentIn(formerKey)}/`)
+  async hasOrderFor(legacyKey: string): Promise<boolean> {
+    const range = below(`${this.#prefix}former/${contentIn(legacyKey)}/`)
     for await (const [, id] of this.#journal.entries(range))
       if (mayTakeEffect(this.#records.get(id))) return true
     return false

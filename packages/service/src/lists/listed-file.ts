@@ -9,7 +9,7 @@ import type { ListRequest } from '../api/list-types.ts'
 import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
-import { contentOf, isLasting } from './keys.ts'
+import { contentOf, isStableSerial } from './keys.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
 export const ID_LENGTH = 12
@@ -27,7 +27,7 @@ export interface ListedFile {
   /** The file name without its extension, followed by the name of the sheet if the user chose one. */
   readonly name: string
   /** A digest of all rows, whatever their order. The journal and the API call it `edition`. */
-  readonly edition: string
+  readonly contentDigest: string
   readonly rows: readonly Row[]
   readonly rowOfEachAsset: readonly Row[]
   /** The paying account. `undefined` for the main account. */
@@ -67,21 +67,21 @@ export async function listedFileOf(
   })
   const cells = await mapInSlices(
     rows,
-    (row) => `${contentOf('', row)} ${row.serial} ${row.period}`,
+    (row) => `${contentOf('', row)} ${row.serial} ${row.cellsDigest}`,
   )
-  const edition = shortDigest(cells.toSorted())
+  const contentDigest = shortDigest(cells.toSorted())
   const batch = foldedName(request.batch ?? '')
   return {
     name,
-    edition,
+    contentDigest,
     rows,
     rowOfEachAsset: [...new Map(rows.map((row) => [row.request.asset, row])).values()],
     account,
-    own: { id: listIdOf(batch || [name, edition], account), batch },
+    own: { id: listIdOf(batch || [name, contentDigest], account), batch },
     title: request.batch,
     continued: request.continue,
     copies: countsOf(rows, (row) =>
-      isLasting(row.serial) ? row.serial : `${row.debt} ${row.period}`,
+      isStableSerial(row.serial) ? row.serial : `${row.debt} ${row.cellsDigest}`,
     ),
     dateCopies: countsOf(rows, (row) => `${row.debt} ${row.details}`),
   }

@@ -3,7 +3,7 @@
  * each account.
  * @module
  */
-import type { Timers } from '@bcos-ts/common'
+import { assert, type Timers } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../api/list-types.ts'
@@ -30,7 +30,7 @@ import {
 import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
 import { inspect, PAY_AGAIN } from './inspection.ts'
-import { FormerCommands } from './legacy/commands.ts'
+import { LegacyCommands } from './legacy/commands.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
@@ -52,7 +52,7 @@ type Upload = ListRequest & { readonly content: string }
 const withoutOrder = (row: StoredRow): StoredRow => ({ ...row, order: undefined })
 
 export class Lists {
-  readonly formerCommands: FormerCommands
+  readonly legacyCommands: LegacyCommands
   readonly #parts: ListsParts
   readonly #batches: BatchStore
   readonly #reader: ListReader
@@ -79,7 +79,7 @@ export class Lists {
       },
       onFinished: ({ record }) => void this.#unfinished.delete(record.id),
     }
-    this.formerCommands = new FormerCommands({
+    this.legacyCommands = new LegacyCommands({
       ...parts,
       exclusively,
       hasBatch: (account) => this.#unfinishedOf(account).length > 0,
@@ -256,6 +256,7 @@ export class Lists {
         'SERVICE_REFUSED',
         'nothing was paid, because the file would now pay something else than its check has shown; check it again',
       )
+    assert(check.stop === undefined, 'a rejected file is not paid')
     const known = batchWithSameRows(checked)
     if (known !== undefined) return known.id
     for (const { record } of replaced)
@@ -266,7 +267,7 @@ export class Lists {
     for (const { counter, units } of rows.flatMap(({ order }) => order?.counted ?? []))
       store.setCounter(counter, store.counter(counter) + BigInt(units))
     this.#batches.add(record, rows, renumberedRows(checked))
-    this.formerCommands.outdateRuns()
+    this.legacyCommands.outdateRuns()
     // The error can be ignored here, because the caller waits until everything is durable, and so learns of a failed write.
     if (check.needsApproval)
       operations.requestConsent(consentOf(record, rows), actor).catch(() => {})

@@ -2,6 +2,7 @@
  * Builds the records that the journal stores for a file that can be paid.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import type { ListTotal } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { digestOf } from '../digest.ts'
@@ -11,13 +12,13 @@ import type { OperationRecord } from '../operations/record.ts'
 import { counted, safe } from '../text.ts'
 import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
-import { isLasting } from './keys.ts'
+import { isStableSerial } from './keys.ts'
 
 /** Finds an existing batch that is paying exactly this file, or that has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
   const { list, resumed } = decision
   const last = list.batches.at(-1)
-  const isSame = last?.edition === file.edition && last.file === file.name
+  const isSame = last?.edition === file.contentDigest && last.file === file.name
   const isPaid = isSame && outcomeOf(last) === 'paid' && list.open.length + replaced.length === 0
   return resumed ?? (isPaid ? last : undefined)
 }
@@ -30,7 +31,7 @@ export function renumberedRows({
   decision: { list },
 }: Checked): readonly Pick<StoredRow, 'serial' | 'key'>[] {
   return [...list.pairs].flatMap(([{ serial }, { key, terms }]) =>
-    isLasting(serial) && serial !== terms.list?.serial ? { serial, key } : [],
+    isStableSerial(serial) && serial !== terms.list?.serial ? { serial, key } : [],
   )
 }
 
@@ -43,12 +44,24 @@ const storedTotal = (total: ListTotal): ListTotal => ({
   funding: undefined,
 })
 
+/** Checks what makes a batch pay each row exactly once. Two orders with one idempotency key would share a single payment. */
+function assertPayable(rows: readonly StoredRow[], rowsOfFile: number): void {
+  const keys = rows.flatMap(({ key, order }) => (order === undefined ? [] : key))
+  assert(rows.length === rowsOfFile, 'a batch has one row for each row of its file')
+  assert(
+    rows.every(({ status, order }) => (status === 'notStarted') === (order !== undefined)),
+    'a batch orders exactly the rows that have no payment',
+  )
+  assert(new Set(keys).size === keys.length, 'each ordered row has an idempotency key of its own')
+}
+
 export function newBatch(
   { check, file, decision: { list }, batchId, nowMs }: Checked,
   actor: Actor,
   journal: string,
 ): { readonly record: BatchRecord; readonly rows: StoredRow[] } {
   const rows = check.rows.map(storedRow)
+  assertPayable(rows, file.rows.length)
   const counts = {
     notStarted: 0,
     awaitingApproval: 0,
@@ -66,7 +79,7 @@ export function newBatch(
     name: file.title ?? (list.batch || file.name),
     listName: list.batch,
     file: file.name,
-    edition: file.edition,
+    edition: file.contentDigest,
     rows: rows.length,
     account: file.account ?? MAIN,
     state: check.needsApproval ? 'awaitingApproval' : unapproved,

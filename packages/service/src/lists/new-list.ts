@@ -4,17 +4,17 @@
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
-import { type Comparison, type Doubt, likeliest } from './comparison.ts'
+import { type Comparison, type Conflict, likeliest } from './comparison.ts'
 import { type Entry, isSingle, RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
+import { offeredName, usesOfferedName, sameOrNew, rejectionOf } from './rejections.ts'
 import {
   repeatedPayments,
   repeatsOtherChoice,
   repeatsSerialNumber,
   unpaired,
 } from './repetitions.ts'
-import { freeName, isDeclaredNew, sameOrNew, stopOf } from './stops.ts'
 
 /** The rules that find rows which repeat an earlier payment. Their conflicts are shown in this order. */
 const REPEATED_ROW_RULES = [
@@ -40,12 +40,12 @@ const SAME_LIST_RULES = [
  * Returns why a new file is rejected, or `undefined` if it can be paid. `own` compares the file with the list that it would begin
  * or join, and `others` compare it with the earlier lists that it resembles.
  */
-export async function stopOfNew(
+export async function rejectionOfNew(
   history: History,
   own: Comparison,
   others: readonly Comparison[],
 ): Promise<ListStop | undefined> {
-  const hasOfferedName = isDeclaredNew(history)
+  const hasOfferedName = usesOfferedName(history)
   const repeated = REPEATED_ROW_RULES.flatMap(({ find, yieldsToOfferedName }) =>
     hasOfferedName && yieldsToOfferedName ? [] : find(history, own),
   )
@@ -59,7 +59,7 @@ export async function stopOfNew(
   if (same !== undefined) return sameOrNew(history, same, repeated)
   return repeated.length === 0
     ? undefined
-    : { ...stopOf('paidElsewhere', repeated), batch: await freeName(history) }
+    : { ...rejectionOf('paidElsewhere', repeated), batch: await offeredName(history) }
 }
 
 /**
@@ -68,7 +68,7 @@ export async function stopOfNew(
  *
  * Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file has the row `shop,10,INV-1`.
  */
-function repeatsEarlierPayment(history: History, own: Comparison): readonly Doubt[] {
+function repeatsEarlierPayment(history: History, own: Comparison): readonly Conflict[] {
   const isRecentLegacy = (entry: Entry): boolean =>
     isLegacyPayment(entry) && history.nowMs - entry.timeMs < RECENT_MS
   const counted = history
@@ -82,7 +82,7 @@ function repeatsEarlierPayment(history: History, own: Comparison): readonly Doub
  *
  * Example: `wages.csv` was paid from the main account by mistake, and is now sent again with `--account payroll`.
  */
-function repeatsOtherAccount(history: History, own: Comparison): readonly Doubt[] {
+function repeatsOtherAccount(history: History, own: Comparison): readonly Conflict[] {
   return repeatedPayments(own.open, history.ofOtherAccounts(), history, {
     isRenumbered: () => true,
   })
@@ -99,7 +99,7 @@ function wasJustPaid({ file, nowMs }: History, list: Comparison): boolean {
   const rows = list.payments.map(({ terms, timeMs }) => ({ edition: terms.list?.edition, timeMs }))
   const orders = list.sharedCount === 0 ? [] : [...list.batches, ...rows]
   return orders.some(
-    ({ edition, timeMs }) => edition === file.edition && nowMs - timeMs < RECENT_MS,
+    ({ edition, timeMs }) => edition === file.contentDigest && nowMs - timeMs < RECENT_MS,
   )
 }
 

@@ -5,10 +5,11 @@
  * - *Rewritten:* the row differs only in ways that a new export or a spreadsheet causes. Such a match needs the user's consent.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
-import { contentIn, contentOf, isLasting } from './keys.ts'
+import { contentIn, contentOf, isStableSerial } from './keys.ts'
 import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
@@ -47,25 +48,26 @@ export async function pairingOf(
   const rewritten =
     left.length === 0
       ? []
-      : await pair(rewrittenFinder(batch, left, all, keptEditions(entries, all)))
+      : await pair(rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all)))
+  assert(new Set(pairs.values()).size === pairs.size, 'a payment counts for at most one row')
   return { pairs, rewritten: new Set(rewritten) }
 }
 
 function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row[]) {
   // The numbers 1, 2, 3 and so on only count the rows, and change when rows are sorted or added.
   const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
-  const formOf = (content: string, { serial, period }: Pick<Row, 'serial' | 'period'>): string =>
-    `${content} ${isCounted && !isLasting(serial) ? '' : serial} ${period}`
+  const formOf = (content: string, serial: string, cellsDigest: string): string =>
+    `${content} ${isCounted && !isStableSerial(serial) ? '' : serial} ${cellsDigest}`
   // A legacy payment, and one whose viewing key is missing, have no stored list data. They are matched by the digest in their key
   // alone.
   const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
-    list === undefined ? contentIn(key) : formOf(contentIn(key), list),
+    list === undefined ? contentIn(key) : formOf(contentIn(key), list.serial, list.period),
   )
   const hasBareKeys = entries.some(({ terms }) => terms.list === undefined)
   return (row: Row): Entry | undefined => {
     const content = contentOf(batch, row)
     const bare = hasBareKeys ? [legacyContentOf(batch, row), content] : []
-    return [formOf(content, row), ...bare]
+    return [formOf(content, row.serial, row.cellsDigest), ...bare]
       .map((form) => byForm.get(form))
       .find((same) => same?.length)
       ?.pop()
@@ -76,8 +78,11 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
  * Returns the content digests of the earlier files whose serial numbers this file still uses. An accounting program can renumber
  * all rows in each export, and the other files count as renumbered.
  */
-function keptEditions(entries: readonly Entry[], all: readonly Row[]): ReadonlySet<unknown> {
-  const serials = new Set(all.map(({ serial }) => serial).filter(isLasting))
+function filesWithSameSerials(
+  entries: readonly Entry[],
+  all: readonly Row[],
+): ReadonlySet<unknown> {
+  const serials = new Set(all.map(({ serial }) => serial).filter(isStableSerial))
   return new Set(
     entries.flatMap(({ terms: { list } }) =>
       list && serials.has(list.serial) ? list.edition : [],
@@ -103,7 +108,7 @@ function rewrittenFinder(
     rewrittenForm(
       debt,
       hasDetails ? list?.details : '',
-      kept.has(list?.edition) && isLasting(list?.serial) ? list?.serial : '',
+      kept.has(list?.edition) && isStableSerial(list?.serial) ? list?.serial : '',
     ),
   )
   return (row: Row): Entry | undefined => {

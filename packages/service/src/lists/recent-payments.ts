@@ -15,7 +15,7 @@ export interface RecentPayments {
    */
   readonly singles: readonly Entry[]
   /** Whether a legacy command has ordered a row of a list in this time. */
-  readonly hasFormerRows: boolean
+  readonly hasLegacyRows: boolean
 }
 
 export async function paymentsSince(
@@ -26,15 +26,15 @@ export async function paymentsSince(
   const named = rows.filter(({ reference }) => reference)
   const subjects = new Set(await mapInSlices(named, (row) => traitsOf(row).subject))
   const singles: Entry[] = []
-  let hasFormerRows = false
+  let hasLegacyRows = false
   for await (const record of index.unbatchedSince(
     timeMs,
     new Set(named.map(({ amount = '' }) => amount)),
   )) {
     if ((record.terms.account ?? MAIN) !== account) continue
     const entry = entryOf(record)
-    if (!isSingle(entry)) hasFormerRows = true
+    if (!isSingle(entry)) hasLegacyRows = true
     else if (subjects.has(entry.subject)) singles.push(entry)
   }
-  return { singles, hasFormerRows }
+  return { singles, hasLegacyRows }
 }

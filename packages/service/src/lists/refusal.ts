@@ -64,10 +64,10 @@ function choicesOf({ reason, doubts, continue: list, batch }: ListStop): readonl
       `If it is the same list, use --continue ${list} to pay only the rows that it has not paid.`,
       anew ? `If it is a new list, ${anew}` : SERIALS,
     ]
-  const isFormer = doubts.some(({ payment }) => payment.list === '')
+  const isOldList = doubts.some(({ payment }) => payment.list === '')
   return [
     has('serial') ? SERIALS : 'Remove the rows that are paid.',
-    ...(isFormer
+    ...(isOldList
       ? [
           'To continue a list of release 0.2.0, give it the --batch that it had, or none if it had none.',
         ]

@@ -3,10 +3,10 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import type { Comparison, Doubt } from './comparison.ts'
+import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
 import type { History } from './history.ts'
-import { comparable, isLasting } from './keys.ts'
+import { comparable, isStableSerial } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
 import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'
@@ -23,10 +23,13 @@ const latestBy = (entries: readonly Entry[], nameOf: (entry: Entry) => string) =
   new Map(entries.toSorted((a, b) => a.timeMs - b.timeMs).map((entry) => [nameOf(entry), entry]))
 
 /** Finds the rows whose stable serial number one of the entries already has. A serial number is paid only once, across all lists. */
-export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
+export function repeatedSerials(
+  rows: readonly Row[],
+  entries: readonly Entry[],
+): readonly Conflict[] {
   const bySerial = latestBy(entries, ({ terms }) => terms.list?.serial ?? '')
   return rows.flatMap((row) => {
-    const entry = isLasting(row.serial) ? bySerial.get(row.serial) : undefined
+    const entry = isStableSerial(row.serial) ? bySerial.get(row.serial) : undefined
     return entry === undefined ? [] : { kind: 'serial', row, entry }
   })
 }
@@ -42,7 +45,7 @@ export function repeatedPayments(
   entries: readonly Entry[],
   history: History,
   { isRenumbered = () => false, misread = [] }: Options = {},
-): readonly Doubt[] {
+): readonly Conflict[] {
   const byDebt = groupBy(
     entries.toSorted((a, b) => b.timeMs - a.timeMs),
     ({ debt }) => debt,
@@ -61,12 +64,12 @@ export function repeatedPayments(
     return answers.get(name)
   }
   const equalTo = (row: Row): Entry | undefined => {
-    const hasSerial = isLasting(row.serial)
+    const hasSerial = isStableSerial(row.serial)
     const hasInvoice = row.invoice !== ''
     const debtWith = (reference: string): string =>
       traitsOf({ ...row.request, asset: row.asset.name, reference }).debt
     const mayBeSame = (entry: Entry): boolean =>
-      !(hasSerial && isLasting(entry.terms.list?.serial) && !isRenumbered(entry)) &&
+      !(hasSerial && isStableSerial(entry.terms.list?.serial) && !isRenumbered(entry)) &&
       !(hasInvoice && entry.terms.list?.invoice)
     const ofInvoice = () =>
       byInvoice.get(invoiceOf(row.money, row.invoice)) ??
@@ -97,7 +100,7 @@ export function unpaired({ entries }: History, { pairs }: Comparison): readonly 
  *
  * Example, with the serial number first: `P1,shop,10,INV-1` is paid, and the file has `P1,mill,20,INV-2`.
  */
-export function repeatsSerialNumber(history: History, list: Comparison): readonly Doubt[] {
+export function repeatsSerialNumber(history: History, list: Comparison): readonly Conflict[] {
   const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
   const staying = [...history.entries, ...list.payments].filter(
     ({ operation, terms }) => operation !== undefined || !replaced.has(terms.list?.batchId),
@@ -111,11 +114,11 @@ export function repeatsSerialNumber(history: History, list: Comparison): readonl
  *
  * Example: a rejection offered both choices for `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
  */
-export function repeatsOtherChoice(history: History, list: Comparison): readonly Doubt[] {
+export function repeatsOtherChoice(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history
   const isOtherChoice = ({ terms: { list: place }, timeMs }: Entry): boolean =>
     place?.file === file.name &&
-    place.edition === file.edition &&
+    place.edition === file.contentDigest &&
     (file.continued !== undefined || (place.isChosen === true && nowMs - timeMs < SAME_DAY_MS))
   const chosen = list.accepted === undefined ? history.outside(list).filter(isOtherChoice) : []
   return repeatedPayments(list.open, chosen, history)

@@ -164,18 +164,18 @@ export class InvoiceIndex implements NumberStore {
    * Stores the payments of older releases that may have paid a receivable, keyed by its number. A successful payment that was
    * stored earlier is kept.
    */
-  saveFormerPayments(
+  saveLegacyPayments(
     payments: ReadonlyMap<number, { readonly id: string }>,
     untilMs: number,
   ): Promise<void> {
     const place = `formerPayment/${this.#group}`
     const found = [...payments]
-      .filter(([number]) => this.formerPaymentOf(number)?.state !== 'succeeded')
+      .filter(([number]) => this.legacyPaymentOf(number)?.state !== 'succeeded')
       .map(([number, { id }]): Change => [`${place}/${number}`, id])
     return this.#journal.write([...found, [place, String(untilMs)]])
   }
 
-  formerPaymentOf(receivable: number): OperationRecord | undefined {
+  legacyPaymentOf(receivable: number): OperationRecord | undefined {
     const id = this.#journal.get(`formerPayment/${this.#group}/${receivable}`)
     const record = id === undefined ? undefined : this.#operationOf(id)
     return mayTakeEffect(record) && record !== undefined && isOwnPayment(record)

@@ -350,14 +350,14 @@ export class OperationStore {
     const [{ id }, isOver] = [record, isFinished(record)]
     const unfinished: Change = [`unfinished/${this.#place(record)}`, isOver ? undefined : id]
     if (before?.timeMs === record.timeMs) return isOver || isFinished(before) ? [unfinished] : []
-    const former =
+    const removals =
       before === undefined
         ? []
         : ['list', 'unfinished'].map((name): Change => [
             `${name}/${this.#place(before)}`,
             undefined,
           ])
-    return [...former, [`time/${this.#group}/${id}`, String(record.timeMs)], unfinished]
+    return [...removals, [`time/${this.#group}/${id}`, String(record.timeMs)], unfinished]
   }
 
   /**

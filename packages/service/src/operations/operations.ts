@@ -247,14 +247,14 @@ export class Operations {
     which: 'all' | 'rebuilt',
   ): Promise<ReadonlySet<string>> {
     const { store } = this.#parts
-    const doubtful = ids
+    const unconfirmed = ids
       .flatMap((id) => store.get(id) ?? [])
       .filter((one) => this.#hasForeignEnding(one) && (which === 'all' || one.journal === ''))
-    if (doubtful.length > 0) {
+    if (unconfirmed.length > 0) {
       const signedUntil = store.unknownBytesUntil(await this.scanner.height())
       const check = ({ id }: OperationRecord) =>
         this.#apply(id, { type: 'reported', journal: store.journalId, signedUntil })
-      await Promise.all(doubtful.map(check))
+      await Promise.all(unconfirmed.map(check))
     }
     return new Set(ids.filter((id) => store.getUnfinished(id) !== undefined))
   }

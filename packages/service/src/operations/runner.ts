@@ -74,7 +74,7 @@ export interface RunnerParts extends ScannerParts {
   readonly scanner: Scanner
   readonly timers: Timers
   /** Throws while the member's access policy (users, API tokens and approval rules) may be out of date. */
-  readonly assertGuards: () => Promise<void>
+  readonly assertNewestPolicy: () => Promise<void>
   /** Throws if the operation would spend money that is reserved for open transfers. Calling it again is harmless. */
   readonly claimStock: (record: OperationRecord) => Promise<void>
 }
@@ -147,7 +147,7 @@ export class Runner {
    */
   #isAllowed({ id, state }: OperationRecord): Promise<boolean> | boolean {
     if (state !== 'preparing') return true
-    return this.#parts.assertGuards().then(
+    return this.#parts.assertNewestPolicy().then(
       () => true,
       (error: unknown) => (this.#parts.store.noteProblem(id, problemOf(error)), false),
     )

@@ -6,7 +6,7 @@ import { foldedName } from '@bcos-ts/sdk/audit'
 import type { StatementRequest } from '../api/types.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 
@@ -36,11 +36,11 @@ export async function findAccount(
   for (const one of all.filter(
     (it) => foldedName(it.label ?? it.removedLabel?.label ?? '') === label,
   )) {
-    const line = await lineOf(group, one.address)
+    const succession = await successionOf(group, one.address)
     // Skip a key whose label has passed to an unrelated key. Its money has not passed to this account.
-    if (labelled.length > 0 && !line.some((address) => labelled.includes(address))) continue
-    const end = line.findIndex(isOfOther)
-    for (const address of end < 0 ? line : line.slice(0, end)) addresses.add(address)
+    if (labelled.length > 0 && !succession.some((address) => labelled.includes(address))) continue
+    const end = succession.findIndex(isOfOther)
+    for (const address of end < 0 ? succession : succession.slice(0, end)) addresses.add(address)
   }
   if (addresses.size > 0) return { name, addresses: [...addresses] }
   const names = [...new Set(all.flatMap((one) => one.label ?? []))].join(', ')

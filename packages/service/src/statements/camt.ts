@@ -8,7 +8,7 @@ import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
-import { labelsOf, noteOf, otherPartyOf, underWayText } from './notes.ts'
+import { labelsOf, noteOf, otherPartyOf, inFlightText } from './notes.ts'
 
 const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
 const NO_CURRENCY = 'XXX'
@@ -162,7 +162,7 @@ export function camtOf(statement: Statement, givenCurrency: string | undefined):
     balance('CLBD', closing.balance, end),
     balance('CLAV', amountText(unitsOf(closing.balance) - unitsOf(closing.locked), asset), end),
     ...booked.map((one) => entryOf(one, statement, currency)),
-    `${textElement('AddtlStmtInf', [...gaps, ...underWay.map(underWayText)].join('; '), 500)}</Stmt>`,
+    `${textElement('AddtlStmtInf', [...gaps, ...underWay.map(inFlightText)].join('; '), 500)}</Stmt>`,
     '</BkToCstmrStmt></Document>\n',
   ].join('\n')
 }

@@ -8,7 +8,7 @@ import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
-import { noteOf, otherPartyOf, underWayText } from './notes.ts'
+import { noteOf, otherPartyOf, inFlightText } from './notes.ts'
 
 /** How many payments one request reads, so that no request takes long. */
 const PART = 1000
@@ -102,7 +102,7 @@ function csvOf({
         time: end,
         kind: 'under way',
         amount: one.amount,
-        note: underWayText(one),
+        note: inFlightText(one),
         transaction: one.id,
       }),
     ),

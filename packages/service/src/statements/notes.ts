@@ -36,7 +36,7 @@ export function noteOf({
     .join('; ')
 }
 
-export const underWayText = ({
+export const inFlightText = ({
   amount,
   asset,
   from,

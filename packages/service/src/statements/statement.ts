@@ -17,8 +17,8 @@ import {
   type ScopeWithOperations,
 } from '../business/payment-reader.ts'
 import { fail } from '../errors.ts'
+import { inFlightAt } from '../transfers/in-flight.ts'
 import { isLinkAccount } from '../transfers/links.ts'
-import { underWayAt } from '../transfers/under-way.ts'
 import { findAccount } from './account.ts'
 import { balanceAt, type Books, refuseUnreadable } from './holdings.ts'
 import { type Blocks, type Lock, locksOf } from './locks.ts'
@@ -74,7 +74,7 @@ export async function getStatement(
     `${await group.client.getBlockHashByNumber(0)} ${group.number} ${name} ${assetIdOf(asset)}`,
   )
   const lastMs = Math.max(nowMs, await timeOfBlock(group.client, closing))
-  const underWay = closing < whole.closing ? [] : await underWayAt(subject, closing)
+  const underWay = closing < whole.closing ? [] : await inFlightAt(subject, closing)
   return {
     account: name,
     accountId: accountId.slice(0, 20).toUpperCase(),

@@ -33,22 +33,22 @@ export async function encryptJournal(
   folder: string,
   onCount: (records: number) => void,
 ): Promise<void> {
-  const [draft, former] = exchangeFoldersOf(folder)
-  if (!existsSync(folder) && !existsSync(former)) return remove(draft)
+  const [draft, oldFolder] = exchangeFoldersOf(folder)
+  if (!existsSync(folder) && !existsSync(oldFolder)) return remove(draft)
   const isCopied = await withJournal(folder, async (plain) => {
     if (plain.isEncrypted) return false
     // Remove the old plain folder first. A half-written copy beside it would otherwise look like a finished one.
-    for (const one of [former, draft]) remove(one)
+    for (const one of [oldFolder, draft]) remove(one)
     await withJournal(draft, (copy) => copyRecords(plain, copy, onCount))
     await withJournal(draft, (copy) => compare(plain, copy, draft))
     return true
   })
   if (isCopied) {
-    moveFile(folder, former)
+    moveFile(folder, oldFolder)
     moveFile(draft, folder)
   }
   // The folders `.copy` and `.restoring` are left by an interrupted recovery.
-  for (const one of [draft, former, `${folder}.copy`, `${folder}.restoring`]) remove(one)
+  for (const one of [draft, oldFolder, `${folder}.copy`, `${folder}.restoring`]) remove(one)
 }
 
 async function copyRecords(

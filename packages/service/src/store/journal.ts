@@ -289,7 +289,7 @@ async function formOf(
 }
 
 /** The two temporary folders of `bcos-ts encrypt`: the encrypted copy of the journal, and the plain journal until it is deleted. */
-export const exchangeFoldersOf = (folder: string): readonly [draft: string, former: string] => [
+export const exchangeFoldersOf = (folder: string): readonly [draft: string, plain: string] => [
   `${folder}.encrypting`,
   `${folder}.plain`,
 ]
@@ -299,7 +299,7 @@ export const exchangeFoldersOf = (folder: string): readonly [draft: string, form
  * first rename.
  */
 function finishExchange(folder: string): void {
-  const [draft, former] = exchangeFoldersOf(folder)
-  if (existsSync(former) && existsSync(draft) && !existsSync(join(folder, 'CURRENT')))
+  const [draft, plain] = exchangeFoldersOf(folder)
+  if (existsSync(plain) && existsSync(draft) && !existsSync(join(folder, 'CURRENT')))
     moveFile(draft, folder)
 }

@@ -8,7 +8,7 @@ import { type LinkAlarm, writeLinkAlarms } from '@bcos-ts/shell/internal'
 import type { Terms } from '../api/types.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import type { Connection } from '../business/connection.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
@@ -20,7 +20,7 @@ import { type Link, linksOf, stateOf } from './links.ts'
 import { findPart } from './status.ts'
 import { type ScannedLinks, type Spender, Stock } from './stock.ts'
 
-const LOOK_MS = 250
+const POLL_MS = 250
 /** How often links and groups are read while nothing happens. */
 const IDLE_MS = 10_000
 const RETRY_MS = 2000
@@ -80,7 +80,7 @@ export class Clearing {
     this.#connection = connection
     this.#parts = parts
     this.#comparisons = new Cache(connection.clock, COMPARED_MS)
-    this.#cancel = every(connection.timers, LOOK_MS, () => this.#look())
+    this.#cancel = every(connection.timers, POLL_MS, () => this.#poll())
   }
 
   stop(): void {
@@ -183,12 +183,12 @@ export class Clearing {
     await watched.links.get(link.address)?.clearing.handOver(transfer, deliveredBy)
   }
 
-  #look(): void {
-    this.#run(this.#survey, this.#isAwake ? 2 * LOOK_MS : IDLE_MS, () => this.#findGroups())
+  #poll(): void {
+    this.#run(this.#survey, this.#isAwake ? 2 * POLL_MS : IDLE_MS, () => this.#findGroups())
     for (const [number, group] of this.#groups) {
       const isBusy =
         this.#isAwake || [...group.links.values()].some(({ clearing }) => clearing.isOpen)
-      this.#run(group, isBusy ? 2 * LOOK_MS : IDLE_MS, () => this.#readGroup(number, group))
+      this.#run(group, isBusy ? 2 * POLL_MS : IDLE_MS, () => this.#readGroup(number, group))
       for (const link of group.links.values()) {
         const { clearing } = link
         if (clearing.hasOrders && clearing.problem === undefined) link.dueMs = 0
@@ -303,7 +303,7 @@ export class Clearing {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
         // Skip a link whose key the service does not hold. A key outside the service can have the label `transfers` too.
-        const holder = (await lineOf(group, link.account)).at(-1) ?? ''
+        const holder = (await successionOf(group, link.account)).at(-1) ?? ''
         if ((await group.keys.accountAt(holder, group.suite)) === undefined) continue
         const parts = { ...this.#parts, lostHalvesOf: this.#lostHalvesOf.bind(this) }
         const clearing = await LinkClearing.open(parts, here, link)

@@ -5,8 +5,9 @@
  * other group executes either the payment or its cancellation. So every copy of the service, however old, reaches the same result.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import type { ReturnReason } from '../api/types.ts'
-import { isFinished, type OperationRecord } from '../operations/record.ts'
+import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 
 export interface Situation {
   /** The operation that pays the receiver in the other group. */
@@ -45,7 +46,23 @@ function afterEnding(ending: OperationRecord): NextStep {
     : { is: 'report', state: 'delivered', payment: delivered }
 }
 
+/**
+ * Returns the next step, and asserts that the service never both delivers and returns a transfer. The assertions are about the step
+ * and not about the situation, because a wrong decision of people or a restored chain can leave both payments in the journal.
+ */
 export function nextStep(situation: Situation): NextStep {
+  const next = chooseStep(situation)
+  const { delivery, ending } = situation
+  if (next.is === 'return' || next.is === 'cancelNextRound')
+    assert(!mayTakeEffect(delivery), 'a transfer that may be delivered is not returned')
+  if (next.is === 'deliver')
+    assert(!mayTakeEffect(ending), 'a transfer that may be returned is not delivered')
+  if (next.is === 'report' && next.state === 'returned')
+    assert(delivery?.state !== 'succeeded', 'a delivered transfer is not reported as returned')
+  return next
+}
+
+function chooseStep(situation: Situation): NextStep {
   const { delivery, ending, knowsKeys, writesInOtherGroup, mayLackDelivery } = situation
   if (delivery?.state === 'succeeded')
     return { is: 'report', state: 'delivered', payment: delivery.transaction ?? '' }

@@ -3,7 +3,7 @@
  * contract. `decision.ts` has the rules.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { assert, messageOf } from '@bcos-ts/common'
 import { Backoff } from '@bcos-ts/common/internal'
 import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
 import type { ReturnReason, Terms } from '../api/types.ts'
@@ -409,6 +409,10 @@ export class LinkClearing {
       there.store.counter(counted.counter) + BigInt(counted.units) > (back?.limit ?? 0n)
     const reason =
       lost.length > 0 ? 'closed' : (terms.transfer.reason ?? (isAbove ? 'limit' : undefined))
+    assert(
+      reason !== undefined || counted !== undefined,
+      'a paid delivery counts towards the daily limit of its link',
+    )
     await there.operations.order({
       key,
       kind: 'pay',

@@ -7,7 +7,7 @@ import type { Scope } from '../business/action.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import { auditorOf } from '../business/money.ts'
 import { referenceTerms } from '../business/references.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { type CurrentLink, openLinksOf } from './links.ts'
@@ -33,7 +33,7 @@ export async function returnTermsOf(
   const { id, party } = part
   return {
     account: LINK_ACCOUNT,
-    to: (await lineOf(scope.group, from?.address ?? '')).at(-1),
+    to: (await successionOf(scope.group, from?.address ?? '')).at(-1),
     amount: amountOf(order),
     asset,
     reference,

@@ -12,13 +12,13 @@ import type { Freshness } from '../business/freshness.ts'
 import { isAddress, memberOf } from '../business/parties.ts'
 import { PaymentReader, type ScopeWithOperations } from '../business/payment-reader.ts'
 import { listPayments } from '../business/payments.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { partyName } from '../text.ts'
 import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './links.ts'
 
-const LOOK_MS = 250
-const LAG_LOOKS = 20
+const POLL_MS = 250
+const LAG_POLLS = 20
 /** A transfer that waits longer than this is overdue. A working issuer needs only a few blocks. */
 export const OVERDUE_MS = 20_000
 
@@ -88,7 +88,7 @@ async function reachesParty(there: Scope, order: PartPayment, state: string, pai
   if (!isAddress(wanted)) return isSameName(paid.to.name, wanted)
   // Compare the last successors of both addresses, because a new root key gives all old accounts one successor.
   const [ofWanted, ofPaid] = await Promise.all(
-    [wanted, paid.to.address].map((one) => lineOf(there.group, one)),
+    [wanted, paid.to.address].map((one) => successionOf(there.group, one)),
   )
   return ofWanted?.at(-1) === ofPaid?.at(-1)
 }
@@ -104,18 +104,18 @@ function hasRightNote({ link, part }: PartPayment, paid: Payment): boolean {
 }
 
 /** Reads the payments of a transaction. While the node or its index lacks the transaction, it polls up to `polls` more times. */
-async function paymentsSoon(scope: Scope, hash: string, looks: number) {
+async function paymentsSoon(scope: Scope, hash: string, polls: number) {
   let payments = await indexedPaymentsOf(scope, hash)
-  for (let left = looks; payments === undefined && left > 0; left--) {
-    await sleep(scope.group.client.timers, LOOK_MS)
+  for (let left = polls; payments === undefined && left > 0; left--) {
+    await sleep(scope.group.client.timers, POLL_MS)
     payments = await indexedPaymentsOf(scope, hash)
   }
   return payments
 }
 
 /** Reads the payment that a report names, or `undefined` if there is none. Throws if the payment is missing while the node is behind. */
-async function reportedPayment(there: TransferScope, hash: string, looks: number) {
-  const [indexed] = (await paymentsSoon(there, hash, looks)) ?? []
+async function reportedPayment(there: TransferScope, hash: string, polls: number) {
+  const [indexed] = (await paymentsSoon(there, hash, polls)) ?? []
   if (indexed === undefined) await there.freshness.assertCurrent()
   return indexed && new PaymentReader(there).show(indexed)
 }
@@ -128,28 +128,28 @@ export async function checkReport(
   scope: TransferScope,
   order: PartPayment,
   { state, payment: hash }: Report,
-  looks: number,
+  polls: number,
 ): Promise<Ending> {
   const { link, payment } = order
   const there = state === 'returned' ? scope : await scope.otherScope(String(link.otherGroup))
   if (there === undefined) return { state, payment: hash, isVerified: false }
-  const doubt = (text: string): Ending => ({
+  const disputed = (text: string): Ending => ({
     state: 'waiting',
     problem: `reports it as ${state} by ${hash}, but ${text}`,
   })
-  const paid = await reportedPayment(there, hash, looks).catch((error: unknown) => {
+  const paid = await reportedPayment(there, hash, polls).catch((error: unknown) => {
     // The other group is down or behind on this node. That says nothing about the issuer, so the report stays unverified.
     if (there === scope) throw error
     return null
   })
   if (paid === null) return { state, payment: hash, isVerified: false }
-  if (paid === undefined) return doubt('the node of this member has no such payment')
+  if (paid === undefined) return disputed('the node of this member has no such payment')
   const isAmountKnown = paid.smallestUnits !== undefined && payment.smallestUnits !== undefined
   const fits =
     (!isAmountKnown || paid.smallestUnits === payment.smallestUnits) &&
     hasRightNote(order, paid) &&
     (await reachesParty(there, order, state, paid))
-  if (!fits) return doubt('that payment is another one')
+  if (!fits) return disputed('that payment is another one')
   const isVerified = isAmountKnown && paid.transfer !== undefined
   return { state, payment: hash, isVerified, reason: paid.transfer?.reason }
 }
@@ -205,7 +205,7 @@ export async function shownTransfer(
     }
   const report = await reportOf(scope.group, link, part.id)
   if (report.state === 'waiting') return { ...order, problem: waitingText(scope, found) }
-  return { ...order, ...(await checkReport(scope, found, report, awaitsNode ? LAG_LOOKS : 0)) }
+  return { ...order, ...(await checkReport(scope, found, report, awaitsNode ? LAG_POLLS : 0)) }
 }
 
 /**
@@ -215,7 +215,7 @@ export async function shownTransfer(
 export async function findPart(scope: Scope, hash: string): Promise<PartPayment> {
   const { client } = scope.group
   const isKnown = (await client.getTransactionReceipt(hash)) !== undefined
-  const payments = isKnown ? await paymentsSoon(scope, hash, LAG_LOOKS) : []
+  const payments = isKnown ? await paymentsSoon(scope, hash, LAG_POLLS) : []
   if (payments === undefined) fail('SERVICE_UNAVAILABLE', `the index lacks ${hash}`)
   const found = await readPart(scope, new PaymentReader(scope), payments[0])
   return found !== undefined && found.part.role !== 'return'
@@ -237,7 +237,7 @@ export async function getTransfer(
   for (;;) {
     const transfer = await shownTransfer(scope, found)
     if (transfer.state !== 'waiting' || clock.nowMs() >= endMs) return transfer
-    await sleep(client.timers, LOOK_MS)
+    await sleep(client.timers, POLL_MS)
   }
 }
 

@@ -7,6 +7,7 @@
  * claims since, is therefore never too high, and only a refusal needs a new reading.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { findVault } from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
@@ -207,6 +208,10 @@ export class Stock {
         holding.claims.delete(key)
         holding.claimed -= units
       }
+      assert(
+        holding.claimed === sum([...holding.claims.values()]),
+        'the claimed amount is the sum of the open claims',
+      )
       holding.last = { number, atMs: group.clock.nowMs(), reading }
       return reading
     })

@@ -20,7 +20,7 @@ import {
 } from '@bcos-ts/shell'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
-import { memberServiceOf } from '../business/desk.ts'
+import { memberServiceOf } from '../business/member-context.ts'
 import { loadStaff } from '../business/owner-commands.ts'
 import type { CommandContext } from '../context.ts'
 import type { BackupFlags } from './backups.ts'

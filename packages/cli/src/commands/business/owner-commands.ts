@@ -8,7 +8,7 @@ import type * as Staff from '@bcos-ts/web/internal/staff'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { requireOrganisation } from '../organisation-folder.ts'
-import { atDesk, type DeskFlags, memberServiceOf, reading } from './desk.ts'
+import { withMemberContext, type MemberFlags, memberServiceOf, reading } from './member-context.ts'
 
 export const loadStaff = (): Promise<typeof Staff> => import('@bcos-ts/web/internal/staff')
 
@@ -19,25 +19,25 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
     .option('--people <names>', 'its new people, separated by commas (default: the same names)')
     .addOption(new Option('--remove', 'require no second person any more').conflicts('people'))
     .action(
-      action(async (flags: DeskFlags & { readonly people?: string; readonly remove?: true }) => {
+      action(async (flags: MemberFlags & { readonly people?: string; readonly remove?: true }) => {
         const { namesIn } = await import('@bcos-ts/provision/organisation')
         const named = flags.people === undefined ? undefined : namesIn(flags.people)
         if (named?.length === 0) throw new UsageError('--people', 'name at least two users')
-        return atDesk(parts, flags, async (all, desk) => {
+        return withMemberContext(parts, flags, async (all, member) => {
           const { logCommand, renewForReset, staffOf } = await loadStaff()
-          return all.resetRule(desk, {
+          return all.resetRule(member, {
             people: flags.remove ? [] : named,
-            knownActors: await staffOf(desk.folder),
+            knownActors: await staffOf(member.folder),
             renew: async (people, listed) => {
-              const { staff, renewed, file } = await renewForReset(desk.folder, people, listed)
+              const { staff, renewed, file } = await renewForReset(member.folder, people, listed)
               if (renewed.length === 0) return staff
               parts.terminal.say(
                 `Another user may know the secrets of ${renewed.join(', ')}, so they are new now. Give each person theirs from ${file}, and then delete that file.`,
               )
-              await logCommand(desk, 'renewLogins', { names: renewed })
+              await logCommand(member, 'renewLogins', { names: renewed })
               return staff
             },
-            log: (name, details) => logCommand(desk, name, details),
+            log: (name, details) => logCommand(member, name, details),
           })
         })
       }),
@@ -47,7 +47,7 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
 }
 
 function addConfirmGuards({ program, action, clock, terminal }: CommandContext): void {
-  const confirm = async (flags: DeskFlags & { readonly code?: string }): Promise<number> => {
+  const confirm = async (flags: MemberFlags & { readonly code?: string }): Promise<number> => {
     const folder = requireOrganisation(flags.folder)
     const { commands, ServiceGateway } = await import('@bcos-ts/service/internal/client')
     const { logCommand } = await loadStaff()
@@ -76,7 +76,7 @@ function addStartAnew(program: Command, parts: Pick<CommandContext, 'clock' | 't
     .command('start-anew')
     .description('let a new folder pay without the idempotency keys and rules of the lost one')
     .option('-d, --folder <folder>', 'folder of the organisation', FOLDER_DEFAULT)
-    .action(async (flags: DeskFlags) => {
+    .action(async (flags: MemberFlags) => {
       const folder = requireOrganisation(flags.folder)
       parts.terminal.say(
         'Warning: this does not bring back the relay and the guardian keys of the lost folder. If your groups have channels to other chains, they expire without a relay. Check them with "bcos-ts relay status".',

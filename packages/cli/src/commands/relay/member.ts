@@ -9,7 +9,7 @@ import type { Member } from '@bcos-ts/relay/internal/partners'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
 import type { Terminal } from '@bcos-ts/shell'
 import { keepRelease } from '../../own-program.ts'
-import { memberServiceOf } from '../business/desk.ts'
+import { memberServiceOf } from '../business/member-context.ts'
 import { requireOrganisation } from '../organisation-folder.ts'
 
 export const FOLDER_OPTION: readonly [flags: string, description: string, value: string] = [

@@ -11,7 +11,7 @@ import { moneyText } from '../../business/amounts.ts'
 import { fail, problemOf } from '../../errors.ts'
 import { LOCAL_ACTOR } from '../../host.ts'
 import { counted, safe } from '../../text.ts'
-import { type Desk, readPages, show, showList, timeText } from '../desk.ts'
+import { type MemberContext, readPages, show, showList, timeText } from '../member-context.ts'
 import { isNamed, numberOf } from '../numbers.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
 import { countsText, showRows } from './report.ts'
@@ -38,11 +38,11 @@ const stateText = ({ state, endedBy, problem }: ListBatch): string =>
 const batchText = (batch: ListBatch): string =>
   `The batch ${numberOf(batch)} of the list "${batch.name}" ${stateText(batch)}.`
 
-const read = ({ client, group }: Desk, unfinished: boolean, limit: number) =>
+const read = ({ client, group }: MemberContext, unfinished: boolean, limit: number) =>
   readPages(limit, (paging) => client.call('listBatches', { group, unfinished, ...paging }))
 
 export async function rowsOf(
-  { client, group }: Desk,
+  { client, group }: MemberContext,
   { id }: ListBatch,
 ): Promise<readonly ListRow[]> {
   const page = ({ cursor }: { readonly cursor: string | undefined }) =>
@@ -55,14 +55,14 @@ export async function rowsOf(
  * stopped too.
  */
 export async function sayUnfinished(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   { list, stop }: ListCheck,
 ): Promise<void> {
   const isRelated = (batch: ListBatch): boolean =>
     batch.file === parse(file).name || batch.list === list || batch.list === stop?.continue
-  for (const batch of (await read(desk, true, Infinity)).items.filter(isRelated))
-    desk.terminal.say(
+  for (const batch of (await read(context, true, Infinity)).items.filter(isRelated))
+    context.terminal.say(
       safe(
         `${batchText(batch)} It goes on unless you run "bcos-ts lists cancel ${numberOf(batch)}".`,
       ),
@@ -72,8 +72,8 @@ export async function sayUnfinished(
 const leftOf = ({ counts }: ListBatch): number => counts.notStarted + counts.unknown
 
 /** Shows the progress of a batch until it has finished or awaits approval, or until no row has finished for the time of `--wait`. */
-export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBatch> {
-  const { client, group, clock, timers, terminal, waitSeconds } = desk
+export async function followBatch(context: MemberContext, first: ListBatch): Promise<ListBatch> {
+  const { client, group, clock, timers, terminal, waitSeconds } = context
   const wait = Math.min(POLL_SECONDS[isTty(terminal.errors) ? 'terminal' : 'log'], waitSeconds)
   let batch = first
   let movedMs = clock.nowMs()
@@ -107,18 +107,22 @@ export async function followBatch(desk: Desk, first: ListBatch): Promise<ListBat
 }
 
 /** Follows the batch that has just been approved by this operation. Resolves with the exit code. */
-export async function followAllowed(desk: Desk, operation: Operation): Promise<number> {
-  const allowed = await desk.client.call('getBatch', { group: desk.group, id: operation.id })
-  const batch = await followBatch(desk, allowed)
-  show(desk, `${operation.text}: approved. Its rows: ${countsText(batch.counts)}.`, {
+export async function followAllowed(context: MemberContext, operation: Operation): Promise<number> {
+  const allowed = await context.client.call('getBatch', { group: context.group, id: operation.id })
+  const batch = await followBatch(context, allowed)
+  show(context, `${operation.text}: approved. Its rows: ${countsText(batch.counts)}.`, {
     ...operation,
     batch,
   })
   return { paid: EXIT_OK, incomplete: EXIT_FAILURE, unknown: EXIT_UNFINISHED }[batch.outcome]
 }
 
-export async function printBatches(desk: Desk, all: boolean, limit: number): Promise<void> {
-  showList(desk, await read(desk, !all, limit), {
+export async function printBatches(
+  context: MemberContext,
+  all: boolean,
+  limit: number,
+): Promise<void> {
+  showList(context, await read(context, !all, limit), {
     head: ['number', 'time', 'by', 'list', 'total', 'state', 'rows'],
     empty: all ? 'This member has no batch yet.' : 'No batch is unfinished.',
     cellsOf: (batch) => [
@@ -134,9 +138,9 @@ export async function printBatches(desk: Desk, all: boolean, limit: number): Pro
 }
 
 /** Finds a batch by its short number or id. Throws `SERVICE_NOT_FOUND`. */
-async function batchNamed(desk: Desk, number: string): Promise<ListBatch> {
+async function batchNamed(context: MemberContext, number: string): Promise<ListBatch> {
   for (const unfinished of [true, false]) {
-    const [found, other] = (await read(desk, unfinished, Infinity)).items.filter(isNamed(number))
+    const [found, other] = (await read(context, unfinished, Infinity)).items.filter(isNamed(number))
     if (other !== undefined)
       fail('SERVICE_NOT_FOUND', 'two batches have this number; name the id that --json shows')
     if (found !== undefined) return found
@@ -147,16 +151,16 @@ async function batchNamed(desk: Desk, number: string): Promise<ListBatch> {
   )
 }
 
-export async function printBatch(desk: Desk, number: string): Promise<void> {
-  const batch = await batchNamed(desk, number)
-  const items = await rowsOf(desk, batch)
-  if (!desk.isJson) showRows(desk, items, true)
-  show(desk, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.`, { ...batch, items })
+export async function printBatch(context: MemberContext, number: string): Promise<void> {
+  const batch = await batchNamed(context, number)
+  const items = await rowsOf(context, batch)
+  if (!context.isJson) showRows(context, items, true)
+  show(context, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.`, { ...batch, items })
 }
 
-export async function cancelBatch(desk: Desk, number: string): Promise<void> {
-  const { id } = await batchNamed(desk, number)
-  const batch = await desk.client.call('cancelBatch', { group: desk.group, id }, { key: id })
+export async function cancelBatch(context: MemberContext, number: string): Promise<void> {
+  const { id } = await batchNamed(context, number)
+  const batch = await context.client.call('cancelBatch', { group: context.group, id }, { key: id })
   const begun = batch.outcome === 'unknown' ? ' The rows that have begun still finish.' : ''
-  show(desk, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.${begun}`, batch)
+  show(context, `${batchText(batch)} Its rows: ${countsText(batch.counts)}.${begun}`, batch)
 }

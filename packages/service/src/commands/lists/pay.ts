@@ -12,7 +12,7 @@ import { fail, problemOf } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { acceptedAuditor } from '../auditor.ts'
-import { type Desk, sayIssuers, show, signerOf } from '../desk.ts'
+import { type MemberContext, sayIssuers, show, signerOf } from '../member-context.ts'
 import { numberOf } from '../numbers.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
 import { followBatch, rowsOf, sayUnfinished } from './batches.ts'
@@ -34,13 +34,13 @@ export interface ListOptions extends Omit<
  * Pays a list, and resolves with the exit code. Throws `CLI_USAGE` for an invalid row or an ambiguous file, and `SERVICE_REFUSED`
  * if the balance is too low.
  */
-export async function payList(desk: Desk, options: ListOptions): Promise<number> {
-  const { client, group, terminal } = desk
+export async function payList(context: MemberContext, options: ListOptions): Promise<number> {
+  const { client, group, terminal } = context
   const { file, continued, skippedLines, isAgreed, ...rest } = options
   const upload = {
     group,
     ...rest,
-    ...signerOf(desk),
+    ...signerOf(context),
     batch: rest.batch || undefined,
     name: basename(file),
     continue: continued,
@@ -48,13 +48,13 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     content: Buffer.from(await bytesOf(file)).toString('base64'),
   }
   const checkFile = () =>
-    during(desk, 'Checking the list …', client.call('checkList', upload)).catch(explain)
+    during(context, 'Checking the list …', client.call('checkList', upload)).catch(explain)
   const check = await checkFile()
-  if (check.stop === undefined && check.refusals.length === 0) showCheck(desk, check)
-  if (check.digest === undefined) return refuse(desk, file, check)
-  if (!(await agree(desk, check, isAgreed))) {
+  if (check.stop === undefined && check.refusals.length === 0) showCheck(context, check)
+  if (check.digest === undefined) return refuse(context, file, check)
+  if (!(await agree(context, check, isAgreed))) {
     terminal.say('Nothing was paid.')
-    await sayUnfinished(desk, file, check)
+    await sayUnfinished(context, file, check)
     return EXIT_FAILURE
   }
   let batch
@@ -64,12 +64,12 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
       { ...upload, digest: check.digest, wait: 0 },
       { key: randomUUID() },
     )
-    batch = await during(desk, 'Storing the list …', stored)
+    batch = await during(context, 'Storing the list …', stored)
   } catch (error) {
     const problem = problemOf(error)
     if (problem.code === 'SERVICE_UNAVAILABLE') {
       show(
-        desk,
+        context,
         `The outcome is unknown (${problem.message}). Run the same command again; no row is paid twice.`,
         { outcome: 'unknown', problem },
       )
@@ -77,19 +77,19 @@ export async function payList(desk: Desk, options: ListOptions): Promise<number>
     }
     // Check the file again to explain the refusal, because another list may have been stored since the first check.
     const present = await checkFile()
-    if (present.digest === undefined) return refuse(desk, file, present)
+    if (present.digest === undefined) return refuse(context, file, present)
     throw error
   }
   if (batch.outcome === 'unknown')
     terminal.say(
       `The list is stored as batch ${numberOf(batch)}. Ctrl-C does not cancel it; "bcos-ts lists cancel ${numberOf(batch)}" does.`,
     )
-  batch = await followBatch(desk, batch)
-  return report(desk, batch, await resultsOf(desk, batch, check))
+  batch = await followBatch(context, batch)
+  return report(context, batch, await resultsOf(context, batch, check))
 }
 
 /** Shows a status line during slow work, because a list of 20,000 rows takes seconds. It is shown only on a terminal. */
-function during<T>({ terminal }: Desk, status: string, work: Promise<T>): Promise<T> {
+function during<T>({ terminal }: MemberContext, status: string, work: Promise<T>): Promise<T> {
   if (isTty(terminal.errors)) terminal.status(status)
   return work.finally(() => terminal.clearStatus())
 }
@@ -100,11 +100,13 @@ const bytesOf = async (file: string): Promise<Uint8Array> =>
 
 /** Returns the result of each row in the order of the file. They are matched by key, because a resumed batch can have another order. */
 async function resultsOf(
-  desk: Desk,
+  context: MemberContext,
   batch: ListBatch,
   { rows }: ListCheck,
 ): Promise<readonly ListRow[]> {
-  const stored = new Map((await rowsOf(desk, batch).catch(() => [])).map((row) => [row.key, row]))
+  const stored = new Map(
+    (await rowsOf(context, batch).catch(() => [])).map((row) => [row.key, row]),
+  )
   const resultOf = (row: ListRow): ListRow => ({
     ...row,
     status: 'unknown',
@@ -121,28 +123,28 @@ function explain(error: unknown): never {
     : error
 }
 
-async function refuse(desk: Desk, file: string, check: ListCheck): Promise<never> {
+async function refuse(context: MemberContext, file: string, check: ListCheck): Promise<never> {
   const { lines, summary, isAboutFile } = refusalIn(check)
-  for (const line of lines) desk.terminal.say(safe(line))
-  await sayUnfinished(desk, file, check)
+  for (const line of lines) context.terminal.say(safe(line))
+  await sayUnfinished(context, file, check)
   if (isAboutFile) throw new UsageError(file, safe(summary))
   return fail('SERVICE_REFUSED', safe(summary))
 }
 
 /** Asks the user whether to pay. It asks only if the file would order or cancel a row, and `--yes` is not given. */
 async function agree(
-  desk: Desk,
+  context: MemberContext,
   { totals, replacedRows, resumes }: ListCheck,
   isAgreed: boolean,
 ): Promise<boolean> {
-  const { terminal } = desk
+  const { terminal } = context
   const due = resumes === undefined ? totals.filter(({ dueRows }) => dueRows > 0) : []
   sayIssuers(
-    desk,
+    context,
     due.map(({ asset, issuer }) => ({ asset, issuer })),
   )
   for (const { assetId = '', notice } of due)
-    if (notice !== undefined) await acceptedAuditor(desk, assetId)
+    if (notice !== undefined) await acceptedAuditor(context, assetId)
   const count = due.reduce((sum, { dueRows }) => sum + dueRows, 0)
   if (isAgreed || count + replacedRows === 0) return true
   if (isTty(terminal.input)) return askYesNo(terminal, `Pay ${counted(count, 'row')}?`)

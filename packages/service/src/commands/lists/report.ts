@@ -8,7 +8,7 @@ import type { ListBatch, ListCheck, ListRow, ListTotal, RowStatus } from '../../
 import { moneyText } from '../../business/amounts.ts'
 import { SHOWN_MAX } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
-import { type Desk, show, signerOf, timeText } from '../desk.ts'
+import { type MemberContext, show, signerOf, timeText } from '../member-context.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
 
 const TABLE_ROWS_MAX = 100
@@ -54,12 +54,16 @@ const rowText = ({ line, amount, asset, to }: ListRow): string =>
 const resultText = ({ status, problem }: ListRow): string =>
   STATUS_TEXTS[status] + (problem === undefined ? '' : ` (${problem.message})`)
 
-function tell({ terminal, isJson }: Desk, text: string): void {
+function tell({ terminal, isJson }: MemberContext, text: string): void {
   terminal[isJson ? 'say' : 'print'](text)
 }
 
 /** Prints rows as a table. A long list gets plain lines, because formatting thousands of rows as a table would take minutes. */
-export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = false): void {
+export function showRows(
+  context: MemberContext,
+  rows: readonly ListRow[],
+  isWithResults = false,
+): void {
   if (rows.length === 0) return
   const columns: (readonly [string, (row: ListRow) => string])[] = [
     ['line', ({ line }) => String(line)],
@@ -75,10 +79,10 @@ export function showRows(desk: Desk, rows: readonly ListRow[], isWithResults = f
   const head = columns.map(([name]) => name)
   const cells = rows.map((row) => columns.map(([, cellOf]) => safe(cellOf(row))))
   tell(
-    desk,
+    context,
     rows.length > TABLE_ROWS_MAX
       ? [head, ...cells].map((one) => one.join('  ')).join('\n')
-      : tableOf(desk.terminal, head, cells),
+      : tableOf(context.terminal, head, cells),
   )
 }
 
@@ -109,29 +113,33 @@ function totalText(
 
 /** Shows the rows as they were read, and what paying them would do. */
 export function showCheck(
-  desk: Desk,
+  context: MemberContext,
   { rows, notes, totals, replacedRows, needsApproval }: ListCheck,
 ): void {
   const paid = rows.filter(({ status }) => status === 'paidBefore')
-  for (const line of paidBeforeLines(paid)) tell(desk, safe(line))
-  for (const note of notes) desk.terminal.say(safe(note))
+  for (const line of paidBeforeLines(paid)) tell(context, safe(line))
+  for (const note of notes) context.terminal.say(safe(note))
   showRows(
-    desk,
+    context,
     rows.filter(({ status }) => status !== 'paidBefore'),
   )
   for (const total of totals)
-    tell(desk, safe(totalText(total, paid.filter(({ asset }) => asset === total.asset).length)))
+    tell(context, safe(totalText(total, paid.filter(({ asset }) => asset === total.asset).length)))
   if (replacedRows > 0)
     tell(
-      desk,
+      context,
       `This file replaces ${counted(replacedRows, 'row')} of its earlier version that have not begun.`,
     )
-  if (needsApproval) tell(desk, 'A second person approves the whole list.')
+  if (needsApproval) tell(context, 'A second person approves the whole list.')
 }
 
 /** Prints the result of a list, and returns the exit code, which is 0 only if every row is paid. */
-export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]): number {
-  const { terminal } = desk
+export function report(
+  context: MemberContext,
+  batch: ListBatch,
+  results: readonly ListRow[],
+): number {
+  const { terminal } = context
   const isAsked = batch.state === 'awaitingApproval'
   const rows = results.map((row): ListRow =>
     isAsked && row.status === 'notStarted' ? { ...row, status: 'awaitingApproval' } : row,
@@ -154,14 +162,14 @@ export function report(desk: Desk, batch: ListBatch, results: readonly ListRow[]
       same.length,
     ]),
   )
-  const withAccount = (row: ListRow) => ({ ...row, ...signerOf(desk) })
+  const withAccount = (row: ListRow) => ({ ...row, ...signerOf(context) })
   const hasEnded = left.every(({ status }) => status === 'noEffect' || status === 'cancelled')
   const purpose = hasEnded ? 'pay the other rows' : 'learn the outcome'
   const advice =
     left.length === 0 || batch.state === 'replaced'
       ? ''
       : ` Run the same command again to ${purpose}; no row is paid twice.`
-  show(desk, `${counted(rows.length, 'row')}: ${countsText(counts)}.${advice}`, {
+  show(context, `${counted(rows.length, 'row')}: ${countsText(counts)}.${advice}`, {
     list: batch.list,
     batch: batch.id,
     items: rows.map(withAccount),

@@ -25,7 +25,7 @@ interface Parts {
   readonly hasBatch: (account: string) => boolean
 }
 
-export class FormerCommands {
+export class LegacyCommands {
   readonly #parts: Parts
   readonly #currentRuns = new Set<string>()
 

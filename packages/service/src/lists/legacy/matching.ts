@@ -18,7 +18,7 @@ const hasOtherReference = ({ legacy, request }: Row): boolean =>
 export function legacyTermsOf(row: Row): readonly Terms[] {
   const { request, legacy } = row
   const withOtherReference = hasOtherReference(row) ? [{ reference: legacy.reference }] : []
-  return [...withOtherReference, ...legacy.inAnyAsset].map((one) => ({ ...request, ...one }))
+  return [...withOtherReference, ...legacy.inAnyAsset].map((one) => Object.assign({}, request, one))
 }
 
 /** The text of a row's receiver, amount, asset and reference (its `debt`), with the reference that 0.2.0 would read. */
@@ -52,7 +52,7 @@ export function misreadPaymentFinder(
  * must have no serial number, title or further cell, because 0.2.0 stored nothing with which those could be compared.
  */
 export const continuesLegacyList = (paired: Iterable<Row>, ageMs: number): boolean =>
-  ageMs < SAME_DAY_MS && [...paired].every((row) => row.serial + row.period === '')
+  ageMs < SAME_DAY_MS && [...paired].every((row) => row.serial + row.cellsDigest === '')
 
 /** The journal's entries for a file, and a function that reads all legacy payments. */
 interface LegacySources {

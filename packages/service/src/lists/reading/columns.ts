@@ -5,7 +5,7 @@
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import { safe } from '../../text.ts'
 import { LEGACY_REFERENCE_HEADERS, type LegacyColumns, legacyColumnsOf } from '../legacy/reading.ts'
-import { deniesDebt, isDecisive } from './doubts.ts'
+import { deniesDebt, isDecisive } from './unread-columns.ts'
 import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
 /** The header must be among this many lines at the top of the file. */
@@ -289,13 +289,13 @@ export function layoutOf(
   const chosen = chosenRoles(names, named, refuse)
   const invoices = invoiceColumnOf(names, named, refuse)
   if (roles[invoices.invoice] === 'unknown') roles[invoices.invoice] = 'detail'
-  const doubtful = names.filter(
+  const suspect = names.filter(
     (name, at) =>
-      header !== undefined && !chosen.has(at) && isDoubtful(name, rows, at, { roles, isNamed }),
+      header !== undefined && !chosen.has(at) && mayChangeDebt(name, rows, at, { roles, isNamed }),
   )
-  if (doubtful.length > 0)
+  if (suspect.length > 0)
     refuse(
-      `the column "${doubtful.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
+      `the column "${suspect.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
     )
   // The header of an empty column can be a note on the unit of the amounts.
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
@@ -322,7 +322,7 @@ const mayBeValueDate = (header: string, cell = ''): boolean =>
   (isDate(cell) ||
     (/^(?:\d{5,}|4[5-9][,. ]?\d{3}(?:[.,]0+)?)$/.test(cell) && unitsIn(header).length === 0))
 
-function isDoubtful(
+function mayChangeDebt(
   name: string,
   rows: readonly (readonly string[])[],
   at: number,

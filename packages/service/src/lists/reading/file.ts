@@ -58,7 +58,7 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   /** The cells that release 0.2.0 would read from this row. */
   readonly legacy: LegacyCells
   /** The cells of the columns that are not read. Any of them can distinguish two otherwise equal rows. */
-  readonly occasion: readonly string[]
+  readonly unreadCells: readonly string[]
   /**
    * The unread cells that are not dates, because a new export can change the dates of a debt. Bare digits are kept, since they may
    * be an id.
@@ -325,7 +325,7 @@ function rowOf(line: Line, table: Table): FileRow {
     serial,
     invoice: cells[table.invoice] ?? '',
     legacy: legacyCellsOf(table.legacy, cells),
-    occasion: table.unread.flatMap((index) => cells[index] || []),
+    unreadCells: table.unread.flatMap((index) => cells[index] || []),
     details: table.unread
       .map((index) => (roles[index] === 'date' ? '' : (cells[index] ?? '')))
       .filter((cell) => !isDate(cell) || /^\d+$/.test(cell)),

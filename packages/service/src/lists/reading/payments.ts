@@ -18,7 +18,7 @@ import {
 import { digestOf } from '../../digest.ts'
 import { hasLostDigits } from '../../invoices/numbers.ts'
 import { partyName } from '../../text.ts'
-import { comparable, isLasting } from '../keys.ts'
+import { comparable, isStableSerial } from '../keys.ts'
 import { legacyAssetOf, type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
@@ -55,7 +55,7 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly asset: Asset
   readonly units: bigint
   /** A digest of the file's titles and the row's unread cells, or an empty text. The journal and the API call it `period`. */
-  readonly period: string
+  readonly cellsDigest: string
   /** The texts of unread columns, which are searched for invoice numbers. */
   readonly remarks: string
   /** A digest of the unread cells that are no dates. */
@@ -167,7 +167,7 @@ function paymentOf(
     units,
     serial: serialOf(row, file.serials, refuse),
     invoice: invoiceOf(row, refuse),
-    period: digestOfCells([...row.occasion, file.title]),
+    cellsDigest: digestOfCells([...row.unreadCells, file.title]),
     details: digestOfCells(row.details) || undefined,
     remarks: row.others
       .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
@@ -310,7 +310,7 @@ function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): stri
   if (serial.length > REFERENCE_MAX) refuse(`a serial number can have ${REFERENCE_MAX} characters`)
   // A text without digits is no serial number. Templates fill unused cells with words such as NOTPROVIDED.
   if (!/\d/.test(serial)) return ''
-  if (isLasting(serial) && seen.has(serial))
+  if (isStableSerial(serial) && seen.has(serial))
     refuse(
       `line ${seen.get(serial)} has the same serial number "${row.serial}"; correct one, or add --columns ignore=COLUMN`,
     )

@@ -173,14 +173,17 @@ function factsOf(
   return { fault: `has a formula without a stored result; ${OPEN_AND_SAVE}` }
 }
 
-type Looks = Map<number, { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }>
+type SheetFacts = Map<
+  number,
+  { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }
+>
 
 /**
  * Collects for each line whether it is hidden, and the formats and faults of its cells. It also refuses distant cells, because the
  * library would fill the memory with the empty cells before them.
  */
-function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Looks {
-  const looks: Looks = new Map()
+function sheetFactsOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): SheetFacts {
+  const sheet: SheetFacts = new Map()
   for (const [{ r, hidden, ht }, row] of elementsOf(xml, 'row')) {
     if (Number(r) > EXCEL_LINES) refuse(TOO_LARGE)
     for (const [cell, content] of elementsOf(row, 'c')) {
@@ -190,12 +193,12 @@ function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Loo
       if (line > EXCEL_LINES) refuse(TOO_LARGE)
       if (facts === undefined) continue
       if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
-      const look = looks.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
-      look.facts[column] = facts
-      looks.set(line, look)
+      const lineFacts = sheet.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
+      lineFacts.facts[column] = facts
+      sheet.set(line, lineFacts)
     }
   }
-  return looks
+  return sheet
 }
 
 /** Yields the range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
@@ -205,7 +208,7 @@ function* formulaRanges(xml: string): Generator<string> {
       yield type === 'shared' ? address : ref
 }
 
-function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
+function markOutdatedResults(xml: string, sheet: SheetFacts, refuse: Refuse): void {
   let count = 0
   for (const range of formulaRanges(xml)) {
     const [from, to = from] = range.split(':')
@@ -215,9 +218,9 @@ function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
     for (let line = firstLine; line <= Math.min(lastLine, LINES_MAX); line++) {
       count += Math.max(end - firstColumn, 1)
       if (count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
-      const look = looks.get(line) ?? { isHidden: false, facts: [] }
-      for (let column = firstColumn; column < end; column++) look.facts[column] = OUTDATED
-      looks.set(line, look)
+      const lineFacts = sheet.get(line) ?? { isHidden: false, facts: [] }
+      for (let column = firstColumn; column < end; column++) lineFacts.facts[column] = OUTDATED
+      sheet.set(line, lineFacts)
     }
   }
 }
@@ -226,7 +229,7 @@ function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
  * Marks the cells with partly struck text as faulty. The library joins all runs of a text, so a struck 900 before 850 would be read
  * as 900850.
  */
-function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
+function markStruckRuns(xml: string, parts: Parts, sheet: SheetFacts): void {
   const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
   const target = links.find(([link]) => link['Type']?.endsWith('/sharedStrings'))?.[0]['Target']
   const shared = textOf(parts, posix.resolve('/xl', target ?? 'sharedStrings.xml').slice(1))
@@ -236,16 +239,16 @@ function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
     const [[, value] = []] = elementsOf(content, 'v')
     if (!(type === 's' ? isStruck[Number(value)] : hasStrike(content))) continue
     const [line, column] = placeOf(address)
-    const { facts = [] } = looks.get(line) ?? {}
+    const { facts = [] } = sheet.get(line) ?? {}
     facts[column] = PARTLY_STRUCK
   }
 }
 
-function markHiddenColumns(xml: string, looks: Looks): void {
+function markHiddenColumns(xml: string, sheet: SheetFacts): void {
   const isHidden = Array.from({ length: COLUMNS_MAX }, () => false)
   for (const [{ min, max, hidden, width }] of elementsOf(xml, 'col'))
     if (isOn(hidden) || Number(width) === 0) isHidden.fill(true, Number(min) - 1, Number(max))
-  for (const { facts } of looks.values())
+  for (const { facts } of sheet.values())
     for (const [at, cell] of facts.entries())
       if (cell && isHidden[at])
         facts[at] = { fault: 'is in a hidden column; show or remove that column' }
@@ -255,15 +258,15 @@ function markHiddenColumns(xml: string, looks: Looks): void {
  * Marks the lower cells of a merged range as faulty. A person reads the merged value in each of its rows, but only the first row
  * stores it.
  */
-function markMergedRows(xml: string, looks: Looks, refuse: Refuse): void {
+function markMergedRows(xml: string, sheet: SheetFacts, refuse: Refuse): void {
   let count = 0
   for (const [{ ref = '' }] of elementsOf(xml, 'mergeCell')) {
     const [from, to = from] = ref.split(':')
     const [[first, column], [last]] = [placeOf(from), placeOf(to)]
-    if (looks.get(first)?.facts[column] === undefined) continue
+    if (sheet.get(first)?.facts[column] === undefined) continue
     for (let line = first + 1; line <= last; line++) {
       if (++count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
-      const { facts = [] } = looks.get(line) ?? {}
+      const { facts = [] } = sheet.get(line) ?? {}
       facts[column] = { fault: 'is merged with the one above; give each row its own value' }
     }
   }
@@ -304,11 +307,11 @@ async function sheetOf(
   const parts = unpack(bytes, refuse)
   const { name, path } = chooseSheet(parts, wanted, refuse)
   const xml = withAddresses(textOf(parts, path))
-  const looks = looksOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
-  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, looks, refuse)
-  markStruckRuns(xml, parts, looks)
-  markHiddenColumns(xml, looks)
-  markMergedRows(xml, looks, refuse)
+  const sheet = sheetFactsOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
+  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, sheet, refuse)
+  markStruckRuns(xml, parts, sheet)
+  markHiddenColumns(xml, sheet)
+  markMergedRows(xml, sheet, refuse)
   // The library gets only the parts that were checked above.
   const checked = zipSync({ ...parts, [path]: strToU8(xml) }, { level: 0 })
   const values = await readSheet(new Blob([checked]), name, { parseNumber: numberText })
@@ -316,7 +319,7 @@ async function sheetOf(
   for (let line = 1; line <= LINES_MAX; line++) {
     const [cells = [], { isHidden = false, facts = [] } = {}] = [
       values[line - 1]?.map(cellText),
-      looks.get(line),
+      sheet.get(line),
     ]
     const damage = isHidden
       ? `it is hidden or filtered out; show it to pay it, or add --skip-lines ${line}`

@@ -4,7 +4,7 @@
  */
 import { FOLDER_DEFAULT, serviceInitOf } from '@bcos-ts/provision/internal/service'
 import type { ServiceInit } from '@bcos-ts/service'
-import type { commands, DecimalMark, Desk } from '@bcos-ts/service/internal'
+import type { commands, DecimalMark, MemberContext } from '@bcos-ts/service/internal'
 import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell/internal/client'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../context.ts'
@@ -14,7 +14,7 @@ const WAIT_SECONDS = '120'
 const INTERRUPTED =
   '\nInterrupted. It may still take effect. Type the same command again: it takes effect only once.'
 
-export interface DeskFlags {
+export interface MemberFlags {
   readonly folder: string
   readonly group?: string
   readonly json?: boolean
@@ -67,7 +67,7 @@ export function paying(command: Command): Command {
   )
 }
 
-export const limitOf = ({ limit = '' }: DeskFlags): number => wholeNumber('--limit', limit)
+export const limitOf = ({ limit = '' }: MemberFlags): number => wholeNumber('--limit', limit)
 
 export const numberOf = (what: string, text: string): number =>
   wholeNumber(what, text.normalize('NFKC'), { max: 999_999_999 })
@@ -80,10 +80,10 @@ export function memberServiceOf(folder: string): ServiceInit {
 }
 
 /** Runs a command with the service of the folder, which this process runs only if no other one does. Resolves with the exit code. */
-export async function atDesk(
+export async function withMemberContext(
   { terminal, clock, timers }: Pick<CommandContext, 'terminal' | 'clock' | 'timers'>,
-  flags: DeskFlags,
-  run: (all: typeof commands, desk: Desk) => Promise<number | void>,
+  flags: MemberFlags,
+  run: (all: typeof commands, member: MemberContext) => Promise<number | void>,
 ): Promise<number> {
   const folder = requireOrganisation(flags.folder)
   const waitSeconds = wholeNumber('--wait', flags.wait ?? WAIT_SECONDS, { min: 0 })
@@ -106,7 +106,7 @@ export async function atDesk(
       waitSeconds,
       acceptedAuditors: flags.acceptAuditor?.split(','),
     }
-    const desk = await service.commands.openDesk({
+    const member = await service.commands.openMemberContext({
       client,
       folder,
       terminal,
@@ -114,7 +114,7 @@ export async function atDesk(
       timers,
       ...options,
     })
-    return (await run(service.commands, desk)) ?? EXIT_OK
+    return (await run(service.commands, member)) ?? EXIT_OK
   } catch (error) {
     if (isWrite) service.commands.warnOfEarlierRuns({ folder, terminal }, error)
     throw error

@@ -25,11 +25,11 @@ import type { Settings } from '../store/settings.ts'
 import { LoginFiles } from './logins.ts'
 import { judge, type Verdict } from './version.ts'
 
-const LOOK_MS = 500
+const POLL_MS = 500
 const RETRY_MS = 5000
 const LOG_VALID_MS = 2000
 /** How often the log is polled until it is current. A node that has just started needs a moment to find its peers. */
-const LOG_LOOKS_MAX = 30
+const LOG_POLLS_MAX = 30
 /**
  * How long a new version waits for its backup. The log gets the version even if the backups hang, because they are then the old
  * copy that it must expose.
@@ -44,7 +44,7 @@ const CODE_DIGITS = 10
 const NOTE_PERIOD_MS = 60_000
 const BURST_MS = 60 * NOTE_PERIOD_MS
 
-export class GuardWatch {
+export class AccessPolicyWatch {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
@@ -72,7 +72,7 @@ export class GuardWatch {
     this.#folder = connection.init.folder
     this.#logins = new LoginFiles(this.#folder)
     this.#log = new Cache(connection.clock, LOG_VALID_MS)
-    this.#cancel = every(connection.timers, LOOK_MS, () => {
+    this.#cancel = every(connection.timers, POLL_MS, () => {
       if (connection.clock.nowMs() >= this.#retryMs) void this.#noteInBackground()
     })
   }
@@ -152,11 +152,11 @@ export class GuardWatch {
   }
 
   async #awaitCurrentLog(): Promise<GuardsInLog | undefined> {
-    for (let looks = 0; looks < LOG_LOOKS_MAX && !this.#isStopped; looks++) {
+    for (let polls = 0; polls < LOG_POLLS_MAX && !this.#isStopped; polls++) {
       this.#log.forget('')
       const log = await this.#readLog()
       if (log?.isCurrent !== false) return log
-      await sleep(this.#connection.timers, LOOK_MS)
+      await sleep(this.#connection.timers, POLL_MS)
     }
     return fail(
       'SERVICE_UNAVAILABLE',
@@ -188,7 +188,7 @@ export class GuardWatch {
       settings,
       logins,
       noted: log?.own,
-      wasDoubted: foundBefore.length > 0,
+      wasDistrusted: foundBefore.length > 0,
       tagOf,
     })
     // Keep the earlier reasons for distrust while the log may be old. Only a current log can clear them.

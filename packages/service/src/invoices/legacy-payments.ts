@@ -13,19 +13,19 @@ import { ownDebts } from './debts.ts'
  * Returns a list row of an older release that may have paid this invoice: it has the invoice's amount, and names no invoice. Only
  * invoices that were open at the upgrade can have one.
  */
-export async function formerPaymentOf(
+export async function legacyPaymentOf(
   scope: ScopeWithStore,
   { number }: Debt,
 ): Promise<StoredPayment | undefined> {
   const memory = scope.group.invoices
-  if (!memory.hasComparedFormerPayments)
-    await memory.formerComparisons.run(async () => {
-      if (memory.hasComparedFormerPayments) return
+  if (!memory.hasComparedLegacyPayments)
+    await memory.legacyComparisons.run(async () => {
+      if (memory.hasComparedLegacyPayments) return
       const untilMs = scope.group.nowMs()
-      await scope.store.invoices.saveFormerPayments(await compare(scope), untilMs)
-      memory.hasComparedFormerPayments = true
+      await scope.store.invoices.saveLegacyPayments(await compare(scope), untilMs)
+      memory.hasComparedLegacyPayments = true
     })
-  return scope.store.invoices.formerPaymentOf(number)
+  return scope.store.invoices.legacyPaymentOf(number)
 }
 
 /**

@@ -56,7 +56,7 @@ async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: num
 }
 
 /** Returns the transfers from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
-export async function underWayAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
+export async function inFlightAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
   const { group, asset, reader } = holder
   const issuer = await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
   const links = (issuer ? await linksOf(holder, issuer) : []).filter(

@@ -7,13 +7,13 @@
 import { changeGuardDoubts, readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
-import type { FormerGuards } from '../call.ts'
+import type { PreviousFolderState } from '../call.ts'
 import { fail } from '../errors.ts'
 import type { Marks } from '../operations/marks.ts'
 import { MAIN } from '../store/keys.ts'
 import type { FormerService, Settings, SettingsContent } from '../store/settings.ts'
 
-export class Guards {
+export class InheritedState {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
@@ -25,7 +25,7 @@ export class Guards {
     marks.setFormerSecrets(settings.content.former?.secrets ?? [])
   }
 
-  get areUnchecked(): boolean {
+  get isUnchecked(): boolean {
     return this.#settings.content.isNew === true
   }
 
@@ -42,7 +42,7 @@ export class Guards {
     )
     const held = await Promise.all(labelled.map(({ address }) => keys.accountAt(address, suite)))
     hadFolder ||= labelled.some(({ label }, at) => label === MAIN && held[at] === undefined)
-    if (!this.areUnchecked) return
+    if (!this.isUnchecked) return
     if (hadFolder)
       fail(
         'SERVICE_DAMAGED',
@@ -56,7 +56,7 @@ export class Guards {
    * Merges the state of a previous folder into the settings, and resolves when the backup has the result. Repeating this with the
    * newest backup undoes no later change.
    */
-  async takeOver(guards: FormerGuards | undefined): Promise<void> {
+  async takeOver(guards: PreviousFolderState | undefined): Promise<void> {
     const settings = this.#settings
     const { content } = settings
     const next = guards === undefined ? withGaps(content) : merged(content, guards)
@@ -87,7 +87,7 @@ function withGaps({ former = NO_FORMER, ...own }: SettingsContent): SettingsCont
   return { ...own, former: { ...former, heights: knownHeights(former), hasGaps: true } }
 }
 
-function merged(own: SettingsContent, guards: FormerGuards): SettingsContent {
+function merged(own: SettingsContent, guards: PreviousFolderState): SettingsContent {
   const { rootKey, isEarlier, secret, settings: old, heights, labelled } = guards
   const [known, inherited] = [own.former ?? NO_FORMER, old.former ?? NO_FORMER]
   const former = {

@@ -16,7 +16,7 @@ import { safe } from '../text.ts'
 const PAGE_MAX = 200
 
 /** The service of a member, a terminal, and the options that all commands have. */
-export interface DeskInit {
+export interface MemberContextInit {
   readonly client: ServiceClient
   readonly folder: string
   readonly terminal: Terminal
@@ -36,12 +36,12 @@ export interface DeskInit {
  * The context of a command, with its group chosen. `group` is the group's number as text. `account` is `undefined` unless the user
  * has named one.
  */
-export interface Desk extends DeskInit {
+export interface MemberContext extends MemberContextInit {
   readonly group: string
 }
 
 /** Chooses the group of a command. Throws `CLI_USAGE` if the member has several and none is named. */
-export async function openDesk(init: DeskInit): Promise<Desk> {
+export async function openMemberContext(init: MemberContextInit): Promise<MemberContext> {
   const { groups } = await init.client.call('getMember', {})
   const names = safe(groups.map(({ name }) => name).join(', '))
   const only = groups.length === 1 ? groups[0] : undefined
@@ -57,14 +57,14 @@ export async function openDesk(init: DeskInit): Promise<Desk> {
 }
 
 /** Returns the field `account` for a request. It is left out for `main`, so that naming the default gives the same request. */
-export const signerOf = ({ account }: Desk): { readonly account: string | undefined } => ({
+export const signerOf = ({ account }: MemberContext): { readonly account: string | undefined } => ({
   account: account === MAIN ? undefined : account,
 })
 
 export const timeText = (iso: string): string => utcTime(Date.parse(iso))
 
 /** Prints the result as a sentence, or for a script as JSON. */
-export function show({ terminal, isJson }: Desk, sentence: string, value: unknown): void {
+export function show({ terminal, isJson }: MemberContext, sentence: string, value: unknown): void {
   terminal.clearStatus()
   terminal.print(safe(isJson ? JSON.stringify(value) : sentence))
 }
@@ -76,10 +76,14 @@ interface Listing<T> {
 }
 
 /** Prints a page as a table, with warnings about what it may lack. With `--json`, it prints the page itself. */
-export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }: Listing<T>): void {
-  const { terminal, isJson } = desk
+export function showList<T>(
+  context: MemberContext,
+  page: Page<T>,
+  { head, empty, cellsOf }: Listing<T>,
+): void {
+  const { terminal, isJson } = context
   const rows = page.items.map((item) => cellsOf(item).map(safe))
-  if (isJson || rows.length === 0) show(desk, empty, page)
+  if (isJson || rows.length === 0) show(context, empty, page)
   else terminal.print(tableOf(terminal, head, rows))
   if (isJson) return
   for (const gap of page.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
@@ -91,7 +95,7 @@ export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }:
  * that information.
  */
 export function sayIssuers(
-  { terminal, isJson }: Desk,
+  { terminal, isJson }: MemberContext,
   items: readonly {
     readonly asset?: string | undefined
     readonly issuer?: Party | string | undefined
