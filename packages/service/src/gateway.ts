@@ -53,7 +53,7 @@ export class ServiceGateway {
   #isClosed = false
   #stopWatching: (() => void) | undefined
 
-  /** The service starts with the first call. */
+  /** Does not connect yet. With `hasThread`, a service that this process runs gets a worker thread. */
   constructor(init: ServiceInit, { hasThread }: { readonly hasThread: boolean }) {
     this.#init = { ...init, folder: resolve(init.folder) }
     this.#hasThread = hasThread
@@ -184,7 +184,8 @@ export class ServiceGateway {
       if (this.#remote !== undefined) return this.#remote
       if (isRunByAgent?.() === true) {
         polls += 1
-        // An agent that has not started may be waiting for the key manager, and the caller should learn that.
+        // Unlock the keys here to show the caller any error of the key manager, for which an agent that has not started may be
+        // waiting.
         if (!existsSync(memberPath(folder, 'control'))) await unlockMember(folder)
         await this.#askAgent()
       } else {

@@ -5,6 +5,7 @@ import type { Organisation } from '@bcos-ts/sdk/audit'
 /** A member of the alliance, with its accounts. */
 export interface NamedMember extends Organisation {
   readonly isSelf: boolean
+  /** Whether the member has left the alliance. */
   readonly isFormer: boolean
 }
 
@@ -26,7 +27,7 @@ export interface GuardsVersion {
 
 /** The latest versions of this member's access policy that the alliance's log has recorded. */
 export interface GuardsInLog {
-  /** False while the node may have an old copy of the log. */
+  /** False while the node may have an old copy of the alliance's log. */
   readonly isCurrent: boolean
   readonly own?: GuardsVersion | undefined
   /** The latest versions under the member's earlier root keys, by the addresses of those keys. */

@@ -56,13 +56,13 @@ export interface Transfer extends Optional<{
   readonly time: string
 }
 
-/** What an operation does in a transfer or a link. */
+/** The terms of an operation that belongs to a transfer between groups, or that changes a link. */
 export interface TransferTerms extends Optional<{
   role: TransferRole
   id: string
   /** The address of the link in the group of the operation. */
   link: string
-  /** The real payer of a delivery, or the receiver that a return has not reached. */
+  /** The original payer for a delivery. For a return, the receiver that the transfer has not reached. */
   party: string
   /** Why the transfer is returned. A delivery that has a reason is cancelled instead of paid. */
   reason: ReturnReason

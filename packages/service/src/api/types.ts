@@ -39,7 +39,7 @@ export interface Member {
   }[]
 }
 
-/** Money that a group knows by a name. */
+/** An asset: money that a group knows by a name. */
 export interface Asset extends Optional<{
   assetId: string
   issuer: Party
@@ -293,7 +293,7 @@ export type Terms = Optional<{
   receivable: number
   invoiceNumber: string
   dueDate: string
-  /** The amount of an invoice that is traded or cancelled. */
+  /** The amount of the invoice, in an operation that trades or cancels it. */
   owedAmount: string
   owedAsset: string
   /** The member whose invoice a payment names in `invoiceNumber`. */

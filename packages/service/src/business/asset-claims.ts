@@ -29,7 +29,7 @@ export interface Claim extends AssetRef {
   readonly by: Party
   /** The exact name of the asset in the contract of hidden assets. A public asset that the service has created has such an entry too. */
   readonly entry?: string
-  /** The block in which a token without an entry was published. */
+  /** The block in which the token was published. Set only for a token without an entry among the hidden assets. */
   readonly block?: number
 }
 
@@ -222,7 +222,7 @@ async function ageOf(group: Group, entry: string): Promise<Age> {
   const { client, hidden } = group
   const issuer = (await issuerOf(group, entry)) ?? ''
   if ((await findVault(hidden, entry)) !== undefined) {
-    // No transaction names the creation of a vault, so its first use counts.
+    // The vault of a token-backed asset has no creation transaction of its own, so its first use counts as its creation.
     const first = { contract: issuer, outcome: 'success', order: 'oldest', limit: 1 } as const
     const [used] = (await fullPage(client.index.transactions, first)).items
     return exactly(used?.blockNumber)

@@ -98,7 +98,7 @@ export class Names {
     return ofMemberIn(text, await this.#allClaims(text))
   }
 
-  /** The address for an address, a published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND`. */
+  /** Resolves a contract, given by address, published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND`. */
   async contract(text: string, { isPinned }: { readonly isPinned: boolean }): Promise<string> {
     if (isAddress(text)) return text.toLowerCase()
     const name = foldedName(text)

@@ -143,7 +143,10 @@ async function keepsKeysElsewhere(group: Group): Promise<boolean> {
   return named.length > 0 && !named.includes(ofConsole ?? '')
 }
 
-/** Whether others may need the name of this member without an asset of the service: for an invoice, or for an asset of the console. */
+/**
+ * Whether others may need this member's account even though no service has created an asset: the group has invoices, or the console
+ * has an account in a hidden asset.
+ */
 async function hasBusiness(group: Group): Promise<boolean> {
   if ((await firstSharedBlock(group)) !== undefined) return true
   const [address] = (await group.consoleAccount()) ?? []

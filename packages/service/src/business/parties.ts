@@ -67,6 +67,11 @@ export class Parties {
     return this.#directory.members()
   }
 
+  /** Returns the members that have not left the alliance. */
+  async presentMembers(): Promise<readonly NamedMember[]> {
+    return (await this.#directory.members()).filter(({ isFormer }) => !isFormer)
+  }
+
   async self(): Promise<NamedMember> {
     const found = (await this.#directory.members()).find(({ isSelf }) => isSelf)
     return found ?? fail('SERVICE_UNAVAILABLE', 'this organisation is no member of an alliance yet')
@@ -148,7 +153,7 @@ export class Parties {
 
   /** Lists each present member, and its accounts with another label than `main`. */
   async list(): Promise<readonly Party[]> {
-    const members = (await this.#directory.members()).filter(({ isFormer }) => !isFormer)
+    const members = await this.presentMembers()
     const addresses = members.flatMap((member) => {
       const accounts = this.#accountsOf(member)
       const main = accounts.findLast((one) => presentLabel(one) === MAIN)?.address ?? rootOf(member)
@@ -163,14 +168,10 @@ export class Parties {
   /** Finds a present member by name. Throws `SERVICE_NOT_FOUND`. */
   async member(text: string): Promise<NamedMember> {
     const find = async () =>
-      (await this.#directory.members()).find(
-        ({ name, isFormer }) => !isFormer && foldedName(name) === foldedName(text),
-      )
+      (await this.presentMembers()).find(({ name }) => foldedName(name) === foldedName(text))
     const found = (await find()) ?? (this.#directory.refresh(), await find())
     if (found !== undefined) return found
-    const names = (await this.#directory.members()).flatMap(({ name, isFormer }) =>
-      isFormer ? [] : [name],
-    )
+    const names = (await this.presentMembers()).map(({ name }) => name)
     return fail('SERVICE_NOT_FOUND', `"${text}" is no member; there are ${names.join(', ')}`)
   }
 

@@ -1,5 +1,6 @@
 /**
- * A holder gives money back to its issuer. That lowers the supply, and the issuer owes the holder its value outside the chain.
+ * Redemptions, in which a holder gives money back to its issuer. That lowers the supply, and the issuer owes the holder its value
+ * outside the chain.
  * @module
  */
 import { findVault } from '@bcos-ts/privacy/internal'

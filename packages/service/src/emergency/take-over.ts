@@ -155,7 +155,8 @@ async function inheritState(
       'SERVICE_REFUSED',
       'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
     )
-  // A repetition must not bring back a token that was removed since.
+  // Restore the logins only at the first take-over, or from a chosen backup. A repetition must not bring back a token that was
+  // removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
   const doubts = isTaken ? await distrustReasonsOfBackup(init, former, settings, later) : undefined
   if (isTaken) await former.restoreLogins()

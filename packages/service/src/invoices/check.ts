@@ -49,7 +49,7 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
 
 /** Repeats the invoice check just before signing, because the payment must still do what was approved. Throws `SERVICE_REFUSED`. */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
-  // A repayment follows the invoice to its next owner.
+  // A repayment follows the invoice to its next owner, so only other payments must still go to the approved receiver.
   const owner = terms.endsInvoice === true ? undefined : terms.to
   const now = await checkPayment(scope, { ...terms, owner })
   if (now.endsInvoice !== true || terms.endsInvoice === true) return

@@ -10,7 +10,7 @@ import { findShared } from '../business/shipped.ts'
 import { fail, unlessOutage } from '../errors.ts'
 import { type Claim, claimOf } from './claims.ts'
 
-/** The debtor calls `repay` itself. The owner calls the other two. */
+/** The contract functions that an offer can pay for. The debtor calls `repay` itself, and the invoice's owner calls the other two. */
 const PURPOSES = ['sell', 'repay', 'acceptRepayment'] as const
 type Purpose = (typeof PURPOSES)[number]
 

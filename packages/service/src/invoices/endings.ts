@@ -78,7 +78,10 @@ async function allowToken(step: Step, book: string): Promise<void> {
   await group.contract(account, asset.id).write(call)
 }
 
-/** Locks the amount for the owner, unless an earlier attempt has done so. Only this account can settle that offer. */
+/**
+ * Locks the amount of a repayment in an offer to the invoice's owner, unless an earlier attempt has done so. Only the paying
+ * account can settle that offer.
+ */
 async function offerToOwner(
   step: Step,
   claim: Claim,

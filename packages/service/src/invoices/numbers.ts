@@ -43,7 +43,7 @@ export const USUAL_DIGITS: RegExp = /^(?:\d\d?|20\d\d)$/
 
 export const digitsIn = (folded: string): readonly string[] => folded.match(/\d+/g) ?? []
 
-/** The digits of a text, without separators and leading zeros. */
+/** Returns the digits of a text, without separators and leading zeros. */
 export const joinedDigits = (text: string): string =>
   text.normalize('NFKC').replaceAll(/\D/g, '').replace(/^0+/, '')
 

@@ -20,7 +20,7 @@ const digestsOf = (account: string, facts: readonly unknown[]): readonly string[
 export function hintsOf(terms: Terms): readonly string[] {
   const { account = MAIN, to, amount, reference, list } = listedTerms(terms)
   const facts = [['row', to, amount, comparable(reference)]]
-  // This hint finds a row whose reference has changed, as a date does in a spreadsheet.
+  // Add a hint without the reference. It finds a row whose reference a spreadsheet has changed, as it does with dates.
   facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
   if (isStableSerial(list?.serial ?? '')) facts.push(['serial', list?.serial])

@@ -58,7 +58,7 @@ export async function offeredName(history: History): Promise<string | undefined>
   }
 }
 
-/** Whether the user has taken the name that {@link offeredName} has offered for these rows. */
+/** Whether the user has taken the name that a rejection has offered for these rows, and so declared them to be new debts. */
 export const usesOfferedName = ({ file }: History): boolean =>
   new RegExp(String.raw`^\d{4}-\d\d-\d\d-${file.contentDigest.slice(0, 4)}-\d+$`).test(
     file.own.batch,

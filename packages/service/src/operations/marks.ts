@@ -45,7 +45,7 @@ const FACTS = z.object({
   endsAs: z.enum(['declined', 'refused']).optional(),
 })
 
-/** What the mark of a transaction says. */
+/** The parsed mark of a transaction, which says which operation and round the transaction belongs to. */
 export interface Mark {
   /** The fingerprint of the secret that made the mark. */
   readonly fingerprint: string

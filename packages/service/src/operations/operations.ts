@@ -19,6 +19,7 @@ import {
   isStillApproved,
   lapsed,
 } from './decisions.ts'
+import { type ListingQuery, pageOfRecords } from './listing.ts'
 import {
   type Ending,
   isFinished,
@@ -339,17 +340,10 @@ export class Operations {
     return (known.find(mayTakeEffect) ?? known[0])?.id ?? marks.idOf(group, bareKey(key))
   }
 
-  async list({
-    cursor,
-    limit,
-    key,
-    unfinished,
-  }: {
-    readonly cursor?: string | undefined
-    readonly limit: number
-    readonly key?: string | undefined
-    readonly unfinished?: boolean | undefined
-  }): Promise<Page<Operation>> {
+  async list(
+    query: ListingQuery & { readonly key?: string | undefined },
+  ): Promise<Page<Operation>> {
+    const { key, limit } = query
     const { store } = this.#parts
     const gaps = await Promise.resolve(this.scanner.height()).then(
       () => undefined,
@@ -360,24 +354,7 @@ export class Operations {
       const id = this.idOf(key)
       return { items: store.get(id) === undefined ? [] : [await this.outcome(id, 0)] }
     }
-    const found: (readonly [string, OperationRecord])[] = []
-    if (unfinished === true) {
-      const places = store
-        .unfinished()
-        .map((record) => [`${record.timeMs}${record.id}`, record] as const)
-      found.push(
-        ...places
-          .filter(([place]) => place > (cursor ?? ''))
-          .toSorted(([a], [b]) => (a < b ? -1 : 1))
-          .slice(0, limit),
-      )
-    } else
-      for await (const entry of store.list('list', {
-        reverse: true,
-        limit,
-        ...(cursor && { lt: cursor }),
-      }))
-        found.push(entry)
+    const found = await pageOfRecords(store, query)
     const ids = found.map(([, { id }]) => id)
     if (gaps === undefined) await this.checkEndings(ids, 'rebuilt')
     return {

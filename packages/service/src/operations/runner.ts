@@ -9,16 +9,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { randomInt } from 'node:crypto'
-import {
-  assert,
-  EMPTY_BYTES,
-  isBcosError,
-  messageOf,
-  sleep,
-  type Timers,
-  to0x,
-} from '@bcos-ts/common'
+import { assert, EMPTY_BYTES, isBcosError, messageOf, sleep, type Timers } from '@bcos-ts/common'
 import { KeyedQueue } from '@bcos-ts/common/internal'
 import type { LinkablePayment, LinkOutcome } from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
@@ -38,9 +29,9 @@ import {
   type SentRecord,
 } from './record.ts'
 import type { Scanner, ScannerParts } from './scanner.ts'
+import { bytesOf, GAS, withOtherGasPrice } from './signed-bytes.ts'
 import { type OperationEvent, type SignedBytes, step, type Transition } from './step.ts'
 
-const GAS = 300_000_000n
 /**
  * How many public payments run in parallel. They do not depend on each other. All other operations of an account keep their order,
  * because a proof needs the latest balance.
@@ -404,31 +395,9 @@ export class Runner {
     await this.#apply({ type: 'expired', basis, taken: basis.taken, signedUntil })
   }
 
-  /**
-   * Signs the transaction again with another gas price, so that its bytes differ but its nonce and block limit stay. No group
-   * charges that price.
-   */
+  /** Replaces a transaction that the pool refuses by an equivalent one with other bytes. */
   async #replace(record: SentRecord, progress: Progress): Promise<void> {
-    const { group } = this.#parts.scope
-    const old = new Transaction(Buffer.from(record.raw, 'base64'), group.suite)
-    const account: SigningAccount | undefined = await group.keys.accountAt(
-      `0x${old.sender(group.suite)}`,
-      group.suite,
-    )
-    const { nonce, gas, blockLimit, value, chainId, groupId, to, data, extraData } = old
-    const gasPrice = GAS + BigInt(randomInt(2 ** 32))
-    const signed = await account?.sign({
-      nonce,
-      gasPrice,
-      gas,
-      blockLimit,
-      value,
-      chainId,
-      groupId,
-      to,
-      data,
-      extraData,
-    })
+    const signed = await withOtherGasPrice(this.#parts.scope.group, record.raw)
     progress.replacements += 1
     if (signed !== undefined)
       await this.#apply({ type: 'signed', basis: record, bytes: bytesOf(signed, record) })
@@ -498,19 +467,5 @@ function refusal(cause: unknown): Ending {
   return {
     as: 'refused',
     problem: problemOf(new ServiceError(code, messageOf(cause), problemOf(cause))),
-  }
-}
-
-function bytesOf(
-  { raw, hash }: Transaction,
-  { taken, result, validUntilMs, journal }: Omit<SignedBytes, 'raw' | 'transaction'>,
-): SignedBytes {
-  return {
-    raw: Buffer.from(raw).toString('base64'),
-    transaction: to0x(hash),
-    taken,
-    result,
-    validUntilMs,
-    journal,
   }
 }

@@ -329,7 +329,7 @@ function uriIn(file: string): string | undefined {
     const text = readFileSync(file, 'utf8').trim()
     return isPkcs11Uri(text) ? text : undefined
   } catch {
-    // The operation that needs the account reports what is wrong with its file.
+    // Ignore an unreadable file here. The operation that needs the account reports what is wrong with it.
     return undefined
   }
 }

@@ -165,7 +165,7 @@ export function reportCall(
 /** Lists the latest link of each asset to each other group. */
 export async function listLinks(scope: Scope): Promise<Page<AssetLink>> {
   const { group } = scope
-  const members = (await group.parties.members()).filter(({ isFormer }) => !isFormer)
+  const members = await group.parties.presentMembers()
   const items = new Map<string, AssetLink>()
   for (const member of members)
     for (const link of await linksOf(scope, member)) {

@@ -25,7 +25,7 @@ const HAS_LABEL = new RegExp(`${LABELS.source}|${COUNTS.source}`)
 const UNREAD_NUMBER = new RegExp(
   String.raw`(?<![\d.])\d+[.,]\d\d(?![\d.])|(?:${COUNT}|${TOTAL})(?!表)[^\t\d]*\d`,
 )
-/** The label of a number that names something, such as "Company code". */
+/** Matches the label of a number that is an identifier and not an amount, such as "Company code". */
 const NUMBER_LABEL =
   /(?:\b(?:code|id|no|nr|number|run|batch|year|period|version|company|client|entity)|kreis|mandant|jahr|年度|批次)[.: ]*$/
 const STATED_UNIT =
