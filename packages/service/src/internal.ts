@@ -20,11 +20,11 @@ export { ServiceGateway } from './gateway.ts'
 export { LOCAL_ACTOR } from './host.ts'
 export { operationOf } from './errors.ts'
 export type { InvoiceFlags } from './commands/invoices.ts'
-export type { Desk } from './commands/desk.ts'
+export type { MemberContext } from './commands/member-context.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './business/typed-amount.ts'
-/** Tests hold the rows of a batch back in it. */
+/** Exported for tests, which patch it to hold back the rows of a batch. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
 export { encryptJournal } from './store/encrypt-journal.ts'

@@ -15,10 +15,10 @@ import { findGroup } from './business/group-names.ts'
 import { Names } from './business/names.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
-import { Guards } from './emergency/guards.ts'
+import { InheritedState } from './emergency/inherited-state.ts'
 import { fail } from './errors.ts'
 import type { GroupContext, GroupScope } from './group-context.ts'
-import { GuardWatch } from './guards/guard-watch.ts'
+import { AccessPolicyWatch } from './guards/access-policy-watch.ts'
 import { handle, unlessFailed } from './handlers.ts'
 import { type Actor, SERVICE_ACTOR } from './host.ts'
 import { isListRow } from './lists/keys.ts'
@@ -38,8 +38,11 @@ const RESUME_MS = 2000
 /** An upload that no operation has taken within this time was left by a crash. */
 const UPLOAD_MS = 86_400_000
 
-/** Besides the writes. Without the guards, these reads would deny an earlier payment or a rule. */
-const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
+/**
+ * The routes, besides single operations, that a new folder refuses until it has taken over from its predecessor. They would deny an
+ * earlier payment or rule.
+ */
+const NEEDS_INHERITED_STATE: ReadonlySet<RouteName> = new Set([
   'payMany',
   'checkList',
   'payList',
@@ -48,7 +51,7 @@ const NEEDS_GUARDS: ReadonlySet<RouteName> = new Set([
   'getApprovalRule',
 ])
 
-/** Besides the routes that are one operation, these can move money. */
+/** The routes, besides single operations, that can move money. */
 const PAYS: ReadonlySet<RouteName> = new Set(['payMany', 'payList', 'approveOperation'])
 
 function isAboutRule({ store }: GroupContext, { name, input }: ServiceCall): boolean {
@@ -62,8 +65,8 @@ export class Service {
   readonly #connection: Connection
   readonly #settings: Settings
   readonly #marks: Marks
-  readonly #guards: Guards
-  readonly #watch: GuardWatch
+  readonly #inherited: InheritedState
+  readonly #watch: AccessPolicyWatch
   readonly #clearing: Clearing
   readonly #contexts: Cache<GroupContext>
   readonly #opened: GroupContext[] = []
@@ -76,8 +79,8 @@ export class Service {
     this.#settings = settings
     this.#marks = marks
     this.#secretStamp = stampOf(memberPath(connection.init.folder, 'serviceSecret'))
-    this.#guards = new Guards(connection, settings, marks)
-    this.#watch = new GuardWatch(connection, settings, marks)
+    this.#inherited = new InheritedState(connection, settings, marks)
+    this.#watch = new AccessPolicyWatch(connection, settings, marks)
     this.#contexts = new Cache(connection.clock, Infinity)
     this.#clearing = new Clearing(connection, {
       contextOf: (number) => this.#contextOf(number),
@@ -86,7 +89,10 @@ export class Service {
     })
   }
 
-  /** `undefined` while another process is the service of this folder. After `onFailure`, close it and open a new one. Its `close` ends the connection. */
+  /**
+   * Opens the service, or resolves with `undefined` while another process runs it for this folder. After `onFailure`, the caller
+   * must close it and open a new one. Closing the service also closes `connection`.
+   */
   static async open(
     connection: Connection,
     onFailure: (error: Error) => void,
@@ -95,7 +101,7 @@ export class Service {
     const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
     try {
-      // An older journal has the running sums of hidden amounts without encryption.
+      // Erase the unencrypted running sums of hidden amounts that an older journal has.
       await journal.erase(below('sums/'))
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
@@ -121,7 +127,7 @@ export class Service {
     }
   }
 
-  /** Unfinished operations continue at the next start. */
+  /** Stops the service. Unfinished operations continue at the next start. */
   async close(): Promise<void> {
     this.#isClosed = true
     this.#watch.stop()
@@ -147,11 +153,11 @@ export class Service {
     if (call.name === 'reviewGuards') return this.#watch.review(call.code)
     if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
-      ? this.#guards.takeOver(call.guards)
+      ? this.#inherited.takeOver(call.guards)
       : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
   }
 
-  /** A command must see what the command before it has changed, so the service forgets what it has read a moment ago. */
+  /** Answers the first call of a command, and drops the caches, so that the command sees what the previous one has changed. */
   #greet(): Greeting {
     this.#connection.refresh()
     for (const { group, names } of this.#opened) {
@@ -163,11 +169,14 @@ export class Service {
 
   async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
     const { group, lists } = await this.#contextOf(number)
-    if (this.#guards.areUnchecked) await this.#guards.check(group)
-    return lists.formerCommands.find(wanted)
+    if (this.#inherited.isUnchecked) await this.#inherited.check(group)
+    return lists.legacyCommands.find(wanted)
   }
 
-  /** A vote concerns the whole member, so each rule must allow it. Groups whose rules have the same people ask them once. */
+  /**
+   * Throws unless two people have approved a vote. A vote concerns the whole member, so the rule of every group must allow it.
+   * Groups whose rules have the same people ask them only once.
+   */
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
     await this.#watch.assertNewest(actor)
     if (Object.keys(this.#settings.content.approvalRules).length === 0) return
@@ -203,15 +212,16 @@ export class Service {
 
   async #answerRoute(call: ServiceCall): Promise<unknown> {
     const { name, actor, input } = call
-    // Operations share what the agent has said a moment ago. A list shows the present names.
+    // A listing must show the present names, so drop the agent's cached answers. Operations keep using that cache.
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { number } = await this.#connection.groupNamed(String(input['group']))
     const context = await this.#contextOf(number)
-    if (this.#guards.areUnchecked && (isKind(name) || NEEDS_GUARDS.has(name)))
-      await this.#guards.check(context.group)
+    if (this.#inherited.isUnchecked && (isKind(name) || NEEDS_INHERITED_STATE.has(name)))
+      await this.#inherited.check(context.group)
     const isRuleChange = isAboutRule(context, call)
-    // The owner may have to correct the rule before confirming it.
+    // A change of the rule is allowed under a distrusted policy, because the owner may have to correct the rule before confirming
+    // it.
     if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest(actor)
     const answer = await (isKind(name)
       ? this.#submit(
@@ -225,7 +235,7 @@ export class Service {
     return answer
   }
 
-  /** The decision of people gets the key of the return, so that only one of the two takes effect. */
+  /** Gives a request to end a transfer by hand the idempotency key of the automatic return, so that only one of the two takes effect. */
   async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
     const transfer = String(call.input['transfer']).toLowerCase()
     const key = returnKey(transfer)
@@ -237,9 +247,12 @@ export class Service {
     return { ...call, key, input: { ...call.input, transfer } }
   }
 
-  /** What the service does by itself needs the newest guards, and a journal that has all operations of the chain. */
+  /**
+   * Throws unless the service may act on its own: it needs the newest access policy, a current node, and a journal with all
+   * operations of the chain.
+   */
   async #assertCurrent({ group, freshness, operations }: GroupContext): Promise<void> {
-    if (this.#guards.areUnchecked) await this.#guards.check(group)
+    if (this.#inherited.isUnchecked) await this.#inherited.check(group)
     await this.#watch.assertNewest(SERVICE_ACTOR)
     await freshness.assertCurrent()
     await operations.scanner.height()
@@ -263,19 +276,20 @@ export class Service {
     try {
       checked = await context.operations.check(submission)
       const start = () => checked.start()
-      await (isListRow(submission) ? context.lists.formerCommands.admit(call, start) : start())
+      await (isListRow(submission) ? context.lists.legacyCommands.admit(call, start) : start())
     } finally {
       this.#dropUpload(context, call)
     }
     const seconds = Number(wait ?? WAIT_SECONDS)
     const operation = await context.operations.outcome(checked.id, seconds, checked.digest)
-    // The first write has registered an account, which ends the check. The next request would report its failure.
-    if (this.#guards.areUnchecked) await this.#guards.check(context.group).catch(() => {})
+    // The first write of a new folder has registered an account, so the check can now clear `isNew`. If it fails, the next request
+    // reports that.
+    if (this.#inherited.isUnchecked) await this.#inherited.check(context.group).catch(() => {})
     return unlessFailed(operation)
   }
 
   #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {
-    // The caller repeats its call with the next service.
+    // Keep the upload if the service has closed, because the caller repeats its call with the next service.
     if (upload === undefined || this.#isClosed) return
     if (store.get(operations.idOf(key))?.payload?.upload === upload.file) return
     rmSync(upload.file, { force: true })
@@ -320,14 +334,14 @@ export class Service {
       )
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const { timers, init } = this.#connection
-      const assertGuards = (): Promise<void> => this.#watch.assertNewest()
+      const assertNewestPolicy = (): Promise<void> => this.#watch.assertNewest()
       const operations: Operations = new Operations({
         scope,
         store,
         marks,
         settings,
         hostedGroups,
-        assertGuards,
+        assertNewestPolicy,
         checkLinks: (request) => this.#clearing.check(context, request),
         claimStock: (record) => this.#clearing.claimStock(context, record),
         timers,

@@ -1,11 +1,11 @@
 import { recordOf } from '@bcos-ts/common'
 import type { ServiceCall } from '../call.ts'
 import { fail } from '../errors.ts'
-import { checked } from './http.ts'
+import { checked } from './checked.ts'
 import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 
-/** Checks the call of a program on this machine as one over HTTP is checked. Throws `SERVICE_INVALID_REQUEST`. */
+/** Validates a call from a program on this machine in the same way as one over HTTP. Throws `SERVICE_INVALID_REQUEST`. */
 export function checkedCall(call: ServiceCall): ServiceCall {
   const { name, input, key = '' } = call
   if (!Object.hasOwn(ROUTES, name))

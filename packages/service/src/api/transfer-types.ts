@@ -21,7 +21,10 @@ export interface AssetLink {
   readonly receivers: readonly string[]
 }
 
-/** What a payment is in a transfer. `party` is the payer of a delivery, and otherwise the receiver in the other group. */
+/**
+ * The role of a payment in a transfer between groups. `party` is the original payer for a delivery, and otherwise the receiver in
+ * the other group.
+ */
 export interface TransferPart extends Optional<{ party: string; reason: ReturnReason }> {
   readonly id: string
   readonly role: TransferRole
@@ -53,18 +56,18 @@ export interface Transfer extends Optional<{
   readonly time: string
 }
 
-/** What an operation does in a transfer or a link. */
+/** The terms of an operation that belongs to a transfer between groups, or that changes a link. */
 export interface TransferTerms extends Optional<{
   role: TransferRole
   id: string
   /** The address of the link in the group of the operation. */
   link: string
-  /** The real payer of a delivery, or the receiver that a return has not reached. */
+  /** The original payer for a delivery. For a return, the receiver that the transfer has not reached. */
   party: string
-  /** A delivery with a reason is cancelled, and not paid. */
+  /** Why the transfer is returned. A delivery that has a reason is cancelled instead of paid. */
   reason: ReturnReason
   otherAsset: string
-  /** The delivery that people have found. */
+  /** The hash of the delivery, when people end the transfer by hand and have found it. */
   payment: string
 }> {
   /** The number of the other group. */

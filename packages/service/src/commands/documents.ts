@@ -17,33 +17,40 @@ import type { Operation } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { OWNER_ONLY } from '../store/files.ts'
 import { counted, partyName, safe } from '../text.ts'
-import { type Desk, readPages, show, showList, signerOf, timeText } from './desk.ts'
+import {
+  type MemberContext,
+  readPages,
+  show,
+  showList,
+  signerOf,
+  timeText,
+} from './member-context.ts'
 import { perform, type Step } from './perform.ts'
 
-/** One name of a file on every system: no path, no hidden file, no option, and nothing invisible. */
+/** A file name that is safe on every system: no path, no hidden file, no option, and nothing invisible. */
 const PLAIN_NAME = /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _.,+()（）【】《》、，-]{0,79}(?<![ .])$/u
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$)/i
 
-/** A document that is ready to be sent. `request` tells it from others, also by its content. */
+/** A document that is ready to be sent. `request` identifies the command, and includes a digest of the content. */
 interface Outgoing {
   readonly request: unknown
   send(step: Step): Promise<Operation>
 }
 
-/** `members` are names, or lists of them with commas. Throws `CLI_FILE_UNREADABLE`. */
+/** Uploads a file to the service. Each of `members` is a name, or a comma-separated list of names. Throws `CLI_FILE_UNREADABLE`. */
 export async function prepareDocument(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   members: readonly string[],
 ): Promise<Outgoing> {
   const names = members.flatMap((list) => list.split(/[,，、]/)).map(partyName)
   const to = [...new Set(names.filter((name) => name !== ''))].toSorted().join(',')
-  const request = { name: basename(file), to, ...signerOf(desk) }
+  const request = { name: basename(file), to, ...signerOf(context) }
   const unreadable = (error: unknown): never => {
     throw isBcosError(error) ? error : new UnreadableFileError(file, systemReasonOf(error), error)
   }
   const handle = await open(file).catch(unreadable)
-  const upload = await desk.client.gateway
+  const upload = await context.client.gateway
     .storeUpload(handle.createReadStream(), (await handle.stat()).size)
     .catch(unreadable)
   return {
@@ -56,24 +63,24 @@ export const sentText = ({ terms }: Operation): string =>
   `Sent "${terms.name}" to ${terms.to?.replaceAll(',', ', ')}`
 
 export async function sendDocument(
-  desk: Desk,
+  context: MemberContext,
   file: string,
   members: readonly string[],
 ): Promise<number> {
-  const document = await prepareDocument(desk, file, members)
+  const document = await prepareDocument(context, file, members)
   return perform(
-    desk,
+    context,
     ['sendDocument', document.request],
     async (step) => `${sentText(await document.send(step))}.`,
   )
 }
 
-export async function printDocuments(desk: Desk, limit: number): Promise<void> {
-  const { client, group } = desk
+export async function printDocuments(context: MemberContext, limit: number): Promise<void> {
+  const { client, group } = context
   const page = await readPages(limit, (paging) =>
     client.call('listDocuments', { group, ...paging }),
   )
-  showList(desk, page, {
+  showList(context, page, {
     head: ['number', 'name', 'from', 'to', 'time'],
     empty: 'This member has no document yet.',
     cellsOf: ({ number, name, isErased, sender, signer, recipients, time }) => [
@@ -86,9 +93,16 @@ export async function printDocuments(desk: Desk, limit: number): Promise<void> {
   })
 }
 
-/** `target` is a new file or a folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` for a name that is not plain. */
-export async function saveDocument(desk: Desk, document: string, target = '.'): Promise<void> {
-  const { client, group } = desk
+/**
+ * Saves a document as `target`, which is a new file or an existing folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` if the
+ * sender's file name is needed and unsafe.
+ */
+export async function saveDocument(
+  context: MemberContext,
+  document: string,
+  target = '.',
+): Promise<void> {
+  const { client, group } = context
   const { sender, signer } = await client.call('getDocument', { group, document })
   const content = await client.readDocument({ group, document })
   const { name, size } = content
@@ -113,7 +127,7 @@ export async function saveDocument(desk: Desk, document: string, target = '.'): 
     await handle.close()
   }
   show(
-    desk,
+    context,
     `Saved "${name}" from ${partyText(signer ?? sender)} as ${file}, with ${counted(size, 'byte')}.`,
     {
       file,

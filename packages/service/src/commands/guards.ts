@@ -1,5 +1,6 @@
 /**
- * The commands with which the owner of a folder sets an approval rule again, or confirms guards that may be old.
+ * The commands with which the owner of a folder resets an approval rule, or confirms an access policy (users, API tokens and
+ * approval rules) that may be out of date.
  * @module
  */
 import { randomUUID } from 'node:crypto'
@@ -11,7 +12,7 @@ import { fail } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
-import { type Desk, show } from './desk.ts'
+import { type MemberContext, show } from './member-context.ts'
 
 /** Writes to the log of actions. */
 type Log = (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
@@ -20,12 +21,15 @@ interface RuleReset {
   /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
-  /** Gives those of the `people` a new secret whose present one a user may know. Resolves with all users as they are then. */
+  /**
+   * Gives a new password or token to each of the `people` whose present one another user may know. Resolves with all users as they
+   * are then.
+   */
   readonly renew: (people: readonly string[], listed: readonly Actor[]) => Promise<readonly Actor[]>
   readonly log: Log
 }
 
-/** Nobody gets a new password for a rule that would be refused. */
+/** Validates the people of a rule in advance, so that nobody gets a new password for a rule that would be refused. */
 function assertPeople(people: readonly string[], known: readonly Actor[]): void {
   const all = [...known, LOCAL_ACTOR]
   const found = [...new Set(people)].map(
@@ -45,12 +49,12 @@ function assertPeople(people: readonly string[], known: readonly Actor[]): void 
     )
 }
 
-/** Sets the rule again without a second person. It trusts no password or token that a user has set for another. */
+/** Sets the approval rule again without a second person. It trusts no password or token that one user has set for another. */
 export async function resetRule(
-  desk: Desk,
+  context: MemberContext,
   { people, knownActors = [], renew, log }: RuleReset,
 ): Promise<void> {
-  const { client, group } = desk
+  const { client, group } = context
   const before = await client.call('getApprovalRule', { group })
   if (before.people.length === 0 && people === undefined)
     fail(
@@ -64,25 +68,28 @@ export async function resetRule(
   try {
     const key = `reset-${randomUUID()}`
     const { Settings } = await import('../store/settings.ts')
-    await unlockMember(desk.folder)
-    const listed = new Settings(desk.folder, true).ruleOf(Number(group))?.people ?? []
+    await unlockMember(context.folder)
+    const listed = new Settings(context.folder, true).ruleOf(Number(group))?.people ?? []
     const options = { key, knownActors: await renew(rule.people, listed), isReset: true } as const
     const operation = await client.call('setApprovalRule', { group, ...rule }, options)
-    show(desk, `${operation.text}: done.`, operation)
+    show(context, `${operation.text}: done.`, operation)
   } catch (error) {
     await log('failed', { action: 'resetApprovalRule', reason: messageOf(error) })
     throw error
   }
 }
 
-interface Confirmation extends Pick<Desk, 'terminal'> {
+interface Confirmation extends Pick<MemberContext, 'terminal'> {
   readonly gateway: ServiceGateway
-  /** The code of guards that the owner has seen in an earlier run. */
+  /** The value of `--code`, which identifies the policy that the owner has seen in an earlier run. */
   readonly code: string | undefined
   readonly log: Log
 }
 
-function printReview(terminal: Desk['terminal'], { doubts, rules, logins }: GuardsReview): void {
+function printReview(
+  terminal: MemberContext['terminal'],
+  { doubts, rules, logins }: GuardsReview,
+): void {
   terminal.print(safe(`These guards may not be the newest: ${doubts.join('; ')}.`))
   const ofRules = rules.map(({ group, text }) => [group, text].map(safe))
   const ofLogins = logins.map(({ name, role }) => [name, role].map(safe))
@@ -97,7 +104,10 @@ function printReview(terminal: Desk['terminal'], { doubts, rules, logins }: Guar
   )
 }
 
-/** Shows the guards of a service that doubts them, and lets it pay with exactly those. Throws `CLI_USAGE` without an answer. */
+/**
+ * The command `confirm-guards`: shows an access policy that the service distrusts, and lets the owner confirm exactly that policy.
+ * Throws `CLI_USAGE` without a confirmation.
+ */
 export async function confirmGuards({
   gateway,
   terminal,

@@ -9,13 +9,13 @@ import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
 import { safe } from '../text.ts'
 import { acceptedAuditor } from './auditor.ts'
-import { type Desk, sayIssuers, show, timeText } from './desk.ts'
+import { type MemberContext, sayIssuers, show, timeText } from './member-context.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
 /** The exit code of a command that may still take effect. */
 export const EXIT_UNFINISHED = 3
 const POLL_SECONDS = 2
-/** These show an amount to the auditor of their asset. */
+/** The kinds of operation that reveal an amount to the auditor of their asset. */
 const PAYING: ReadonlySet<Kind> = new Set(['pay', 'transfer', 'makeOffer', 'repayReceivable'])
 
 /** Sends one operation of a command, and resolves when it has succeeded. */
@@ -26,13 +26,16 @@ export type Step = <TKind extends Kind>(
 ) => Promise<Operation>
 
 interface StepOptions extends Pick<ServiceCall, 'upload'> {
-  /** The number of another group than that of the command. */
+  /** The number of the group for this operation, if it is not the command's group. */
   readonly group?: string
-  /** For an operation that gets its key from the service. */
+  /**
+   * Forces a retry of an operation that has ended. It is needed if the service chooses the idempotency key, so that the command
+   * cannot look it up.
+   */
   readonly isRetry?: true
 }
 
-/** How a command ends whose operations have succeeded, while more follows from them. */
+/** Final message and exit code of a command whose operations succeeded but have follow-up work, such as an undelivered transfer. */
 export interface Conclusion {
   readonly sentence: string
   readonly exitCode: number
@@ -50,23 +53,23 @@ const mayTakeEffect = ({ outcome, state }: Operation): boolean =>
 const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
 
-/** An operation without effect is an answer too. Throws all other errors. */
+/** For `catch`: returns the operation of an error that only says that it had no effect. Rethrows all other errors. */
 function unlessFailed(error: unknown): Operation {
   const operation = operationOf(error)
   if (operation === undefined || problemOf(error).code === 'SERVICE_KEY_REUSED') throw error
   return operation
 }
 
-async function findOperation(desk: Desk, key: string): Promise<Operation | undefined> {
-  return (await desk.client.call('listOperations', { group: desk.group, key })).items[0]
+async function findOperation(context: MemberContext, key: string): Promise<Operation | undefined> {
+  return (await context.client.call('listOperations', { group: context.group, key })).items[0]
 }
 
 /**
- * Repeats a request until its operation has an outcome, waits for a person, or the time of `--wait` is over. It throws only for the first
- * request, or for one that is refused.
+ * Repeats a request until its operation has an outcome or awaits approval, or the time of `--wait` is over. An outage is thrown
+ * only for the first request.
  */
 export async function follow(
-  { clock, timers, waitSeconds }: Desk,
+  { clock, timers, waitSeconds }: MemberContext,
   send: (timing: { readonly wait: number }, isFirst: boolean) => Promise<Operation>,
   onWaiting: (operation: Operation) => void,
 ): Promise<Operation> {
@@ -87,9 +90,9 @@ export async function follow(
   return operation
 }
 
-/** Sends a write with its key, and follows it. */
+/** Sends a write with its idempotency key, and waits for its outcome. */
 function submit<TKind extends Kind>(
-  desk: Desk,
+  context: MemberContext,
   write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
@@ -100,19 +103,19 @@ function submit<TKind extends Kind>(
   const { kind, request, isRetry, ...options } = write
   const input: Requests[Kind] = request
   return follow(
-    desk,
+    context,
     (timing, isFirst) =>
-      desk.client.call<Kind>(
+      context.client.call<Kind>(
         kind,
-        { group: desk.group, ...input, ...timing, retry: isRetry && isFirst },
+        { group: context.group, ...input, ...timing, retry: isRetry && isFirst },
         options,
       ),
     onWaiting,
   )
 }
 
-/** Shows that an operation waits. A log gets only the reasons, each once. */
-export function progressOf({ terminal }: Desk): (operation: Operation) => void {
+/** Returns a function that shows that an operation is waiting. If the output is not a terminal, it prints only problems, each once. */
+export function progressOf({ terminal }: MemberContext): (operation: Operation) => void {
   let shown = ''
   return ({ text, problem }) => {
     const line = safe(`${text}: ${problem === undefined ? 'waiting' : problem.message} …`)
@@ -122,15 +125,19 @@ export function progressOf({ terminal }: Desk): (operation: Operation) => void {
 }
 
 /** Reports an operation that has not succeeded. Throws its problem if it has had no effect. */
-export function reportUnsuccessful(desk: Desk, operation: Operation, advice: string): number {
+export function reportUnsuccessful(
+  context: MemberContext,
+  operation: Operation,
+  advice: string,
+): number {
   const { text, state, outcome, problem } = operation
   const reason = problem === undefined ? '' : ` (${problem.message})`
   if (outcome !== 'unknown') {
-    if (desk.isJson) show(desk, '', operation)
+    if (context.isJson) show(context, '', operation)
     fail(problem?.code ?? 'SERVICE_REFUSED', safe(`${text}: no effect${reason}`))
   }
   show(
-    desk,
+    context,
     state === 'awaitingApproval'
       ? `${text}: this awaits a second person, who approves it in the web console. Nothing has happened yet. ${advice}`
       : `${text}: the outcome is unknown${reason}, so it may still take effect. ${advice}`,
@@ -142,32 +149,33 @@ export function reportUnsuccessful(desk: Desk, operation: Operation, advice: str
 const REPEAT = 'Type the same command again to learn the outcome; it takes effect only once.'
 
 /**
- * Runs a command of one or several operations. `request` tells it from other commands, and `steps` returns the sentence of a success.
- * Its key stays on disk until the user has seen an outcome after which the command can safely begin anew. Resolves with the exit code.
+ * Runs a command of one or several operations, and resolves with the exit code. `request` identifies the command, and `steps`
+ * returns the message for a success. The command's idempotency key stays on disk until the user has seen an outcome after which the
+ * command can safely begin anew.
  */
 export async function perform(
-  desk: Desk,
+  context: MemberContext,
   request: unknown,
   steps: (step: Step) => Promise<string | Conclusion>,
 ): Promise<number> {
   const pending =
-    desk.key === undefined
-      ? pendingKey(desk.folder, [desk.group, request])
-      : { key: desk.key, isNew: false, forget: () => {} }
+    context.key === undefined
+      ? pendingKey(context.folder, [context.group, request])
+      : { key: context.key, isNew: false, forget: () => {} }
   const operations: Operation[] = []
   const earlier: Operation[] = []
-  const step: Step = async (kind, input, { group = desk.group, ...options } = {}) => {
-    const inGroup = { ...desk, group }
+  const step: Step = async (kind, input, { group = context.group, ...options } = {}) => {
+    const inGroup = { ...context, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
     const known = pending.isNew ? undefined : await findOperation(inGroup, key)
-    // The user must learn of a refusal by a person before that person is asked again.
-    const isRetry = known !== undefined && (known.state !== 'declined' || desk.key !== undefined)
+    // Do not retry a declined operation by default. The user must learn of the refusal before the approver is asked again.
+    const isRetry = known !== undefined && (known.state !== 'declined' || context.key !== undefined)
     let auditor = known?.terms.auditor
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
-      auditor = await acceptedAuditor(desk, input.asset ?? '')
+      auditor = await acceptedAuditor(context, input.asset ?? '')
     const write = { kind, request: input, key, isRetry, auditor, ...options }
-    const operation = await submit(inGroup, write, progressOf(desk))
+    const operation = await submit(inGroup, write, progressOf(context))
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()
     return operation
@@ -175,21 +183,21 @@ export async function perform(
   try {
     const conclusion = await steps(step)
     const [first] = earlier.length >= operations.length ? earlier : []
-    const exitCode = reportSuccess(desk, operations, conclusion, first)
-    if (exitCode !== EXIT_UNFINISHED && (await isWritten(desk))) pending.forget()
+    const exitCode = reportSuccess(context, operations, conclusion, first)
+    if (exitCode !== EXIT_UNFINISHED && (await isWritten(context))) pending.forget()
     return exitCode
   } catch (error) {
     const last = error instanceof Stopped ? operations.pop() : undefined
     const hasNoEffect =
       last === undefined ? pending.isNew && isRefusal(problemOf(error)) : last.outcome !== 'unknown'
-    // Without any effect, a new key is as safe as the old one.
+    // Nothing has taken effect, so the key can be dropped: a new one is as safe as the old one.
     if (hasNoEffect && operations.length === 0) pending.forget()
     for (const { text } of operations)
-      desk.terminal.say(safe(`${text}: done. The same command continues after this step.`))
-    if (last !== undefined) return reportUnsuccessful(desk, last, REPEAT)
+      context.terminal.say(safe(`${text}: done. The same command continues after this step.`))
+    if (last !== undefined) return reportUnsuccessful(context, last, REPEAT)
     if (!isOutage(error)) throw error
     const problem = problemOf(error)
-    show(desk, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
+    show(context, `The outcome is unknown (${problem.message}). ${REPEAT}`, {
       outcome: 'unknown',
       problem,
     })
@@ -197,9 +205,12 @@ export async function perform(
   }
 }
 
-/** `first` is the first operation of an earlier run, if that has done all. Returns the exit code. */
+/**
+ * Prints the success of a command, and returns the exit code. `first` is set if an earlier run had already done everything, and is
+ * its first operation.
+ */
 function reportSuccess(
-  desk: Desk,
+  context: MemberContext,
   operations: readonly Operation[],
   conclusion: string | Conclusion,
   first: Operation | undefined,
@@ -207,34 +218,41 @@ function reportSuccess(
   const { sentence, exitCode, ...more } =
     typeof conclusion === 'string' ? { sentence: conclusion, exitCode: EXIT_OK } : conclusion
   sayIssuers(
-    desk,
+    context,
     operations.filter(({ kind }) => kind !== 'issue').map(({ terms }) => terms),
   )
-  const repetition = first === undefined ? '' : repetitionText(desk, first)
+  const repetition = first === undefined ? '' : repetitionText(context, first)
   const advice = exitCode === EXIT_UNFINISHED ? ` ${REPEAT}` : repetition
-  show(desk, sentence + advice, { ...operations.at(-1), isRepeated: first !== undefined, ...more })
+  show(context, sentence + advice, {
+    ...operations.at(-1),
+    isRepeated: first !== undefined,
+    ...more,
+  })
   return exitCode
 }
 
-/** For an error before a command has found its key. The user must not take it for the outcome of an earlier run. */
+/**
+ * Warns that an earlier command may still take effect. Call this for an error that occurs before a command has found its key, which
+ * the user could mistake for the outcome of that earlier run.
+ */
 export function warnOfEarlierRuns(
-  { folder, terminal }: Pick<Desk, 'folder' | 'terminal'>,
+  { folder, terminal }: Pick<MemberContext, 'folder' | 'terminal'>,
   error: unknown,
 ): void {
   if (isBcosError(error, 'CLI_USAGE') || !isOutage(error) || !hasPendingKeys(folder)) return
   terminal.say(`An earlier command is unfinished, and may still take effect. ${REPEAT}`)
 }
 
-/** The service gives these answers before it stores an operation. */
+/** Whether an error is one that the service gives before it stores an operation. */
 const isRefusal = ({ code }: Problem): boolean =>
   ['SERVICE_INVALID_REQUEST', 'SERVICE_NOT_FOUND', 'SERVICE_REFUSED'].includes(code)
 
-function repetitionText({ key }: Desk, { time }: Operation): string {
+function repetitionText({ key }: MemberContext, { time }: Operation): string {
   const anew = key === undefined ? 'type the command again' : 'use another key'
   return ` This is the outcome of the same command of ${timeText(time)}, and nothing was repeated. To do it once more, ${anew}.`
 }
 
-/** Whether all that was printed has left this process. */
-function isWritten({ terminal }: Desk): Promise<boolean> {
+/** Resolves with whether everything that was printed has been written out. */
+function isWritten({ terminal }: MemberContext): Promise<boolean> {
   return new Promise((resolve) => void terminal.output.write('', (error) => resolve(!error)))
 }

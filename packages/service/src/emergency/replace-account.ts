@@ -1,17 +1,17 @@
 /**
- * The one command for an account whose key is lost or stolen.
+ * The command `account replace`, for an account whose key is lost or stolen.
  * @module
  */
 import { bareHex, isHex } from '@bcos-ts/common'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { presentLabel } from '@bcos-ts/sdk/internal'
 import type { Group } from '../business/group.ts'
-import { lineOf } from '../business/successors.ts'
+import { successionOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
 import { moveAssets } from './move-assets.ts'
 
-/** Every member runs the group of the alliance's log. */
+/** The group of the alliance's log, which every member runs. */
 const FIRST_GROUP = 1
 
 /**
@@ -32,7 +32,10 @@ export function replaceAccount(
   })
 }
 
-/** Its earlier addresses are among them, because an interrupted run may have left assets there. */
+/**
+ * Returns all addresses that have had this account name. Earlier ones are included, because an interrupted run may have left assets
+ * there.
+ */
 async function addressesNamed(emergency: Emergency, name: string): Promise<readonly string[]> {
   const { accounts } = await emergency.self()
   const found = accounts.filter((one) => presentLabel(one) === foldedName(name))
@@ -44,16 +47,16 @@ async function addressesNamed(emergency: Emergency, name: string): Promise<reado
   )
 }
 
-/** The groups in which the member has this address, each with the line of its successors. */
-async function linesOf(
+/** Returns the groups in which the member has this address, each with the address followed by its successors. */
+async function successionsOf(
   emergency: Emergency,
   address: string,
 ): Promise<readonly (readonly [Group, readonly string[]])[]> {
-  const lines: (readonly [Group, readonly string[]])[] = []
+  const successions: (readonly [Group, readonly string[]])[] = []
   for (const group of await emergency.groups())
     if ((await group.parties.ownAddresses()).includes(address))
-      lines.push([group, await lineOf(group, address)])
-  return lines
+      successions.push([group, await successionOf(group, address)])
+  return successions
 }
 
 async function activeAmong(
@@ -62,16 +65,16 @@ async function activeAmong(
 ): Promise<readonly string[]> {
   const active: string[] = []
   for (const address of addresses)
-    if ((await linesOf(emergency, address)).some(([, line]) => line.length === 1))
+    if ((await successionsOf(emergency, address)).some(([, succession]) => succession.length === 1))
       active.push(address)
   return active
 }
 
-/** The successor of an earlier run, or a new key. */
+/** Returns the successor that an earlier run has named for this address, or creates a new key. */
 export async function successorFor(emergency: Emergency, address: string): Promise<string> {
   const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
-  for (const [, line] of await linesOf(emergency, address)) {
-    const last = line.slice(1).at(-1)
+  for (const [, succession] of await successionsOf(emergency, address)) {
+    const last = succession.slice(1).at(-1)
     if (last !== undefined && (await keys.accountAt(last, suite)) !== undefined) return last
   }
   const refusal = (await keys.isInHardware(address, suite))

@@ -1,6 +1,6 @@
 /**
- * The one command after a new root key: it retires the accounts that a thief may have, brings the guards over, and moves the assets.
- * The old keys never enter the new folder, except for the viewing keys, which only read.
+ * The command to run after a new root key. It retires the accounts that a thief may have, takes over the idempotency keys and
+ * approval rules, and moves the assets. The old keys never enter the new folder, except for the viewing keys, which can only read.
  * @module
  */
 import { bareHex, messageOf } from '@bcos-ts/common'
@@ -11,7 +11,7 @@ import { ownershipOf } from '@bcos-ts/sdk'
 import { readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
-import type { FormerGuards } from '../call.ts'
+import type { PreviousFolderState } from '../call.ts'
 import { fail, problemOf, unlessRefused } from '../errors.ts'
 import { ServiceGateway } from '../gateway.ts'
 import { follows } from '../guards/version.ts'
@@ -34,7 +34,10 @@ const PERIOD_MS = 500
 /** How long a group may stay without a new block while this member waits for it. */
 const STANDSTILL_MS = 180_000
 
-/** Without a backup, it replaces all accounts of former root keys, and brings no guards. It can be repeated. Resolves with what is left to do. */
+/**
+ * Takes over from an earlier root key, and resolves with what is left to do. It can be repeated. Without a backup, it replaces all
+ * accounts of earlier root keys, but restores no idempotency keys or rules.
+ */
 export function takeOver(
   parts: EmergencyParts,
   former: FormerBackup | undefined,
@@ -59,7 +62,7 @@ export function takeOver(
     await Promise.all((await emergency.groups()).map(wait))
     const retired = await retireFormerAccounts(emergency, former)
     try {
-      if (former !== undefined) await bringGuards(emergency, former, roots)
+      if (former !== undefined) await inheritState(emergency, former, roots)
     } catch (error) {
       // A backup that a thief has spoilt must not keep the assets from moving.
       emergency.left.push(safe(`the idempotency keys and approval rules: ${messageOf(error)}`))
@@ -114,15 +117,15 @@ async function untilPassed(
         'SERVICE_UNAVAILABLE',
         `group ${number} has not passed the accounts to the new root key yet${cause}; "bcos-ts doctor" says why`,
       )
-    // The node starts a group a moment after the agent has written its files.
+    // Keep polling after an error, because the node starts a group a moment after the agent has written its files.
     return hasPassed().catch(
       (error: unknown) => ((cause = ` (${problemOf(error).message})`), false),
     )
   })
 }
 
-/** Throws `SERVICE_DAMAGED` for a backup that has only one of the two files. */
-function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settings'> {
+/** Parses the service's secret and settings in a backup. Throws `SERVICE_DAMAGED` if it has only one of the two files. */
+function settingsIn(former: FormerBackup): Pick<PreviousFolderState, 'secret' | 'settings'> {
   const secret = parseSecret(former.secret ?? '')
   const settings = former.settings === undefined ? undefined : parseSettings(former.settings)
   if (settings === undefined ? secret !== undefined : secret === undefined && !settings.isNew)
@@ -133,8 +136,11 @@ function settingsIn(former: FormerBackup): Pick<FormerGuards, 'secret' | 'settin
   return { secret, settings: settings ?? { ...NO_SETTINGS, isNew: true } }
 }
 
-/** `roots` are the former root keys, the oldest first. */
-async function bringGuards(
+/**
+ * Takes over the viewing keys, logins, secret and settings from the backup of the previous folder. `roots` are the earlier root
+ * keys, the oldest first.
+ */
+async function inheritState(
   emergency: Emergency,
   former: FormerBackup,
   roots: readonly string[],
@@ -149,9 +155,10 @@ async function bringGuards(
       'SERVICE_REFUSED',
       'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
     )
-  // A repetition must not bring back a token that was removed since.
+  // Restore the logins only at the first take-over, or from a chosen backup. A repetition must not bring back a token that was
+  // removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
-  const doubts = isTaken ? await doubtsAbout(init, former, settings, later) : undefined
+  const doubts = isTaken ? await distrustReasonsOfBackup(init, former, settings, later) : undefined
   if (isTaken) await former.restoreLogins()
   const isComplete = !settings.isNew || rootKey === roots[0]
   const guards = {
@@ -192,7 +199,7 @@ async function bringGuards(
     )
 }
 
-async function doubtsAbout(
+async function distrustReasonsOfBackup(
   { host }: ServiceInit,
   { rootKey, doubts, isEarlier }: FormerBackup,
   { version }: SettingsContent,
@@ -208,10 +215,13 @@ async function doubtsAbout(
       ]
 }
 
-/** What no thief can have changed. Every account that has signed for a service has had a label. */
+/**
+ * Reads from the chain what no thief can have changed: the height of each group, and the old labelled accounts. Every account that
+ * has signed for a service has had a label.
+ */
 async function chainFacts(
   emergency: Emergency,
-): Promise<Pick<FormerGuards, 'heights' | 'labelled'>> {
+): Promise<Pick<PreviousFolderState, 'heights' | 'labelled'>> {
   const heights: Record<string, number | null> = {}
   for (const number of emergency.skipped) heights[number] = null
   for (const { number, client } of await emergency.groups())

@@ -1,5 +1,6 @@
 /**
- * How a file relates to one list: which rows are paid, which payments it lacks, and which waiting rows it would replace.
+ * Compares a file with one earlier list: which rows are paid, which payments the file lacks, and which waiting rows it would
+ * replace.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -10,44 +11,48 @@ import type { EarlierList } from './history.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import { type Pairing, pairingOf } from './pairs.ts'
 
-/** An entry, and the row that resembles it. */
-export interface Doubt {
+/** One reason to reject a file: an earlier payment or waiting row (`entry`), and the row of the file that may repeat it. */
+export interface Conflict {
   readonly kind: ListDoubt['kind']
   readonly entry: Entry
   readonly row?: Row
 }
 
-/** One order to pay a version of a file: a batch, or a payment whose batch is not known. */
+/** One request to pay a version of a file. It comes from a stored batch, or from a payment whose batch the journal does not have. */
 interface Order {
   readonly file: string
+  /** The digest of all rows of the file. */
   readonly edition: string
   readonly rows: number
   readonly timeMs: number
   readonly isOfBatch: boolean
 }
 
-/** `pairs` and `rewritten` are about the payments. */
+/** A file compared with one earlier list. `pairs` and `rewritten` match the rows of the file with the payments of that list. */
 export interface Comparison extends EarlierList, Pairing {
-  /** The rows without a payment. */
+  /** The rows of the file that the list has not paid. */
   readonly open: readonly Row[]
-  /** The open rows that wait in a batch. */
+  /** Matches the unpaid rows with the rows that wait in an unfinished batch of the list. */
   readonly kept: Pairing
-  /** How many rows are paid or wait. */
+  /** How many rows of the file the list has paid or has waiting. */
   readonly sharedCount: number
-  /** The open rows that have the receiver of an entry, and its amount or its reference. */
-  readonly similar: readonly Doubt[]
-  /** The payments of earlier versions of this file that no row has. */
+  /** The unmatched rows that have the receiver of an unmatched payment or waiting row, and also its amount or its reference. */
+  readonly similar: readonly Conflict[]
+  /** The payments from earlier versions of this file that match none of its present rows. */
   readonly missing: readonly Entry[]
   /** The unfinished batches of earlier versions of this file. */
   readonly earlierBatches: readonly BatchRecord[]
-  /** The latest order for a file of this name, if it had exactly these rows. The user has answered all questions before it. */
+  /**
+   * The latest order for a file of this name, if it had exactly these rows. The user has then already answered every question about
+   * them.
+   */
   readonly accepted: Order | undefined
   readonly last: Order | undefined
-  /** When a row was last ordered. */
+  /** When the latest row of the list was ordered. */
   readonly lastMs: number
-  /** The list has ended with unpaid rows, or has not ended. */
+  /** Whether the list is unfinished, or has ended with unpaid rows. */
   readonly isIncomplete: boolean
-  /** Its user has not been told how its last batch has ended, and may believe that it has stopped early. */
+  /** Whether the requester has not been told how the list's last batch ended, and so may believe that it stopped early. */
   readonly isUnreported: boolean
 }
 
@@ -63,7 +68,8 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
     unpaired,
   )
   const orders = ordersOf(list)
-  // A named list can hold several files that have nothing in common.
+  // A named list can hold several unrelated files. Only those with this file's name, or with an equal or similar row, are versions
+  // of it.
   const related = [...shared, ...similar.map(({ entry }) => entry)]
   const versions = new Set([file.name, ...related.map(({ terms }) => terms.list?.file)])
   const isAlone = related.length === 0 && !orders.some((one) => one.file === file.name)
@@ -80,7 +86,7 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
     similar,
     missing: unpaired.filter(({ operation, terms }) => operation && isVersion(terms.list?.file)),
     earlierBatches: batches.filter((one) => isUnfinished(one) && isVersion(one.file)),
-    accepted: latest?.edition === file.edition ? latest : undefined,
+    accepted: latest?.edition === file.contentDigest ? latest : undefined,
     last: orders.at(-1),
     lastMs: Math.max(...[payments, waiting].map((entries) => entries.at(-1)?.timeMs ?? 0)),
     isIncomplete: isIncomplete(list),
@@ -88,7 +94,7 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
   }
 }
 
-function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
+function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Conflict[] {
   const byMoney = groupBy(entries, ({ money }) => money)
   const bySubject = groupBy(entries, ({ subject }) => subject)
   bySubject.delete('')
@@ -98,7 +104,7 @@ function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Do
   })
 }
 
-/** The oldest first. */
+/** Returns all orders of a list, the oldest first. */
 function ordersOf({ id, payments, batches }: EarlierList): readonly Order[] {
   const stored = new Set<unknown>(batches.map((batch) => batch.id))
   const unstored = payments.flatMap(({ terms: { list }, timeMs }) =>
@@ -120,6 +126,6 @@ function isIncomplete({ payments, batches }: EarlierList): boolean {
   )
 }
 
-/** The list with which a file shares most rows, or else the latest. */
+/** Picks the list that a file most likely belongs to: the one with most rows in common, and among those the latest. */
 export const likeliest = (lists: readonly Comparison[]): Comparison | undefined =>
   lists.toSorted((a, b) => b.sharedCount - a.sharedCount || b.lastMs - a.lastMs)[0]

@@ -1,9 +1,10 @@
 /**
- * Decides whether a file continues a list, begins one, or must stop. Only `pairs.ts` says that a row is paid. A likeness can only stop.
+ * Decides whether a file continues a list, begins a new one, or is rejected. Only `pairs.ts` marks a row as paid. A mere
+ * resemblance can only reject the file.
  *
- * 1. A file with the rows of an unfinished batch resumes that batch.
- * 2. A file that continues a list replaces the rows that have not begun. It stops if it may have changed a payment.
- * 3. Every other file is new. It stops if it may be an earlier list, or repeats a payment.
+ * - A file with exactly the rows of an unfinished batch resumes that batch.
+ * - A file that continues a list replaces the rows that have not begun. It is rejected if it may have changed a paid row.
+ * - Every other file is new. It is rejected if it may be an earlier list, or if it repeats a payment.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -11,11 +12,12 @@ import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { type BatchRecord, isUnfinished } from './batch-store.ts'
 import { compare, type Comparison, likeliest } from './comparison.ts'
-import { stopOfContinued } from './continued-list.ts'
+import { rejectionOfContinued } from './continued-list.ts'
 import { RECENT_MS, SAME_DAY_MS } from './entries.ts'
 import type { History } from './history.ts'
+import { continuesLegacyList } from './legacy/matching.ts'
 import { ID_LENGTH, type ListName } from './listed-file.ts'
-import { stopOfNew } from './new-list.ts'
+import { rejectionOfNew } from './new-list.ts'
 
 export interface Decision {
   /** The list that the file continues or begins. */
@@ -24,7 +26,10 @@ export interface Decision {
   readonly stop?: ListStop | undefined
 }
 
-/** Throws `SERVICE_INVALID_REQUEST` if `continued` names no list that the file can continue. */
+/**
+ * Decides what happens to the file of `history`. Throws `SERVICE_INVALID_REQUEST` if `--continue` names no list that the file can
+ * continue.
+ */
 export async function decide(history: History): Promise<Decision> {
   const { file } = history
   const own = await compare(
@@ -46,7 +51,7 @@ export async function decide(history: History): Promise<Decision> {
       same === own ? own : await compare(file, await history.withBareKeys(same)),
     )
   const begun = others.filter(({ payments, waiting }) => payments.length + waiting.length > 0)
-  return { list: own, stop: await stopOfNew(history, own, begun) }
+  return { list: own, stop: await rejectionOfNew(history, own, begun) }
 }
 
 const refuse = (reason: string): never => fail('SERVICE_INVALID_REQUEST', `--continue: ${reason}`)
@@ -64,29 +69,25 @@ async function namedList(history: History): Promise<ListName> {
   return list
 }
 
-/** Whether a file without `--batch` and `--continue` belongs to this list. */
+/** Whether a file that has neither `--batch` nor `--continue` belongs to this list, judged by its file name and the list's age. */
 function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean {
   const ageMs = nowMs - list.lastMs
   if (list.sharedCount === 0) return false
-  // Release 0.2.0 has kept neither names, nor serial numbers, nor dates.
-  if (list.last === undefined)
-    return (
-      ageMs < SAME_DAY_MS && [...list.pairs.keys()].every((row) => row.serial + row.period === '')
-    )
+  if (list.last === undefined) return continuesLegacyList(list.pairs.keys(), ageMs)
   if (list.last.file !== file.name) return false
   const isInterrupted = list.accepted !== undefined && (list.isIncomplete || list.isUnreported)
   return list.batches.some(isUnfinished) || ageMs < (isInterrupted ? RECENT_MS : SAME_DAY_MS)
 }
 
 async function continueList(history: History, list: Comparison): Promise<Decision> {
-  const { edition, name, continued } = history.file
+  const { contentDigest, name, continued } = history.file
   const resumed = list.earlierBatches.find(
     (batch) =>
-      batch.edition === edition &&
+      batch.edition === contentDigest &&
       (continued !== undefined || batch.file === name) &&
       (batch.state === 'awaitingApproval' || batch.state === 'running'),
   )
   return resumed === undefined
-    ? { list, stop: await stopOfContinued(history, list) }
+    ? { list, stop: await rejectionOfContinued(history, list) }
     : { list, resumed }
 }

@@ -1,7 +1,8 @@
 /**
- * What the journal gets for a file that can be paid.
+ * Builds the records that the journal stores for a file that can be paid.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import type { ListTotal } from '../api/list-types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { digestOf } from '../digest.ts'
@@ -11,27 +12,30 @@ import type { OperationRecord } from '../operations/record.ts'
 import { counted, safe } from '../text.ts'
 import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
-import { isLasting } from './keys.ts'
+import { isStableSerial } from './keys.ts'
 
-/** The batch that is paying this file, or that has paid all of it. */
+/** Finds an existing batch that is paying exactly this file, or that has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
   const { list, resumed } = decision
   const last = list.batches.at(-1)
-  const isSame = last?.edition === file.edition && last.file === file.name
+  const isSame = last?.edition === file.contentDigest && last.file === file.name
   const isPaid = isSame && outcomeOf(last) === 'paid' && list.open.length + replaced.length === 0
   return resumed ?? (isPaid ? last : undefined)
 }
 
-/** The paid rows of a new export. No other list may pay their new serial numbers either. */
+/**
+ * Returns the paid rows to which a new export has given other serial numbers. They are stored so that no other list pays those new
+ * numbers.
+ */
 export function renumberedRows({
   decision: { list },
 }: Checked): readonly Pick<StoredRow, 'serial' | 'key'>[] {
   return [...list.pairs].flatMap(([{ serial }, { key, terms }]) =>
-    isLasting(serial) && serial !== terms.list?.serial ? { serial, key } : [],
+    isStableSerial(serial) && serial !== terms.list?.serial ? { serial, key } : [],
   )
 }
 
-/** A row that an earlier release has sent to a second person has begun. */
+/** A row that a legacy command has submitted for approval already has an operation, so the batch stores it as begun. */
 const storedRow = (row: StoredRow): StoredRow =>
   row.status === 'awaitingApproval' ? { ...row, status: 'unknown' } : row
 const storedTotal = (total: ListTotal): ListTotal => ({
@@ -40,12 +44,24 @@ const storedTotal = (total: ListTotal): ListTotal => ({
   funding: undefined,
 })
 
+/** Checks what makes a batch pay each row exactly once. Two orders with one idempotency key would share a single payment. */
+function assertPayable(rows: readonly StoredRow[], rowsOfFile: number): void {
+  const keys = rows.flatMap(({ key, order }) => (order === undefined ? [] : key))
+  assert(rows.length === rowsOfFile, 'a batch has one row for each row of its file')
+  assert(
+    rows.every(({ status, order }) => (status === 'notStarted') === (order !== undefined)),
+    'a batch orders exactly the rows that have no payment',
+  )
+  assert(new Set(keys).size === keys.length, 'each ordered row has an idempotency key of its own')
+}
+
 export function newBatch(
   { check, file, decision: { list }, batchId, nowMs }: Checked,
   actor: Actor,
   journal: string,
 ): { readonly record: BatchRecord; readonly rows: StoredRow[] } {
   const rows = check.rows.map(storedRow)
+  assertPayable(rows, file.rows.length)
   const counts = {
     notStarted: 0,
     awaitingApproval: 0,
@@ -63,7 +79,7 @@ export function newBatch(
     name: file.title ?? (list.batch || file.name),
     listName: list.batch,
     file: file.name,
-    edition: file.edition,
+    edition: file.contentDigest,
     rows: rows.length,
     account: file.account ?? MAIN,
     state: check.needsApproval ? 'awaitingApproval' : unapproved,
@@ -78,7 +94,7 @@ export function newBatch(
   return { record, rows }
 }
 
-/** The operation by which two people allow exactly these rows. It has the id of the batch. */
+/** Builds the operation by which two people approve exactly these rows. The operation has the id of the batch. */
 export function consentOf(
   record: BatchRecord,
   rows: readonly StoredRow[],

@@ -1,24 +1,29 @@
 /**
- * Finds the rows of a file that are entries of one list. A row is an entry only in one of two forms:
+ * Matches the rows of a file with the entries (payments or waiting rows) of one list. A row matches in one of two forms:
  *
- * - *Exact:* receiver, amount, asset, reference, serial number, title and all further cells are equal.
- * - *Rewritten:* it differs only as a new export or a spreadsheet changes a row. That counts only with the consent of the user.
+ * - *Exact:* receiver, amount, asset, reference, serial number, title and all unread cells are equal.
+ * - *Rewritten:* the row differs only in ways that a new export or a spreadsheet causes. Such a match needs the user's consent.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
-import { contentIn, contentOf, isLasting } from './keys.ts'
+import { contentIn, contentOf, isStableSerial } from './keys.ts'
+import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
-/** Each entry belongs to at most one row. */
+/** The rows that match an entry, and those of them that match only in rewritten form. Each entry matches at most one row. */
 export interface Pairing {
   readonly pairs: ReadonlyMap<Row, Entry>
   readonly rewritten: ReadonlySet<Row>
 }
 
-/** `batch` is the name of the list. `candidates` are the rows that can still get an entry, and `all` are those of the whole file. */
+/**
+ * Matches rows with entries, exact matches first. `batch` is the name of the list. `all` are the rows of the whole file, and
+ * `candidates` are those that may still be matched.
+ */
 export async function pairingOf(
   batch: string,
   entries: readonly Entry[],
@@ -43,33 +48,41 @@ export async function pairingOf(
   const rewritten =
     left.length === 0
       ? []
-      : await pair(rewrittenFinder(batch, left, all, keptEditions(entries, all)))
+      : await pair(rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all)))
+  assert(new Set(pairs.values()).size === pairs.size, 'a payment counts for at most one row')
   return { pairs, rewritten: new Set(rewritten) }
 }
 
 function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row[]) {
   // The numbers 1, 2, 3 and so on only count the rows, and change when rows are sorted or added.
   const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
-  const formOf = (content: string, { serial, period }: Pick<Row, 'serial' | 'period'>): string =>
-    `${content} ${isCounted && !isLasting(serial) ? '' : serial} ${period}`
-  // Only its key is known of a row of 0.2.0, and of a payment whose viewing key is missing.
+  const formOf = (content: string, serial: string, cellsDigest: string): string =>
+    `${content} ${isCounted && !isStableSerial(serial) ? '' : serial} ${cellsDigest}`
+  // A legacy payment, and one whose viewing key is missing, have no stored list data. They are matched by the digest in their key
+  // alone.
   const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
-    list === undefined ? contentIn(key) : formOf(contentIn(key), list),
+    list === undefined ? contentIn(key) : formOf(contentIn(key), list.serial, list.period),
   )
   const hasBareKeys = entries.some(({ terms }) => terms.list === undefined)
   return (row: Row): Entry | undefined => {
     const content = contentOf(batch, row)
-    const bare = hasBareKeys ? [contentOf(batch, row, row.formerReference), content] : []
-    return [formOf(content, row), ...bare]
+    const bare = hasBareKeys ? [legacyContentOf(batch, row), content] : []
+    return [formOf(content, row.serial, row.cellsDigest), ...bare]
       .map((form) => byForm.get(form))
       .find((same) => same?.length)
       ?.pop()
   }
 }
 
-/** An accounting program can give all rows new serial numbers in each export. These editions have not been numbered again. */
-function keptEditions(entries: readonly Entry[], all: readonly Row[]): ReadonlySet<unknown> {
-  const serials = new Set(all.map(({ serial }) => serial).filter(isLasting))
+/**
+ * Returns the content digests of the earlier files whose serial numbers this file still uses. An accounting program can renumber
+ * all rows in each export, and the other files count as renumbered.
+ */
+function filesWithSameSerials(
+  entries: readonly Entry[],
+  all: readonly Row[],
+): ReadonlySet<unknown> {
+  const serials = new Set(all.map(({ serial }) => serial).filter(isStableSerial))
   return new Set(
     entries.flatMap(({ terms: { list } }) =>
       list && serials.has(list.serial) ? list.edition : [],
@@ -81,8 +94,8 @@ const rewrittenForm = (debt: string, details = '', serial = ''): string =>
   `${debt}\n${details}\n${serial}`
 
 /**
- * The title, the dates in their own columns, and the form of a date in the reference do not count. Neither do further columns that
- * only one side has, nor the serial numbers of an export of which the file has kept none.
+ * Returns a function that matches a row in rewritten form. It ignores the title, date columns, and the spelling of a date in the
+ * reference. It also ignores unread columns that only one side has, and the serial numbers of a renumbered export.
  */
 function rewrittenFinder(
   batch: string,
@@ -95,7 +108,7 @@ function rewrittenFinder(
     rewrittenForm(
       debt,
       hasDetails ? list?.details : '',
-      kept.has(list?.edition) && isLasting(list?.serial) ? list?.serial : '',
+      kept.has(list?.edition) && isStableSerial(list?.serial) ? list?.serial : '',
     ),
   )
   return (row: Row): Entry | undefined => {

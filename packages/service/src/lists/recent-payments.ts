@@ -9,10 +9,13 @@ import { type Entry, entryOf, isSingle, traitsOf } from './entries.ts'
 import type { ListIndex } from './list-index.ts'
 
 export interface RecentPayments {
-  /** Those with the receiver and the reference of a row. Equal amounts without a reference are usual, so they are left out. */
+  /**
+   * The single payments with the receiver and the reference of a row. Payments without a reference are left out, because equal
+   * amounts are common.
+   */
   readonly singles: readonly Entry[]
-  /** A command of an earlier release has ordered a row of a list. */
-  readonly hasFormerRows: boolean
+  /** Whether a legacy command has ordered a row of a list in this time. */
+  readonly hasLegacyRows: boolean
 }
 
 export async function paymentsSince(
@@ -23,15 +26,15 @@ export async function paymentsSince(
   const named = rows.filter(({ reference }) => reference)
   const subjects = new Set(await mapInSlices(named, (row) => traitsOf(row).subject))
   const singles: Entry[] = []
-  let hasFormerRows = false
+  let hasLegacyRows = false
   for await (const record of index.unbatchedSince(
     timeMs,
     new Set(named.map(({ amount = '' }) => amount)),
   )) {
     if ((record.terms.account ?? MAIN) !== account) continue
     const entry = entryOf(record)
-    if (!isSingle(entry)) hasFormerRows = true
+    if (!isSingle(entry)) hasLegacyRows = true
     else if (subjects.has(entry.subject)) singles.push(entry)
   }
-  return { singles, hasFormerRows }
+  return { singles, hasLegacyRows }
 }

@@ -3,53 +3,56 @@
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
-import type { Terms } from '../api/types.ts'
-import type { Comparison, Doubt } from './comparison.ts'
-import { type Entry, isFormer, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
+import type { Comparison, Conflict } from './comparison.ts'
+import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
 import type { History } from './history.ts'
-import { comparable, isLasting } from './keys.ts'
+import { comparable, isStableSerial } from './keys.ts'
+import { isLegacyPayment } from './legacy/keys.ts'
+import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'
 
 interface Options {
-  /** Whether this entry counts although the row has another serial number. */
+  /** Whether this payment counts as repeated although the row has another serial number. */
   readonly isRenumbered?: (entry: Entry) => boolean
-  /** Release 0.2.0 may have paid a row as one of these entries, from other columns. */
+  /** Payments among which a legacy command may have paid a row, by reading other columns of the file. */
   readonly misread?: readonly Entry[]
 }
 
-/** Each name leads to its latest entry. */
+/** Maps each value of `nameOf` to the latest entry that has it. */
 const latestBy = (entries: readonly Entry[], nameOf: (entry: Entry) => string) =>
   new Map(entries.toSorted((a, b) => a.timeMs - b.timeMs).map((entry) => [nameOf(entry), entry]))
 
-/** A payment keeps its serial number in every list. */
-export function repeatedSerials(rows: readonly Row[], entries: readonly Entry[]): readonly Doubt[] {
+/** Finds the rows whose stable serial number one of the entries already has. A serial number is paid only once, across all lists. */
+export function repeatedSerials(
+  rows: readonly Row[],
+  entries: readonly Entry[],
+): readonly Conflict[] {
   const bySerial = latestBy(entries, ({ terms }) => terms.list?.serial ?? '')
   return rows.flatMap((row) => {
-    const entry = isLasting(row.serial) ? bySerial.get(row.serial) : undefined
+    const entry = isStableSerial(row.serial) ? bySerial.get(row.serial) : undefined
     return entry === undefined ? [] : { kind: 'serial', row, entry }
   })
 }
 
-const textOf = ({ to, amount, reference }: Terms): string =>
-  [to, amount, comparable(reference)].join()
-
 const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparable(invoice)}`
 
-/** The rows with the receiver, the amount, the asset and the reference of an entry. Two serial numbers, or two invoices, make two debts. */
+/**
+ * Finds the rows with the receiver, the amount, the asset and the reference of an entry. Rows with different serial numbers or
+ * different invoices count as different debts.
+ */
 export function repeatedPayments(
   rows: readonly Row[],
   entries: readonly Entry[],
   history: History,
   { isRenumbered = () => false, misread = [] }: Options = {},
-): readonly Doubt[] {
+): readonly Conflict[] {
   const byDebt = groupBy(
     entries.toSorted((a, b) => b.timeMs - a.timeMs),
     ({ debt }) => debt,
   )
   const byInvoice = latestBy(entries, ({ money, terms }) => invoiceOf(money, terms.list?.invoice))
-  const byReading = latestBy(misread.filter(isFormer), ({ terms }) => textOf(terms))
-  const paidRightly = new Set(history.entries.map(({ debt }) => debt))
-  /** Equal rows ask the same question, and a file can have thousands of them. */
+  const misreadPaymentOf = misreadPaymentFinder(misread, history.entries)
+  /** Caches the lookups, because a file can have thousands of equal rows. */
   const answers = new Map<string, Entry | undefined>()
   const find = (
     debt: string,
@@ -61,54 +64,62 @@ export function repeatedPayments(
     return answers.get(name)
   }
   const equalTo = (row: Row): Entry | undefined => {
-    const hasSerial = isLasting(row.serial)
+    const hasSerial = isStableSerial(row.serial)
     const hasInvoice = row.invoice !== ''
     const debtWith = (reference: string): string =>
       traitsOf({ ...row.request, asset: row.asset.name, reference }).debt
     const mayBeSame = (entry: Entry): boolean =>
-      !(hasSerial && isLasting(entry.terms.list?.serial) && !isRenumbered(entry)) &&
+      !(hasSerial && isStableSerial(entry.terms.list?.serial) && !isRenumbered(entry)) &&
       !(hasInvoice && entry.terms.list?.invoice)
     const ofInvoice = () =>
       byInvoice.get(invoiceOf(row.money, row.invoice)) ??
       find(debtWith(row.invoice), 'single', isSingle)
     return (
       find(row.debt, `${hasSerial} ${hasInvoice}`, mayBeSame) ??
-      find(
-        row.formerReference === (row.request.reference ?? '')
-          ? row.debt
-          : debtWith(row.formerReference),
-        'former',
-        isFormer,
-      ) ??
+      find(legacyDebtOf(row), 'legacy', isLegacyPayment) ??
       (hasInvoice ? ofInvoice() : undefined)
     )
   }
   return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
     const equal = equalTo(row)
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
-    const readings = paidRightly.has(row.debt) ? [] : row.formerReadings
-    const [entry] = readings.flatMap((reading) => byReading.get(textOf(reading)) ?? [])
+    const entry = misreadPaymentOf(row)
     return entry === undefined ? [] : { kind: 'similar', row, entry }
   })
 }
 
-/** The entries that are no row of the file. One of 0.2.0 can belong to the same list. */
+/** Returns the entries that match no row of the file. A legacy payment among them can still belong to the same list. */
 export function unpaired({ entries }: History, { pairs }: Comparison): readonly Entry[] {
   const keys = new Set(Array.from(pairs.values(), ({ key }) => key))
   return entries.filter(({ key }) => !keys.has(key))
 }
 
-/** No choice pays these open rows: they repeat a serial number, or the user has already taken the other choice for this file. */
-export function finalDoubts(history: History, list: Comparison): readonly Doubt[] {
-  const { file, nowMs } = history
-  const isOtherChoice = ({ terms: { list: place }, timeMs }: Entry): boolean =>
-    place?.file === file.name &&
-    place.edition === file.edition &&
-    (file.continued !== undefined || (place.isChosen === true && nowMs - timeMs < SAME_DAY_MS))
+/**
+ * An unpaid row has the stable serial number of a payment, or of a row that waits in a batch which this file does not replace.
+ * No option overrides this rule.
+ *
+ * Example, with the serial number first: `P1,shop,10,INV-1` is paid, and the file has `P1,mill,20,INV-2`.
+ */
+export function repeatsSerialNumber(history: History, list: Comparison): readonly Conflict[] {
   const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
   const staying = [...history.entries, ...list.payments].filter(
     ({ operation, terms }) => operation !== undefined || !replaced.has(terms.list?.batchId),
   )
+  return repeatedSerials(list.open, staying)
+}
+
+/**
+ * This very file has already ordered an unpaid row in another list, because the user has taken the other of the two choices
+ * `--continue` and `--batch`. No option overrides this rule.
+ *
+ * Example: a rejection offered both choices for `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
+ */
+export function repeatsOtherChoice(history: History, list: Comparison): readonly Conflict[] {
+  const { file, nowMs } = history
+  const isOtherChoice = ({ terms: { list: place }, timeMs }: Entry): boolean =>
+    place?.file === file.name &&
+    place.edition === file.contentDigest &&
+    (file.continued !== undefined || (place.isChosen === true && nowMs - timeMs < SAME_DAY_MS))
   const chosen = list.accepted === undefined ? history.outside(list).filter(isOtherChoice) : []
-  return [...repeatedSerials(list.open, staying), ...repeatedPayments(list.open, chosen, history)]
+  return repeatedPayments(list.open, chosen, history)
 }

@@ -1,5 +1,5 @@
 /**
- * A whole statement, and its files.
+ * Reads a whole statement, and formats it as a CSV or camt.053 file.
  * @module
  */
 import { csvHead, csvLine } from '@bcos-ts/common'
@@ -8,9 +8,9 @@ import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'
 import { camtOf } from './camt.ts'
-import { noteOf, otherPartyOf, underWayText } from './notes.ts'
+import { noteOf, otherPartyOf, inFlightText } from './notes.ts'
 
-/** The payments of one request, so that none takes long. */
+/** How many payments one request reads, so that no request takes long. */
 const PART = 1000
 const COLUMNS = [
   'time',
@@ -102,7 +102,7 @@ function csvOf({
         time: end,
         kind: 'under way',
         amount: one.amount,
-        note: underWayText(one),
+        note: inFlightText(one),
         transaction: one.id,
       }),
     ),

@@ -44,7 +44,7 @@ function attributesOf(text: string): Attributes {
   return attributes
 }
 
-/** The elements of one name, which must not be nested. */
+/** Yields the attributes and the content of each XML element with this name. The elements must not be nested. */
 function* elementsOf(xml: string, name: string): Generator<readonly [Attributes, content: string]> {
   const opening = new RegExp(String.raw`<((?:\w+:)?${name})${TAG_REST}`, 'g')
   for (let found; (found = opening.exec(xml)) !== null;) {
@@ -63,7 +63,10 @@ const textOf = (parts: Parts, path: string): string => strFromU8(parts[path] ?? 
 const isOn = (value: string | undefined): boolean => value === '1' || value === 'true'
 const hasValue = (xml: string): boolean => /<(?:\w+:)?(?:v(?: [^<>/]*)?>[^<]|is[ >])/.test(xml)
 
-/** No part grows beyond the size that the archive states for it. */
+/**
+ * Unzips the XML parts of a workbook, within a size limit. The stated sizes can be trusted, because no part is inflated beyond its
+ * stated size.
+ */
 function unpack(bytes: Uint8Array, refuse: Refuse): Parts {
   let [packed, unpacked] = [0, 0]
   return unzipSync(bytes, {
@@ -98,7 +101,7 @@ function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
   )
 }
 
-/** Takes a font, or a text whose runs have their own fonts. */
+/** Whether the XML of a font, or of a text whose runs have their own fonts, has a strikethrough. */
 const hasStrike = (xml: string): boolean =>
   xml.includes('strike') && [...elementsOf(xml, 'strike')].some(([{ val = '1' }]) => isOn(val))
 
@@ -126,7 +129,10 @@ const lettersOfColumn = (column: number): string =>
   (column < 26 ? '' : lettersOfColumn(Math.floor(column / 26) - 1)) +
   String.fromCodePoint(65 + (column % 26))
 
-/** Addresses are optional: a cell without one follows the cell before it. So does a row, unless its first cell has one. */
+/**
+ * Gives every row and cell an explicit address. In the file, a cell without one follows the cell before it. So does a row, unless
+ * its first cell has an address.
+ */
 function withAddresses(xml: string): string {
   let line = 0
   let column = -1
@@ -147,7 +153,7 @@ function withAddresses(xml: string): string {
   })
 }
 
-/** A program that changes a workbook without calculating it leaves one of these marks. */
+/** Whether the results of formulas may be stale. A program that changes a workbook without recalculating it leaves one of these flags. */
 function isOutdated(workbook: string, sheet: string): boolean {
   return [...elementsOf(workbook, 'calcPr'), ...elementsOf(sheet, 'sheetCalcPr')].some(
     ([{ fullCalcOnLoad, calcCompleted = '1' }]) => isOn(fullCalcOnLoad) || !isOn(calcCompleted),
@@ -167,11 +173,17 @@ function factsOf(
   return { fault: `has a formula without a stored result; ${OPEN_AND_SAVE}` }
 }
 
-type Looks = Map<number, { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }>
+type SheetFacts = Map<
+  number,
+  { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }
+>
 
-/** It also keeps the library from filling the memory with the empty cells before a distant one. */
-function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Looks {
-  const looks: Looks = new Map()
+/**
+ * Collects for each line whether it is hidden, and the formats and faults of its cells. It also refuses distant cells, because the
+ * library would fill the memory with the empty cells before them.
+ */
+function sheetFactsOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): SheetFacts {
+  const sheet: SheetFacts = new Map()
   for (const [{ r, hidden, ht }, row] of elementsOf(xml, 'row')) {
     if (Number(r) > EXCEL_LINES) refuse(TOO_LARGE)
     for (const [cell, content] of elementsOf(row, 'c')) {
@@ -181,22 +193,22 @@ function looksOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): Loo
       if (line > EXCEL_LINES) refuse(TOO_LARGE)
       if (facts === undefined) continue
       if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
-      const look = looks.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
-      look.facts[column] = facts
-      looks.set(line, look)
+      const lineFacts = sheet.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
+      lineFacts.facts[column] = facts
+      sheet.set(line, lineFacts)
     }
   }
-  return looks
+  return sheet
 }
 
-/** The cells that each formula fills, such as `B2` or `B2:B9`. An array formula stands only in the first of them. */
+/** Yields the range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
 function* formulaRanges(xml: string): Generator<string> {
   for (const [{ r: address = '' }, content] of elementsOf(xml, 'c'))
     for (const [{ t: type, ref = address }] of elementsOf(content, 'f'))
       yield type === 'shared' ? address : ref
 }
 
-function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
+function markOutdatedResults(xml: string, sheet: SheetFacts, refuse: Refuse): void {
   let count = 0
   for (const range of formulaRanges(xml)) {
     const [from, to = from] = range.split(':')
@@ -206,15 +218,18 @@ function markOutdatedResults(xml: string, looks: Looks, refuse: Refuse): void {
     for (let line = firstLine; line <= Math.min(lastLine, LINES_MAX); line++) {
       count += Math.max(end - firstColumn, 1)
       if (count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
-      const look = looks.get(line) ?? { isHidden: false, facts: [] }
-      for (let column = firstColumn; column < end; column++) look.facts[column] = OUTDATED
-      looks.set(line, look)
+      const lineFacts = sheet.get(line) ?? { isHidden: false, facts: [] }
+      for (let column = firstColumn; column < end; column++) lineFacts.facts[column] = OUTDATED
+      sheet.set(line, lineFacts)
     }
   }
 }
 
-/** The library joins all runs of a text, so a struck 900 before 850 would be read as 900850. */
-function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
+/**
+ * Marks the cells with partly struck text as faulty. The library joins all runs of a text, so a struck 900 before 850 would be read
+ * as 900850.
+ */
+function markStruckRuns(xml: string, parts: Parts, sheet: SheetFacts): void {
   const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
   const target = links.find(([link]) => link['Type']?.endsWith('/sharedStrings'))?.[0]['Target']
   const shared = textOf(parts, posix.resolve('/xl', target ?? 'sharedStrings.xml').slice(1))
@@ -224,40 +239,43 @@ function markStruckRuns(xml: string, parts: Parts, looks: Looks): void {
     const [[, value] = []] = elementsOf(content, 'v')
     if (!(type === 's' ? isStruck[Number(value)] : hasStrike(content))) continue
     const [line, column] = placeOf(address)
-    const { facts = [] } = looks.get(line) ?? {}
+    const { facts = [] } = sheet.get(line) ?? {}
     facts[column] = PARTLY_STRUCK
   }
 }
 
-function markHiddenColumns(xml: string, looks: Looks): void {
+function markHiddenColumns(xml: string, sheet: SheetFacts): void {
   const isHidden = Array.from({ length: COLUMNS_MAX }, () => false)
   for (const [{ min, max, hidden, width }] of elementsOf(xml, 'col'))
     if (isOn(hidden) || Number(width) === 0) isHidden.fill(true, Number(min) - 1, Number(max))
-  for (const { facts } of looks.values())
+  for (const { facts } of sheet.values())
     for (const [at, cell] of facts.entries())
       if (cell && isHidden[at])
         facts[at] = { fault: 'is in a hidden column; show or remove that column' }
 }
 
-/** A person reads the value of a merged cell in each of its rows, but only the first row has it. */
-function markMergedRows(xml: string, looks: Looks, refuse: Refuse): void {
+/**
+ * Marks the lower cells of a merged range as faulty. A person reads the merged value in each of its rows, but only the first row
+ * stores it.
+ */
+function markMergedRows(xml: string, sheet: SheetFacts, refuse: Refuse): void {
   let count = 0
   for (const [{ ref = '' }] of elementsOf(xml, 'mergeCell')) {
     const [from, to = from] = ref.split(':')
     const [[first, column], [last]] = [placeOf(from), placeOf(to)]
-    if (looks.get(first)?.facts[column] === undefined) continue
+    if (sheet.get(first)?.facts[column] === undefined) continue
     for (let line = first + 1; line <= last; line++) {
       if (++count > LINES_MAX * COLUMNS_MAX) refuse(TOO_LARGE)
-      const { facts = [] } = looks.get(line) ?? {}
+      const { facts = [] } = sheet.get(line) ?? {}
       facts[column] = { fault: 'is merged with the one above; give each row its own value' }
     }
   }
 }
 
 /**
- * A spreadsheet stores 17 digits of a binary number and shows 15, so 100.1 + 200.2 is stored as 300.29999999999995 and means 300.3.
- * A longer text that is no binary number comes from a program, and stays exact.
- * A number of more than 15 whole digits has lost some, so it gets an exponent, which no column accepts.
+ * Returns a number as the spreadsheet shows it. A workbook stores 17 digits of a binary number and shows 15, so 100.1 + 200.2 is
+ * stored as 300.29999999999995 and means 300.3. A longer text that is not a binary number comes from a program, and stays exact. A
+ * number of more than 15 whole digits has lost some, so it gets an exponent, which no column accepts.
  */
 function numberText(stored: string): string {
   const number = Number(Number(stored).toPrecision(SHOWN_DIGITS))
@@ -289,11 +307,11 @@ async function sheetOf(
   const parts = unpack(bytes, refuse)
   const { name, path } = chooseSheet(parts, wanted, refuse)
   const xml = withAddresses(textOf(parts, path))
-  const looks = looksOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
-  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, looks, refuse)
-  markStruckRuns(xml, parts, looks)
-  markHiddenColumns(xml, looks)
-  markMergedRows(xml, looks, refuse)
+  const sheet = sheetFactsOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
+  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, sheet, refuse)
+  markStruckRuns(xml, parts, sheet)
+  markHiddenColumns(xml, sheet)
+  markMergedRows(xml, sheet, refuse)
   // The library gets only the parts that were checked above.
   const checked = zipSync({ ...parts, [path]: strToU8(xml) }, { level: 0 })
   const values = await readSheet(new Blob([checked]), name, { parseNumber: numberText })
@@ -301,7 +319,7 @@ async function sheetOf(
   for (let line = 1; line <= LINES_MAX; line++) {
     const [cells = [], { isHidden = false, facts = [] } = {}] = [
       values[line - 1]?.map(cellText),
-      looks.get(line),
+      sheet.get(line),
     ]
     const damage = isHidden
       ? `it is hidden or filtered out; show it to pay it, or add --skip-lines ${line}`
@@ -312,7 +330,7 @@ async function sheetOf(
   return { name, lines }
 }
 
-/** Throws `CLI_USAGE`. */
+/** Reads the sheet with this name, or the only sheet, of a workbook. Throws `CLI_USAGE`. */
 export async function workbookSheet(
   bytes: Uint8Array,
   name: string | undefined,

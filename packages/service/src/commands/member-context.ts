@@ -1,5 +1,5 @@
 /**
- * What every command of a member works with, and how it prints.
+ * The context that every command of a member works with, and the helpers that print its results.
  * @module
  */
 import type { Clock, Timers } from '@bcos-ts/common'
@@ -16,7 +16,7 @@ import { safe } from '../text.ts'
 const PAGE_MAX = 200
 
 /** The service of a member, a terminal, and the options that all commands have. */
-export interface DeskInit {
+export interface MemberContextInit {
   readonly client: ServiceClient
   readonly folder: string
   readonly terminal: Terminal
@@ -32,13 +32,16 @@ export interface DeskInit {
   readonly isJson: boolean
 }
 
-/** `group` is a number, and `account` is `undefined` for `main` unless the user has named it. */
-export interface Desk extends DeskInit {
+/**
+ * The context of a command, with its group chosen. `group` is the group's number as text. `account` is `undefined` unless the user
+ * has named one.
+ */
+export interface MemberContext extends MemberContextInit {
   readonly group: string
 }
 
-/** Chooses the group. Throws `CLI_USAGE` if the member has several and none is named. */
-export async function openDesk(init: DeskInit): Promise<Desk> {
+/** Chooses the group of a command. Throws `CLI_USAGE` if the member has several and none is named. */
+export async function openMemberContext(init: MemberContextInit): Promise<MemberContext> {
   const { groups } = await init.client.call('getMember', {})
   const names = safe(groups.map(({ name }) => name).join(', '))
   const only = groups.length === 1 ? groups[0] : undefined
@@ -53,15 +56,15 @@ export async function openDesk(init: DeskInit): Promise<Desk> {
   return { ...init, group: String(group.number), account: init.account && foldedName(init.account) }
 }
 
-/** The signing account as a request has it, so that naming `main` gives the same request. */
-export const signerOf = ({ account }: Desk): { readonly account: string | undefined } => ({
+/** Returns the field `account` for a request. It is left out for `main`, so that naming the default gives the same request. */
+export const signerOf = ({ account }: MemberContext): { readonly account: string | undefined } => ({
   account: account === MAIN ? undefined : account,
 })
 
 export const timeText = (iso: string): string => utcTime(Date.parse(iso))
 
 /** Prints the result as a sentence, or for a script as JSON. */
-export function show({ terminal, isJson }: Desk, sentence: string, value: unknown): void {
+export function show({ terminal, isJson }: MemberContext, sentence: string, value: unknown): void {
   terminal.clearStatus()
   terminal.print(safe(isJson ? JSON.stringify(value) : sentence))
 }
@@ -72,20 +75,27 @@ interface Listing<T> {
   readonly cellsOf: (item: T) => readonly string[]
 }
 
-/** Prints a table, and what it lacks. */
-export function showList<T>(desk: Desk, page: Page<T>, { head, empty, cellsOf }: Listing<T>): void {
-  const { terminal, isJson } = desk
+/** Prints a page as a table, with warnings about what it may lack. With `--json`, it prints the page itself. */
+export function showList<T>(
+  context: MemberContext,
+  page: Page<T>,
+  { head, empty, cellsOf }: Listing<T>,
+): void {
+  const { terminal, isJson } = context
   const rows = page.items.map((item) => cellsOf(item).map(safe))
-  if (isJson || rows.length === 0) show(desk, empty, page)
+  if (isJson || rows.length === 0) show(context, empty, page)
   else terminal.print(tableOf(terminal, head, rows))
   if (isJson) return
   for (const gap of page.gaps ?? []) terminal.say(`warning: ${safe(gap)}`)
   if (page.next !== undefined) terminal.say('There may be more. A higher --limit shows them.')
 }
 
-/** Says who issues each asset of a result, and the notices about it. JSON has that in its items. */
+/**
+ * Prints who issues each asset of a result, and any warnings about its auditor. It prints nothing with `--json`, whose items have
+ * that information.
+ */
 export function sayIssuers(
-  { terminal, isJson }: Desk,
+  { terminal, isJson }: MemberContext,
   items: readonly {
     readonly asset?: string | undefined
     readonly issuer?: Party | string | undefined
