@@ -1,6 +1,6 @@
 /**
- * Display names of organisations, and labels of accounts. All members must judge them alike, so the rules use fixed ranges
- * of characters, and must not change.
+ * Validates display names of organisations and labels of accounts. All members must reach the same result, so the rules
+ * use fixed character ranges and must never change.
  * @module
  */
 
@@ -11,12 +11,12 @@ const DISPLAY_NAME = new RegExp(`^[${LETTER}](?:[${LETTER}.,&'()（）·_-]| (?!
 export const DISPLAY_NAME_RULE =
   "it has up to 64 Latin letters, digits, Chinese characters, single spaces and . , & ' ( ) - _ ·, and starts with a letter or digit"
 
-/** Whether a text follows {@link DISPLAY_NAME_RULE}. It has no control characters, and nothing that changes the direction of text. */
+/** Whether a text follows {@link DISPLAY_NAME_RULE}, which excludes control characters and bidirectional overrides. */
 export function isDisplayName(text: string): boolean {
   return DISPLAY_NAME.test(text)
 }
 
-/** A display name or a label as people type it, with plain spaces and apostrophes. */
+/** Normalises a typed display name or label: Unicode NFC, single plain spaces, and straight apostrophes. */
 export function typedName(text: string): string {
   return text
     .normalize('NFC')
@@ -25,7 +25,7 @@ export function typedName(text: string): string {
     .trim()
 }
 
-/** Pairs: a character, and the one for which a reader can take it. */
+/** Pairs of characters: each is followed by the one for which a reader could mistake it. */
 const PAIRS =
   'il1l丨l0oøo5s' +
   '國国銀银華华業业農农設设發发興兴東东廣广門门證证險险際际產产資资貿贸責责團团會会監监總总匯汇滙汇豐丰郵邮儲储' +

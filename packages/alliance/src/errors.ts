@@ -11,7 +11,7 @@ export class AllianceError<
   override readonly name = 'AllianceError'
 }
 
-/** An invitation that admits no organisation. */
+/** An invitation cannot be used, for example because it is damaged, expired or already used. */
 export class InvitationError extends AllianceError<
   'ALLIANCE_INVITATION',
   { readonly reason: string }
@@ -36,7 +36,7 @@ export class UnreachableError extends AllianceError<
   }
 }
 
-/** A server contradicts the invitation. */
+/** The server that a candidate has reached is not the member or the alliance that its invitation names. */
 export class UntrustedError extends AllianceError<
   'ALLIANCE_UNTRUSTED',
   { readonly reason: string }
@@ -46,9 +46,9 @@ export class UntrustedError extends AllianceError<
   }
 }
 
-/** A statement that all members ignore. */
+/** The alliance's rules reject a statement or request, so it has no effect. */
 export class RefusedError extends AllianceError<'ALLIANCE_REFUSED', { readonly reason: string }> {
-  /** `text` explains a `reason` that is a name for programs, such as `wrongWords`. */
+  /** `reason` is normally the sentence for the user. If it is a code such as `wrongWords`, `text` gives the sentence. */
   constructor(reason: string, text: string = reason) {
     super('ALLIANCE_REFUSED', `the alliance does not accept this: ${text}`, {
       details: { reason },
@@ -56,7 +56,7 @@ export class RefusedError extends AllianceError<'ALLIANCE_REFUSED', { readonly r
   }
 }
 
-/** A statement that is sent, but not in the log yet. */
+/** A statement was sent, but is not in the log yet, because group 1 makes no blocks. */
 export class WaitingError extends AllianceError<'ALLIANCE_WAITING', { readonly reason: string }> {
   constructor(reason: string, cause?: unknown) {
     super(
@@ -67,7 +67,7 @@ export class WaitingError extends AllianceError<'ALLIANCE_WAITING', { readonly r
   }
 }
 
-/** Bytes that are not a statement. */
+/** Bytes or a request body that cannot be parsed as a valid statement. */
 export class InvalidStatementError extends AllianceError<
   'ALLIANCE_STATEMENT',
   { readonly reason: string }
@@ -93,7 +93,10 @@ export class NoAgentError extends AllianceError<'ALLIANCE_NO_AGENT', { readonly 
   }
 }
 
-/** The log has a statement of a newer release, which may count for this organisation. */
+/**
+ * The log has a statement that only a newer release understands and that may affect this organisation, so its agent
+ * stops acting.
+ */
 export class OutdatedAgentError extends AllianceError<'ALLIANCE_STATEMENT'> {
   constructor() {
     super(

@@ -1,5 +1,5 @@
 /**
- * Invitations: short texts that people send to each other.
+ * Encodes and decodes invitations: the short texts that a member sends to an organisation so that it can ask to join.
  * @module
  */
 import {
@@ -30,14 +30,14 @@ export interface Invitation {
   readonly alliance: string
   /** Name of the organisation that is invited. */
   readonly name: string
-  /** Where the agent of the member that invites accepts candidates. */
+  /** The host at which the inviting member's agent accepts candidates, on `port`. */
   readonly host: string
   readonly port: number
-  /** See `fingerprintOf`. */
+  /** A short hash of the inviting member's node id, with which the candidate authenticates that member's server. */
   readonly fingerprint: string
-  /** Milliseconds since 1970. */
+  /** When the invitation expires, in milliseconds since 1970. */
   readonly untilMs: number
-  /** 16 bytes. Allows one request to join. */
+  /** 16 random bytes that authorise one request to join. */
   readonly secret: Uint8Array
 }
 
@@ -46,7 +46,7 @@ const SECRET_BYTES = 16
 const FINGERPRINT_BYTES = 16
 const ALLIANCE_BYTES = 8
 const CHECK_BYTES = 4
-/** First byte: the version of the format and the suite. */
+/** The suites in the order of their format byte. An invitation's first byte is `FORM_STANDARD` plus the index here. */
 const FORMS: readonly CryptoSuite[] = [standardSuite, guomiSuite]
 const FORM_STANDARD = 4
 
@@ -54,17 +54,20 @@ export function newSecret(random: RandomSource): Uint8Array {
   return random.bytes(SECRET_BYTES)
 }
 
-/** Identifies the agent of a member by the key of its node, 32 digits. */
+/** A hash of a node id, as 32 hexadecimal digits. It identifies a member's server in an invitation. */
 export function fingerprintOf(nodeId: string): string {
   return toHex(sha256(utf8(nodeId)).subarray(0, FINGERPRINT_BYTES))
 }
 
-/** The key that the secret stands for. The log contains its address, so the secret itself is never published. */
+/**
+ * Derives a key pair from an invitation's secret. The log records only the key's address, so the secret is never
+ * published.
+ */
 export function keysOfSecret({ suite, secret }: Pick<Invitation, 'suite' | 'secret'>): KeyPair {
   return suite.keyPair(suite.hash(concatBytes(utf8('invitation to an alliance'), secret)))
 }
 
-/** About 100 letters, digits, hyphens and underscores. */
+/** Encodes an invitation as about 100 letters, digits, hyphens and underscores. */
 export function encodeInvitation(invitation: Invitation): string {
   const { suite, alliance, name, host, port, fingerprint, untilMs, secret } = invitation
   const body = concatBytes(
@@ -80,7 +83,10 @@ export function encodeInvitation(invitation: Invitation): string {
   return btoa(bytesToText(whole)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
 }
 
-/** Ignores the white space, quotation marks and punctuation of chats and e-mails. Throws `ALLIANCE_INVITATION`. */
+/**
+ * Decodes an invitation, ignoring the white space, quotes and punctuation that chats and e-mails add. Throws
+ * `ALLIANCE_INVITATION`.
+ */
 export function decodeInvitation(text: string): Invitation {
   const bytes = bytesOf(text.replaceAll(/(?![_-])[\s\p{P}\p{Cf}<>|`]/gu, ''))
   const body = bytes.subarray(0, -CHECK_BYTES)
@@ -103,7 +109,7 @@ export function decodeInvitation(text: string): Invitation {
   return { suite, alliance, name, host, port, fingerprint, untilMs, secret }
 }
 
-/** A QR code for terminals with a dark background. */
+/** Renders a text as a QR code for a terminal with a dark background. */
 export function qrCodeOf(text: string): string {
   return renderUnicodeCompact(text)
 }
@@ -112,7 +118,7 @@ function bytesOf(text: string): Uint8Array {
   if (!/^[A-Za-z0-9_-]{40,600}$/.test(text)) {
     throw new InvitationError('this is not an invitation; copy the whole text')
   }
-  // One character too many contains no whole byte, and `atob` refuses it.
+  // Drop a single leftover character: it encodes no whole byte, and `atob` would throw.
   const whole = text.length % 4 === 1 ? text.slice(0, -1) : text
   return textToBytes(atob(whole.replaceAll('-', '+').replaceAll('_', '/')))
 }

@@ -4,7 +4,10 @@
  * @module
  */
 
-/** Fixed ranges, because classes such as `\p{L}` differ between releases of Node.js, and all members must agree. */
+/**
+ * The pattern of a name. It uses fixed ranges, because classes such as `\p{L}` differ between releases of Node.js, and
+ * all members must agree.
+ */
 const NAME =
   /^[A-Za-z0-9\u4e00-\u9fff](?:[A-Za-z0-9\u4e00-\u9fff._-]{0,30}[A-Za-z0-9\u4e00-\u9fff])?$/
 const TITLE =
@@ -21,7 +24,7 @@ export const NAME_RULE =
 export const TITLE_RULE =
   'a title has up to 64 letters, digits, Chinese characters, spaces, dots and hyphens, and starts and ends with a letter or digit'
 
-/** The name of an alliance. It is only shown, so it may contain spaces. */
+/** Whether a text is a valid title of an alliance. A title is only displayed, so it may contain spaces. */
 export function isTitle(text: string): boolean {
   return TITLE.test(text)
 }
@@ -31,12 +34,15 @@ export function isName(text: string): boolean {
   return NAME.test(text)
 }
 
-/** OpenSSL compares the names of authorities without regard to case, so two members cannot differ only by it. */
+/**
+ * Compares names without regard to case. OpenSSL compares CA names that way, so two members' names must differ by more
+ * than case.
+ */
 export function sameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase()
 }
 
-/** A host name, IPv4 or IPv6 address, without brackets. */
+/** Whether a text is a host name, an IPv4 address, or an IPv6 address without brackets. */
 export function isHost(text: string): boolean {
   if (text.length > HOST_LENGTH_MAX) return false
   return text.includes(':') ? isIpv6(text) : text.split('.').every((part) => HOST_NAME.test(part))
@@ -49,7 +55,7 @@ function isIpv6(text: string): boolean {
   return halves.length === 2 ? groups.length < IPV6_GROUPS : groups.length === IPV6_GROUPS
 }
 
-/** `host:port`, `[v6]:port`. */
+/** Formats an address as `host:port`, or as `[host]:port` for IPv6. */
 export function endpointOf({
   host,
   port,

@@ -8,8 +8,9 @@ const BITS_OF_WORD = 11n
 const DIGEST_BYTES = 8
 
 /**
- * Four words computed from a request. The candidate and the members see the same words only when they see the same
- * request. An attacker between both would need 2^43 attempts on average while the candidate waits.
+ * The verification phrase of a request to join: four words derived from its id. The candidate and the members get the
+ * same words only for the same request. A man in the middle would need 2^43 attempts on average to match them while the
+ * candidate waits.
  */
 export function phraseOf(request: string): string {
   let number = bytesToBigInt(fromHex(request).subarray(0, DIGEST_BYTES))
@@ -21,7 +22,7 @@ export function phraseOf(request: string): string {
   return words.join(' ')
 }
 
-/** Sixteen digits that serve as well as the words of {@link phraseOf}, for people who do not speak English. */
+/** The verification phrase as sixteen digits, an alternative to {@link phraseOf} for people who do not speak English. */
 export function digitsOf(request: string): string {
   const number = bytesToBigInt(fromHex(request).subarray(0, DIGEST_BYTES)) % 10n ** BigInt(DIGITS)
   return String(number)
@@ -29,12 +30,15 @@ export function digitsOf(request: string): string {
     .replaceAll(/\d{4}(?!$)/g, '$& ')
 }
 
-/** Whether a text is the words or the digits of a request. */
+/** Whether `heard` is the verification phrase of a request, as words or as digits. */
 export function isPhraseOf(request: string, heard: string): boolean {
   return isSamePhrase(heard, phraseOf(request)) || isSamePhrase(heard, digitsOf(request))
 }
 
-/** The id under which members see a request. Its words cannot be computed from it. */
+/**
+ * The id under which members see a request. It is a hash, so that a user cannot derive the verification phrase from it
+ * and skip asking the candidate.
+ */
 export function publicIdOf(request: string): string {
   return toHex(sha256(utf8(`request ${request}`)))
 }

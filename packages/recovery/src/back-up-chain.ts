@@ -1,5 +1,5 @@
 /**
- * Continues the backups of the blocks of one group.
+ * Backs up the blocks of one group. They are stored as a series: one full backup, followed by incremental ones.
  * @module
  */
 import { Readable } from 'node:stream'
@@ -11,7 +11,7 @@ import type { ChainSource } from './chain-source.ts'
 import type { Repository } from './repository.ts'
 
 const PART_BYTES = 8_388_608
-/** A shorter series is never replaced by a full backup, however large its changes are. */
+/** A series gets at least this many incremental backups before a new full backup replaces it, however large they are. */
 const SERIES_MIN = 24
 const SERIES_MAX = 2000
 
@@ -25,11 +25,17 @@ interface Task {
 }
 
 interface BackedUpChain extends Pick<GroupEntry, 'chain' | 'isEncrypted'> {
-  /** The earlier series has blocks that the node has replaced by others. */
+  /**
+   * True if the node now has a different block at the last backed-up height, so the earlier series is an abandoned
+   * fork.
+   */
   readonly isOtherHistory: boolean
 }
 
-/** Resolves with `undefined` for a node that has lost blocks, or still fetches them. */
+/**
+ * Adds the group's new blocks to its series of backups, or starts a new series with a full backup. Resolves with
+ * `undefined` if the node does not have the last backed-up block, because it has lost blocks or is still syncing.
+ */
 export async function backUpChain(task: Task): Promise<BackedUpChain | undefined> {
   const { source, groupId, before, has } = task
   const { chain } = before
@@ -47,13 +53,19 @@ export async function backUpChain(task: Task): Promise<BackedUpChain | undefined
   return { chain: [...base, next], isEncrypted, isOtherHistory }
 }
 
-/** A new full backup costs about as much as the changes since the last one have. */
+/**
+ * Whether a series should be replaced by a new full backup. That pays off once the incremental backups together are
+ * larger than the full one.
+ */
 function isLong([full, ...changes]: readonly ChainEntry[]): boolean {
   const isLarger = bytesOf(changes.flatMap(({ parts }) => parts)) > bytesOf(full?.parts ?? [])
   return changes.length >= (isLarger ? SERIES_MIN : SERIES_MAX)
 }
 
-/** The stream is decoded while it is written, so that a truncated one never enters an index. */
+/**
+ * Uploads the changes since the last backup in `base`, or a full backup if `base` is empty. The stream is decoded
+ * during the upload, so that a truncated stream fails here and is never listed as a backup.
+ */
 async function upload(
   { repository, source, groupId, cipher }: Task,
   base: readonly ChainEntry[],
@@ -78,7 +90,7 @@ async function upload(
   try {
     const { header, rows } = await decodeBackup(stream, `group ${groupId}`, cipher)
     for await (const _ of rows) {
-      // The checksum is compared after the last row.
+      // Reading all rows makes the decoder verify the checksum, which follows the last row.
     }
     await flush()
     return { header, parts }

@@ -1,5 +1,6 @@
 /**
- * Backs up the documents of one group. Each piece is decrypted and becomes a part, so a backup depends on no key of documents.
+ * Backs up the documents of one group. Each chunk is decrypted and then encrypted for the recovery file, so a restore
+ * does not need the node's document key.
  * @module
  */
 import { join } from 'node:path'
@@ -17,7 +18,10 @@ interface Task {
 
 const pageOf = (id: string): string => id.slice(0, 2)
 
-/** Only an erasure takes a document out of the backups. One that is missing or damaged on the node keeps its copy. */
+/**
+ * Uploads new documents and records erased ones. Resolves with the updated pages that list the group's documents. A
+ * document that is only missing or damaged on the node keeps its copy in the backups.
+ */
 export async function backUpDocuments({
   repository,
   place,
@@ -52,7 +56,10 @@ export async function backUpDocuments({
   return pages
 }
 
-/** Resolves with `undefined` for a damaged document, and for one that the node erases meanwhile. */
+/**
+ * Uploads one document, as one part for each chunk. Resolves with `undefined` if the document is damaged, or if the
+ * node erases it during the upload.
+ */
 async function upload(
   repository: Repository,
   files: DocumentFiles,

@@ -24,7 +24,7 @@ import type { Repository } from './repository.ts'
 
 const FILE_BYTES_MAX = 33_554_432
 
-/** Whether the destination still has these parts. */
+/** Tells whether all of these parts are still in the backup destination, so that a new backup can reuse them. */
 export type HasParts = (parts: readonly Part[]) => boolean
 
 interface Task {
@@ -39,7 +39,10 @@ export interface BackedUpFiles extends Pick<BackupIndex, 'files' | 'formerKeys'>
   readonly leftOut: readonly string[]
 }
 
-/** Writes the files that have changed. A file that is missing or damaged keeps its earlier copy. Throws `CLI_MEMBER_LOCKED`. */
+/**
+ * Uploads the member's files that have changed since the previous backup. A key or setting that is now missing or
+ * damaged keeps its previous copy. Throws `CLI_MEMBER_LOCKED`.
+ */
 export async function backUpFiles({
   folder,
   repository,
@@ -69,13 +72,15 @@ export async function backUpFiles({
       files.set(path, { ...file, mode, digest, ...(isKey(file) && describeKey(bytes)), parts })
     }
   }
-  // A file of users that has moved is not missed. Without the list of places, nothing is known to have moved.
+  // A login file that is no longer in the list of login locations has moved, and is not lost. If that list itself is
+  // missing, we cannot tell, and keep the file.
   const hasMoved = ({ path, login }: FileEntry): boolean =>
     login !== undefined && !logins.has(path) && files.has(MEMBER_FOLDER.loginPlaces.path)
   const kept = before.files.filter((one) => !files.has(one.path) && isMissed(one) && !hasMoved(one))
   for (const entry of kept) files.set(entry.path, entry)
   const known = new Set(Array.from(files.values(), ({ digest }) => digest))
-  // The copy of the node key is encrypted anew at each start, and the key itself is kept.
+  // Keep every key that the backup would otherwise drop. The `.copy` of the node key is an exception: it is
+  // re-encrypted at each start, so its digest always changes, and the original key is kept anyway.
   const formerKeys = [...before.formerKeys, ...before.files].filter(
     ({ path, login, digest }) =>
       isKey({ path, login }) && !path.endsWith('.copy') && !known.has(digest) && known.add(digest),
@@ -105,7 +110,10 @@ function contentOf(file: string): Uint8Array | undefined {
   }
 }
 
-/** With the data key, a backup is usable after the loss of the key manager. Throws `NODE_KEY_MANAGER` if the key is new. */
+/**
+ * Backs up the data key of an encrypted node, so that the backup stays usable if the key manager is lost. A new data
+ * key must be fetched from the key manager, which can throw `NODE_KEY_MANAGER`.
+ */
 export async function backUpDataKey({
   folder,
   repository,

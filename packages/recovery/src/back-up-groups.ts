@@ -1,7 +1,9 @@
 /**
- * Backs up the data of all groups, and the journal of the service.
+ * Backs up the data of all groups, and the journal of the member's service.
  *
- * The order matters. Journal and index must know no block that the backup lacks, and the history of state must reach its last one.
+ * The order matters while the node keeps running. The journal and a group's index are copied before its blocks, so that
+ * they refer to no block that the backup lacks. The state history is copied after the blocks, so that it reaches the
+ * last of them.
  * @module
  */
 import { historyOf, indexOf } from '@bcos-ts/chain-data'
@@ -35,7 +37,8 @@ export async function backUpGroups(task: Task): Promise<BackedUpGroups> {
   const failures: unknown[] = []
   const attempt = <T>(work: () => Promise<T>): Promise<T | undefined> =>
     work().catch((error: unknown) => {
-      // A fault of the destination ends the backup. That of one group must not keep the others out of it.
+      // An error of the backup destination aborts the whole backup. After any other error, the remaining groups are
+      // still backed up.
       if (isBcosError(error) && error.code.startsWith('RECOVERY_')) throw error
       failures.push(error)
       return undefined
@@ -47,7 +50,7 @@ export async function backUpGroups(task: Task): Promise<BackedUpGroups> {
   const backUpLedger = async (groupId: number): Promise<FolderCopy['heads']> => {
     const [earlier, { dataFolder }] = [groups[groupId] ?? NO_GROUP, node.registry.read(groupId)]
     const head = await source.head(groupId, earlier.chain.at(-1)?.header.height ?? 0)
-    // A node that has lost blocks, or still fetches them, has less than its backup.
+    // Skip a node that has lost blocks or is still syncing: the existing backup has more than it does.
     if (head?.hash === undefined) return {}
     const index = await copy(`${groupId}/index`, indexOf(dataFolder))
     const cipher = node.encryption?.entries
@@ -79,7 +82,10 @@ export async function backUpGroups(task: Task): Promise<BackedUpGroups> {
   return { groups, pinned: [...pinned], copies: all, failures }
 }
 
-/** A group that this backup has left out, such as a stopped one, keeps the last intact journal that fits its blocks. */
+/**
+ * Returns `copies` with the new copy of the journal. A group that this backup skipped, such as a stopped one, also
+ * keeps its last intact journal copy as `GROUP/journal`, because only that copy matches its backed-up blocks.
+ */
 async function withJournal(
   { repository, has, node }: Task,
   copies: Copies,

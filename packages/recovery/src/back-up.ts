@@ -1,10 +1,12 @@
 /**
- * Makes backups: quick ones of keys and settings, and complete ones with blocks and documents.
+ * Makes backups: quick ones of keys and settings, and complete ones that add blocks and documents. A backup consists of
+ * encrypted files, called parts, and an index that lists them.
  *
  * Invariants:
- * - The newest intact index in the destination is the only state, so a restored or copied folder continues the same backups.
- * - An index is written after all of its parts were read back, and nothing is overwritten.
- * - The upload of blocks and documents does not hold the lock that a new key needs.
+ * - Each backup continues from the newest intact index in the destination, and from no local state. So a restored or
+ * copied member folder continues the same backups.
+ * - An index is written only after all of its parts were read back, and nothing is overwritten.
+ * - Blocks and documents are uploaded without the index lock, so the backup of a new key need not wait for them.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -30,20 +32,20 @@ import { contentOf, prune } from './prune.ts'
 import { recoveryText } from './recovery-file.ts'
 import type { PartFolder, Repository } from './repository.ts'
 
-/** The name of the copy of the recovery file beside the backups. */
+/** The file name under which a copy of the recovery file is stored with the backups. */
 export const COPY_NAME = 'recovery-file'
-/** Each complete backup checks this much of the older blocks and documents again. */
+/** Each complete backup re-verifies about this many bytes of the blocks and documents that were uploaded earlier. */
 const RECHECK_BYTES = 67_108_864
 const RECHECK_PARTS = 200
 
-/** An organisation with backups. */
+/** The member folder to back up, with its backup settings. */
 export interface BackupTask {
   readonly folder: string
   readonly settings: BackupSettings
   readonly clock: Clock
 }
 
-/** A node, and the way to its blocks. */
+/** The node to back up: its opened folder, and a reader for its blocks. */
 export interface NodeData {
   readonly node: NodeFolder
   readonly source: ChainSource
@@ -57,8 +59,8 @@ export function backUpKeys(task: BackupTask): Promise<BackupIndex> {
 }
 
 /**
- * Backs up a new key, which may lie outside the folder. Does nothing for an organisation without backups.
- * Throws `RECOVERY_KEY_NOT_BACKED_UP`, and then the key must not be used.
+ * Backs up a newly created key before its first use. `file` is the key file, which may be outside the member's folder.
+ * Does nothing if the member has no backups. After `RECOVERY_KEY_NOT_BACKED_UP`, the key must not be used.
  */
 export async function backUpNewKey(folder: string, clock: Clock, file?: string): Promise<void> {
   try {
@@ -77,7 +79,10 @@ export async function backUpNewKey(folder: string, clock: Clock, file?: string):
   )
 }
 
-/** Creates the key for the documents of a new group, if the organisation has backups. Throws as {@link backUpNewKey} does. */
+/**
+ * Creates the document key of a new group if it is missing, and backs it up. Does nothing if the member has no backups.
+ * Throws as {@link backUpNewKey} does.
+ */
 export async function backUpDocumentKey(
   folder: string,
   clock: Clock,
@@ -91,7 +96,10 @@ export async function backUpDocumentKey(
   await backUpNewKey(folder, clock, keyFile)
 }
 
-/** Backs up everything, checks older parts again, and prunes. The keys are backed up even if `open` or a group fails. */
+/**
+ * Makes a complete backup, re-verifies a portion of the earlier uploads, and prunes old backups. Keys and settings are
+ * backed up first, so they are safe even if `open` or the backup of a group fails.
+ */
 export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Promise<BackupIndex> {
   return withLock(memberPath(task.folder, 'backupDataLock'), () =>
     recorded(task, 'data', async (repository) => {
@@ -128,7 +136,7 @@ export function backUpAll(task: BackupTask, open: () => Promise<NodeData>): Prom
 const withIndexLock = <T>({ folder }: BackupTask, work: () => Promise<T>): Promise<T> =>
   withLock(memberPath(folder, 'backupIndexLock'), work)
 
-/** Notes the outcome for the doctor and the metrics. */
+/** Runs one backup, and records its success or failure in the status file, which `doctor` and the metrics read. */
 async function recorded<T>(
   { folder, settings, clock }: BackupTask,
   kind: 'keys' | 'data',
@@ -140,7 +148,7 @@ async function recorded<T>(
     updateStatus(folder, { [kind]: { doneMs: clock.nowMs() } })
     return result
   } catch (error) {
-    // The next pruning removes what cannot be removed now.
+    // Remove the parts of the failed attempt. If that fails too, a later pruning removes them.
     await repository.discard().catch(() => {})
     const problem = { code: isBcosError(error) ? error.code : '', message: messageOf(error) }
     updateStatus(folder, { [kind]: { doneMs: readBackupStatus(folder)[kind]?.doneMs, problem } })
@@ -183,7 +191,10 @@ async function presenceIn(
   return (parts) => parts.every(({ name }) => present.has(name) && !damaged.has(name))
 }
 
-/** Reads all keys and settings of the newest backup again, and the next share of its data. Resolves with the damaged parts. */
+/**
+ * Re-verifies the newest backup, and resolves with the names of its damaged parts. Keys and settings are always read in
+ * full. Blocks and documents are read in portions, and each call continues where the previous one stopped.
+ */
 async function recheck(
   { folder }: BackupTask,
   repository: Repository,
@@ -208,7 +219,10 @@ async function recheck(
   return damaged
 }
 
-/** Puts the recovery file beside the backups if its passphrase is strong, and repairs that copy. */
+/**
+ * Stores a copy of the recovery file with the backups, or repairs that copy. Does so only for a generated passphrase,
+ * which is strong enough to protect a file that others may read.
+ */
 export async function keepCopy(
   { file, hasCopy }: BackupSettings,
   repository: Repository,
@@ -217,7 +231,7 @@ export async function keepCopy(
   const bytes = utf8(recoveryText(file))
   if (equalBytes((await repository.readFile(COPY_NAME)) ?? EMPTY_BYTES, bytes)) return
   await repository.destination.write(COPY_NAME, bytes).catch((error: unknown) => {
-    // A copy in cold storage may be locked against change too.
+    // Ignore the failure if the existing copy is unreadable, as in cold storage: it may be write-locked too.
     if (!repository.unreadable.has(COPY_NAME)) throw error
   })
 }

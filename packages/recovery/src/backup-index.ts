@@ -1,30 +1,31 @@
 /**
- * The index of one backup (protocol/recovery §4). Backups share the parts that have not changed.
+ * The types of a backup's index, which lists all that the backup contains (protocol/recovery §4). The content is stored
+ * in encrypted files, called parts. Successive backups share the parts that have not changed.
  * @module
  */
 import type { BackupHeader } from '@bcos-ts/storage-crud/backup'
 
-/** A file in the destination, and the hash of its encrypted bytes. */
+/** One encrypted file in the backup destination, with the hash and size of its encrypted bytes. */
 export interface Part {
   readonly name: string
   readonly hash: string
   readonly bytes: number
-  /** In the copy of a folder: the number of plain bytes, and their keyed hash. */
+  /** Only for parts of a {@link FolderCopy}: length and keyed hash of the plaintext, to detect unchanged parts. */
   readonly content?: { readonly length: number; readonly digest: string }
 }
 
-/** A file of the organisation. */
+/** One backed-up file of the member, such as a key or a settings file. */
 export interface FileEntry {
-  /** From the folder of the organisation, or absolute. */
+  /** The path relative to the member's folder, or an absolute path. */
   readonly path: string
   readonly mode: number
   /** A keyed hash of the content. */
   readonly digest: string
-  /** The public key of a key file without a password. */
+  /** The public key, if the file is a private key that no password protects. */
   readonly publicKey?: string | undefined
-  /** The file has only the address of a key in an HSM. */
+  /** True if the file contains only the PKCS#11 URI of a key in an HSM, and not the key itself. */
   readonly isInHardware?: boolean | undefined
-  /** The file has users, an API token or the webhooks of a web console. */
+  /** Set for a login file of the web console: local users, company-login users, an API token, or alert webhooks. */
   readonly login?: 'users' | 'companyUsers' | 'token' | 'alerts' | undefined
   readonly parts: readonly Part[]
 }
@@ -35,23 +36,23 @@ export interface ChainEntry {
   readonly parts: readonly Part[]
 }
 
-/** The parts of each document by its id, or `null` after its erasure. */
+/** One page of the list of a group's documents: maps each document id to its parts, or to `null` if it was erased. */
 export type DocumentPage = Readonly<Record<string, readonly Part[] | null>>
 
 export interface GroupEntry {
-  /** A full backup, and the later changes. */
+  /** The backups of the group's blocks: a full backup, followed by incremental ones. */
   readonly chain: readonly ChainEntry[]
   readonly isEncrypted: boolean
-  /** The pages of documents, by the first two digits of their ids. */
+  /** The list of the group's documents, split into pages by the first two digits of the document id. */
   readonly pages: Readonly<Record<string, Part>>
 }
 
 export type BlockId = Pick<BackupHeader, 'height' | 'hash'>
 
-/** The files of a history of state, of an index, or of the journal. */
+/** The backup of a database folder: a group's state history, a group's index, or the journal of the service. */
 export interface FolderCopy {
   readonly pages: Readonly<Record<string, Part>>
-  /** By group, the last block that was backed up together with it. */
+  /** For each group id, the last block that was backed up together with this folder. */
   readonly heads: Readonly<Record<string, BlockId>>
 }
 
@@ -60,14 +61,20 @@ export interface BackupIndex {
   readonly number: number
   readonly timeMs: number
   readonly files: readonly FileEntry[]
-  /** Every key that another one has replaced. They are kept for ever. */
+  /** All keys that earlier backups contained and that have since been replaced or removed. They are kept forever. */
   readonly formerKeys: readonly FileEntry[]
   /** The data key of an encrypted node. The digest is that of its `cipher_data_key`. */
   readonly dataKey?: Pick<FileEntry, 'digest' | 'parts'> | undefined
   readonly groups: Readonly<Record<string, GroupEntry>>
-  /** By the names `journal`, `GROUP/journal`, `GROUP/index` and `GROUP/history`. A recovery works without them, but takes longer. */
+  /**
+   * The copies of database folders, named `journal`, `GROUP/journal`, `GROUP/index` and `GROUP/history`. They are
+   * optional: without them a recovery rebuilds the data from the blocks, which takes longer.
+   */
   readonly copies?: Readonly<Record<string, FolderCopy>> | undefined
-  /** The backups that are never pruned, because they have blocks that the node has abandoned. */
+  /**
+   * The numbers of backups that are never pruned. They have blocks that the node has abandoned, or were unreadable in
+   * cold storage and may have keys that later backups lack.
+   */
   readonly pinned: readonly number[]
 }
 

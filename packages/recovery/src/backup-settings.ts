@@ -1,5 +1,5 @@
 /**
- * The files in which an organisation notes where its backups go, and how the last ones went.
+ * Reads and writes a member's local files about backups: the settings, the latest status, and extra paths to include.
  * @module
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
@@ -16,17 +16,17 @@ import { folderNameOf, Repository } from './repository.ts'
 export interface BackupSettings extends WriterKeys {
   /** Where the recovery file was written. Its owner may have moved it. */
   readonly recoveryFile: string
-  /** Whether a copy of the recovery file lies beside the backups, which needs a generated passphrase. */
+  /** Whether a copy of the recovery file is stored with the backups. This is done only for a generated passphrase. */
   readonly hasCopy: boolean
   readonly everyMinutes: number
-  /** A recovery gives the folder this name again. */
+  /** The name of the member's folder, so that a recovery can recreate it under the same name. */
   readonly folderName: string
   readonly variables?: BucketVariables | undefined
 }
 
-/** The last success and the present failure of one kind of backup. */
+/** The last success and the current failure of one kind of backup (keys or data). */
 export interface Outcome {
-  /** When it was last complete and read back. */
+  /** When a backup of this kind last succeeded. */
   readonly doneMs?: number | undefined
   readonly problem?: { readonly code: string; readonly message: string } | undefined
 }
@@ -37,15 +37,15 @@ export interface BackupStatus {
   readonly data?: Outcome
   /** The files that are missing or damaged on the machine. The backups keep their good copies. */
   readonly lost?: readonly string[]
-  /** The key files that only name a key in an HSM. */
+  /** The key files that only refer to a key in an HSM. The backups do not contain those keys. */
   readonly inHardware?: readonly string[]
   /** The files that are too large or unreadable, and are in no backup. */
   readonly leftOut?: readonly string[]
-  /** The groups that a further node executes. The backups lack their later blocks and documents. */
+  /** The groups that run on an additional node of the member. The backups lack their newer blocks and documents. */
   readonly elsewhere?: readonly number[]
-  /** The parts of erased documents that the destination keeps, because it is locked or has versions. */
+  /** The parts of erased documents that could not be deleted, because the destination is write-locked or versioned. */
   readonly unerased?: readonly string[]
-  /** The last part that was checked again. The next backup continues after it. */
+  /** The name of the last data part that was re-verified. The next backup continues verifying after it. */
   readonly checkedUpTo?: string | undefined
 }
 
@@ -57,7 +57,7 @@ export function readBackupSettings(folder: string): BackupSettings | undefined {
     const settings = parseBackupSettings(textOfFile(readFileSync(file)))
     if (settings !== undefined) return settings
   } catch {
-    // The error of the parser would quote a secret.
+    // Drop the original error: a message of the JSON parser could quote a secret from the file.
   }
   throw new UnreadableFileError(
     file,
@@ -65,7 +65,7 @@ export function readBackupSettings(folder: string): BackupSettings | undefined {
   )
 }
 
-/** Returns `undefined` for changed keys, and throws for a text of another form. */
+/** Parses `agent/backup.json`. Returns `undefined` if its keys fail authentication, and throws if it is malformed. */
 export function parseBackupSettings(text: string): BackupSettings | undefined {
   const settings: BackupSettings = JSON.parse(text)
   return isAuthentic(settings) ? settings : undefined
@@ -80,7 +80,7 @@ export function repositoryOf(settings: BackupSettings, clock: Clock): Repository
   return new Repository(openDestination(place, settings.variables), settings, () => clock.nowMs())
 }
 
-/** A status that cannot be read counts as none. */
+/** Reads `agent/backup.status`. Returns an empty status if the file is missing or damaged. */
 export function readBackupStatus(folder: string): BackupStatus {
   try {
     return { ...JSON.parse(readFileSync(memberPath(folder, 'backupStatus'), 'utf8')) }
@@ -92,27 +92,30 @@ export function readBackupStatus(folder: string): BackupStatus {
 export function updateStatus(folder: string, change: BackupStatus): void {
   const status = { ...readBackupStatus(folder), ...change }
   writeMemberFile(folder, 'backupStatus', `${JSON.stringify(status)}\n`)
-  // The node shows this file in its metrics.
+  // Also write a one-line summary, which the node reads and exports in its metrics.
   const state = (status.keys?.problem ?? status.data?.problem) === undefined ? 'ok' : 'failing'
   const seconds = Math.floor((status.data?.doneMs ?? 0) / 1000)
   if (existsSync(memberPath(folder, 'node')))
     writeMemberFile(folder, 'backupMetric', `${state} ${seconds}\n`)
 }
 
-/** Whether a path is a folder or lies in it. */
+/** Whether `path` is `folder` itself or is inside it. */
 export function isWithin(folder: string, path: string): boolean {
   const way = relative(folder, path)
   return way.split(sep)[0] !== '..' && !isAbsolute(way)
 }
 
-/** The files and folders outside the folder of an organisation that its backups contain. */
+/** The files and folders outside the member's folder that its backups also include. */
 export function outsidePaths(folder: string): readonly string[] {
   const file = memberPath(folder, 'backupPaths')
   const lines = existsSync(file) ? textOfFile(readFileSync(file)).split(/\r?\n/) : []
   return [...new Set(['../account', ...lines.map((line) => line.trim()).filter(Boolean)])]
 }
 
-/** Makes all later backups of an organisation contain a file or folder. What lies beside its folder moves with that folder. */
+/**
+ * Adds a file or folder to all future backups of a member. A path next to the member's folder is stored as a relative
+ * path, so that both can be moved together.
+ */
 export function includeInBackups(folder: string, path: string): void {
   if (
     [folder, ...outsidePaths(folder).map((one) => resolve(folder, one))].some((one) =>
@@ -122,7 +125,7 @@ export function includeInBackups(folder: string, path: string): void {
     return
   const line = pathFromMember(folder, path)
   const file = memberPath(folder, 'backupPaths')
-  // Appending keeps the line of another command that runs at the same time.
+  // Append instead of rewriting, so that a line added by a concurrent command is not lost.
   const isLineOpen = existsSync(file) && /[^\n]$/.test(readFileSync(file, 'utf8'))
   appendFileSync(file, `${isLineOpen ? '\n' : ''}${line}\n`, { flush: true })
   syncFolder(dirname(file))

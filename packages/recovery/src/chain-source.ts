@@ -1,5 +1,6 @@
 /**
- * Reads the blocks of a node for a backup: from its process if that holds the data, and otherwise from its storage.
+ * Reads a node's blocks for a backup: over RPC if the running node holds the database open, and otherwise directly from
+ * storage.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -14,23 +15,26 @@ import { nodeTransport, ProbeFailedError } from '@bcos-ts/shell'
 import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 
-/** The last block of a group, and the hash of an earlier one if the node has it. */
+/** The height of a group, and the hash of the block that was asked for. `hash` is `undefined` if the node lacks it. */
 export interface ChainHead {
   readonly height: number
   readonly hash: string | undefined
 }
 
-/** The blocks of the groups of a node. */
+/** Read access to the blocks of all groups of one node. */
 export interface ChainSource {
-  /** `hash` is that of the block `number`. Resolves with `undefined` for a group that has no data, or that the running node has closed. */
+  /**
+   * Resolves with the group's height and the hash of block `number`, or with `undefined` if the group has no data or
+   * the running node has stopped it.
+   */
   head(groupId: number, number: number): Promise<ChainHead | undefined>
-  /** `false` for a block that has left the database, and cannot be read from its archive. */
+  /** Resolves with `false` if block `number` was moved to the archive and cannot be read from there. */
   canRead(groupId: number, number: number): Promise<boolean>
-  /** A backup with the changes after the block `since`. */
+  /** Streams a backup of the changes after block `since`. With -1, it is a full backup. */
   open(groupId: number, since: number): Promise<AsyncIterable<Uint8Array>>
 }
 
-/** A client of the node of these files, or `undefined` if that node does not answer at `url`. */
+/** Returns an RPC client for `url` if the node that `files` describe answers there, and otherwise `undefined`. */
 export async function clientOfRunning(files: NodeFiles, url: string): Promise<Client | undefined> {
   const client = new Client({
     transport: nodeTransport({ url, getToken: localTokenOf(files.folder) }),
@@ -45,7 +49,10 @@ export async function clientOfRunning(files: NodeFiles, url: string): Promise<Cl
   }
 }
 
-/** `running` is the process of the node. Without it, the source locks the data while it reads them. */
+/**
+ * Creates a reader for a node's blocks. Pass `running` if the node is running, so that embedded databases are read
+ * through it. Without it, the reader opens the databases itself and locks them while it reads.
+ */
 export function chainSourceOf(
   node: NodeFolder,
   running: { readonly client: Client; readonly url: string } | undefined,
@@ -103,7 +110,10 @@ async function storedHead(node: NodeFolder, groupId: number, number: number): Pr
   }
 }
 
-/** A backup of a group from the running node at `url`. Throws `CLI_PROBE_FAILED` and `NODE_BACKUP_FAILED`. */
+/**
+ * Downloads a backup of a group's changes after block `since` from the running node at `url`. Throws `CLI_PROBE_FAILED`
+ * and `NODE_BACKUP_FAILED`.
+ */
 export async function downloadChain(
   files: NodeFiles,
   url: string,
@@ -122,7 +132,7 @@ export async function downloadChain(
   )
 }
 
-/** A backup of a group from its storage. */
+/** Streams a backup of a group's changes after block `since` directly from its storage. */
 export async function readStoredChain(
   node: NodeFolder,
   groupId: number,

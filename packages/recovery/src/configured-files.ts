@@ -1,5 +1,6 @@
 /**
- * The passwords, keys and certificates that the settings of a node name, wherever they lie.
+ * Finds the password, key and certificate files that the settings of the node and the web console refer to. After a
+ * restore, updates those settings if a file had to go to a new location.
  * @module
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
@@ -16,15 +17,15 @@ const KEYS = {
 }
 
 interface ConfiguredFile {
-  /** The INI file that names it. */
+  /** The path of the INI file that refers to this file. */
   readonly settings: string
   readonly section: string
   readonly key: string
-  /** Absolute if the setting is, and otherwise from the folder of the organisation. */
+  /** The file's path: absolute if the setting is absolute, and otherwise relative to the member's folder. */
   readonly path: string
 }
 
-/** Settings that cannot be read name nothing. */
+/** Lists the secret files that the node's INI files refer to. An INI file that cannot be parsed is skipped. */
 export function configuredFiles(folder: string): readonly ConfiguredFile[] {
   const conf = memberPath(folder, 'conf')
   const groups = (existsSync(conf) ? readdirSync(conf) : []).filter((name) =>
@@ -54,7 +55,7 @@ function filesNamedIn(settings: string, folder: string): readonly ConfiguredFile
   )
 }
 
-/** Lets each setting whose file is missing name the place that `restored` has for its path. */
+/** Points each node setting whose file is missing at the restored file. `restored` maps old paths to new locations. */
 export function followRestoredFiles(folder: string, restored: ReadonlyMap<string, string>): void {
   for (const { settings, section, key, path } of configuredFiles(folder)) {
     const file = restored.get(path)
@@ -65,7 +66,10 @@ export function followRestoredFiles(folder: string, restored: ReadonlyMap<string
   }
 }
 
-/** Lets the kept web console use the usual data folder, which has got the logins from folders that this machine lacks. */
+/**
+ * Points the managed web console at its default data folder if its configured folder or user file does not exist on
+ * this machine. The restore has put the login files there.
+ */
 export function followRestoredLogins(folder: string): void {
   const before = consoleOptionsOf(folder)
   const { users, data } = before
@@ -80,7 +84,7 @@ export function followRestoredLogins(folder: string): void {
 const isGone = (path: unknown): path is string =>
   typeof path === 'string' && isAbsolute(path) && !existsSync(path)
 
-/** The settings of the company login of the kept console, and the file of their secret. */
+/** The paths of the managed web console's company-login (OIDC) settings, and of their client secret. */
 export function oidcFiles(folder: string): readonly string[] {
   const { oidc } = consoleOptionsOf(folder)
   if (typeof oidc !== 'string') return []
@@ -94,7 +98,7 @@ function secretPathOf(oidc: string, { clientSecretFile }: Json): string | undefi
   return isAbsolute(path) ? path : join(dirname(oidc), path)
 }
 
-/** Lets the kept console find the files of its company login, if their folders were lost with the machine. */
+/** Points the managed web console at its restored company-login (OIDC) files if their original paths are gone. */
 export function followRestoredOidc(folder: string, restored: ReadonlyMap<string, string>): void {
   const before = consoleOptionsOf(folder)
   const { oidc } = before
@@ -122,7 +126,7 @@ function jsonIn(file: string): Json {
   try {
     return recordOf(JSON.parse(textOfFile(readFileSync(file))))
   } catch {
-    // The member keeps no console, or the start of that console reports the damaged file.
+    // The member has no managed console, or the file is damaged, which the console reports when it starts.
     return {}
   }
 }

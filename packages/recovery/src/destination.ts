@@ -8,34 +8,34 @@ import { openPlace, type Removal } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { DestinationError } from './errors.ts'
 
-/** No file of a backup is larger, so a planted one cannot fill the memory. */
+/** The largest file that is read from a destination, so that a file planted there cannot exhaust the memory. */
 const FILE_BYTES_MAX = 134_217_728
 
-/** The variables of AWS, which hold the credentials for a bucket. */
+/** The `AWS_…` environment variables that hold the credentials for a bucket. */
 export type BucketVariables = Readonly<Record<string, string>>
 
-/** All methods throw `RECOVERY_DESTINATION`. */
+/** The folder or bucket in which backups are stored. All methods throw `RECOVERY_DESTINATION`. */
 export interface Destination {
-  /** For messages. */
+  /** The path or address of the destination, for use in messages. */
   readonly place: string
-  /** The files in one of its folders, each with the name of that folder. */
+  /** Lists the files in a subfolder, each as `FOLDER/NAME`. */
   names(folder: string): Promise<readonly string[]>
-  /** Resolves with `undefined` for a missing file. */
+  /** Reads a file. Resolves with `undefined` if it does not exist. */
   read(name: string): Promise<Uint8Array | undefined>
-  /** After a crash, the file is complete or absent. */
+  /** Writes a file atomically: after a crash, it is either complete or absent. */
   write(name: string, bytes: Uint8Array): Promise<void>
-  /** A place that is locked against change keeps the file, and that is no failure. */
+  /** Deletes a file. A write-locked destination keeps it, which the result reports instead of an error. */
   remove(name: string): Promise<Removal>
-  /** Removes the earlier versions that a bucket keeps of a removed file. */
+  /** Deletes the old versions that a versioned bucket keeps of a deleted file. */
   removeVersions(name: string): Promise<Removal>
 }
 
-/** A folder within a folder or a bucket. */
+/** Returns the path or bucket address of the subfolder `name` of `place`. */
 export function placeWithin(place: string, name: string): string {
   return isBucketAddress(place) ? place.replace(/\/*(?=\?|$)/, `/${name}`) : join(place, name)
 }
 
-/** Without `variables`, a bucket uses those of this process. */
+/** Opens a folder or bucket. A bucket's credentials come from `variables`, or else from the process environment. */
 export function openDestination(address: string, variables?: BucketVariables): Destination {
   const files = openPlace(address, { env: variables, mode: 0o666 })
   const { place } = files

@@ -35,7 +35,7 @@ export class DestinationError extends BcosError<
   }
 }
 
-/** A part of a backup is missing, or is not what the organisation has written. */
+/** A file of a backup is missing, or its content differs from what the member wrote. */
 export class DamagedBackupError extends BcosError<
   'RECOVERY_DAMAGED',
   { readonly place: string; readonly reason: string }

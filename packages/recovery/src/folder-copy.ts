@@ -1,8 +1,9 @@
 /**
- * Copies a folder that another process writes: a LevelDB, or the history of state (protocol/recovery §4).
+ * Backs up a folder while another process writes to it: a LevelDB, or the state history (protocol/recovery §4).
  *
- * Their files only grow or vanish. So the open files with their sizes of one moment are what a killed process would leave,
- * and a later copy needs only the new bytes.
+ * The files in these folders are only appended to or deleted. So if all files are opened at one moment and copied up to
+ * the sizes of that moment, the copy equals what a crash would leave, which the owner can recover from. A later copy
+ * needs to upload only the appended bytes.
  * @module
  */
 import {
@@ -26,10 +27,10 @@ import { bytesOf, type FolderCopy, type Part } from './backup-index.ts'
 import { DamagedBackupError } from './errors.ts'
 import type { Repository } from './repository.ts'
 
-/** `LOCK` is not among them, because a process that closes this file loses its lock. */
+/** The names of the files to copy. `LOCK` is excluded: a process that opens and closes that file loses its lock on it. */
 const COPIED = /^(?:CURRENT|MANIFEST-\d+|\d+\.(?:ldb|sst|log|undo))$/
 const PART_BYTES = 4_194_304
-/** A file that has grown in more steps is written anew. */
+/** Each copy of a growing file adds a small part. After this many extra parts, the whole file is uploaded again. */
 const SMALL_PARTS_MAX = 50
 const NUMBERS_OF_PAGE = 256
 const OPEN_FILES_MAX = 200
@@ -37,14 +38,14 @@ const ROUNDS_MAX = 1000
 
 type Pages = FolderCopy['pages']
 
-/** Where copies go. */
+/** The repository that receives a folder's copy, and a test for the parts that it already has. */
 export interface CopyTarget {
   readonly repository: Repository
   readonly has: HasParts
 }
 
 interface CopiedFile {
-  /** It begins with the name, and changes with the content. */
+  /** The file's name, size and modification time, separated by spaces. A different stamp means different content. */
   readonly stamp: string
   readonly parts: readonly Part[]
 }
@@ -58,7 +59,7 @@ interface OpenFile {
 const stampOf = (name: string, { size, mtimeMs }: Stats): string =>
   `${name} ${size} ${Math.round(mtimeMs)}`
 
-/** The files on the intact pages of a copy, by name. */
+/** Lists the files of a folder's copy by name. `pages` are the pieces of its file list; damaged ones are skipped. */
 export async function filesOfCopy(
   repository: Repository,
   pages: Pages,
@@ -72,7 +73,10 @@ export async function filesOfCopy(
   return files
 }
 
-/** Resolves with `undefined` for a folder that is missing or empty. */
+/**
+ * Uploads a consistent copy of the folder `path`, and reuses the unchanged parts of the previous copy `before`.
+ * Resolves with the pages of the new file list, or with `undefined` if the folder is missing or empty.
+ */
 export async function copyFolder(
   target: CopyTarget,
   path: string,
@@ -111,7 +115,10 @@ function unlessGone<T>(read: () => T): T | undefined {
   }
 }
 
-/** A LevelDB changes it before it deletes a file that it has needed. */
+/**
+ * The stamp of a LevelDB's current manifest. LevelDB updates the manifest before it deletes a live file, so an
+ * unchanged stamp shows that no such file was deleted in between.
+ */
 function versionOf(path: string): string | undefined {
   return unlessGone(() => {
     const [manifest = ''] = /MANIFEST-\d+/.exec(readFileSync(join(path, 'CURRENT'), 'utf8')) ?? []
@@ -135,7 +142,7 @@ async function copyFile(
     const old = known[parts.length]
     const length = Math.min(old?.content?.length ?? PART_BYTES, stats.size - at)
     const room = new Uint8Array(length)
-    // A node that starts can cut off the record of a block that it has not committed.
+    // The read may be short: a starting node can truncate the record of a block that it had not committed.
     const bytes = room.subarray(0, readSync(descriptor, room, 0, length, at))
     const content = { length, digest: repository.digestOf(bytes) }
     const isSame = old?.content?.digest === content.digest && has([old])
@@ -152,7 +159,10 @@ interface Listing {
   readonly before: Pages
 }
 
-/** Files are numbered by age, so the pages of old ones stay. */
+/**
+ * Uploads the file list of a copy, split into pages by file number. Files are numbered in order of creation, so the
+ * pages of old files rarely change and are reused.
+ */
 async function writePages(
   { repository, has }: CopyTarget,
   { names, files, before }: Listing,
@@ -175,7 +185,7 @@ async function writePages(
   return pages
 }
 
-/** Replaces the folder `path` with a copy. Throws `RECOVERY_DAMAGED`. */
+/** Restores a folder's copy to `path`, and replaces whatever is there. Throws `RECOVERY_DAMAGED`. */
 export async function unpackCopy(
   repository: Repository,
   { pages }: FolderCopy,

@@ -22,17 +22,20 @@ import { configuredFiles, oidcFiles } from './configured-files.ts'
 
 const { agent, conf, config, guomiRootKey, nextKeys, nodeKeyCopy, rootKey } = MEMBER_FOLDER
 const { loginPlaces, serviceSecret, serviceSettings } = MEMBER_FOLDER
-/** Symbolic links are followed, and may form a circle. */
+/** The deepest folder level that is backed up. Symbolic links are followed, so this limit also ends a cycle. */
 const DEPTH_MAX = 8
 
-// These names give a kind to the files that the table of a member's folder does not list. Any other file is backed up too,
-// but ends with its deletion, as a token must.
+// These patterns classify the files that `MEMBER_FOLDER` does not list. A file that matches none is backed up too, but
+// leaves the backups when it is deleted. A revoked API token relies on that.
 const DERIVED =
   /(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
 const KEY = /\.(?:key|pem|p12|secret)$/
 const SETTING = /\.(?:ini|genesis|crt|sh|nodeid|cnf|pub)$|\/first-id-of-/
 
-/** Signals to the node are files that are named after its `config.ini`. Its data have their own form in a backup. */
+/**
+ * Whether a file is left out of the file backup: logs, locks, and the signal files named `config.ini.*`. The node's
+ * databases are left out too, because they are backed up separately.
+ */
 const isDerived = (path: string): boolean =>
   kindOfMemberPath(path) === 'derived' || DERIVED.test(path) || path.startsWith(`${config.path}.`)
 
@@ -41,7 +44,7 @@ const isSetting = (path: string): boolean =>
   SETTING.test(path) ||
   (dirname(path) === agent.path && /\/[\w-]+\.(?:json|txt)$/.test(path))
 
-/** A root key never changes, and the file of an account is named after its key. */
+/** Whether the key in this file can never change: a root key, or an account key whose file is named after its address. */
 const isFixedKey = (path: string): boolean =>
   path === rootKey.path || path === guomiRootKey.path || /0x[0-9a-f]{40}\.(?:pem|p12)$/.test(path)
 
@@ -49,20 +52,29 @@ export const isOutside = (path: string): boolean => /^(?:\.\.)?\//.test(path)
 
 type KnownFile = Pick<FileEntry, 'path' | 'login'>
 
-/** Every file outside the folder counts as a key, unless it has logins: a removed user must not come back. */
+/**
+ * Whether a file is treated as a key, and so kept forever. Every file outside the member's folder is, except login
+ * files: keeping those forever could bring back a removed user.
+ */
 export const isKey = ({ path, login }: KnownFile): boolean =>
   login === undefined && (kindOfMemberPath(path) === 'key' || KEY.test(path) || isOutside(path))
 
-/** The doubts about guards are restored with the guards, and never as a file. */
+/**
+ * Whether this is the file of reasons to distrust the access policy. It is never restored as an ordinary file:
+ * `beginGuardRestore` merges its content.
+ */
 export const isDoubts = ({ path }: KnownFile): boolean => path === MEMBER_FOLDER.guardDoubts.path
 
-/** Whether a file decides who may pay, or keeps a payment from being repeated. */
+/**
+ * Whether a file belongs to the member's access policy (users, API tokens, approval rules), or is the service's secret,
+ * which keeps a payment from being repeated.
+ */
 export const isGuard = ({ path, login }: KnownFile): boolean =>
   (login !== undefined && login !== 'alerts') ||
   dirname(path) === MEMBER_FOLDER.apiTokens.path ||
   [serviceSecret, serviceSettings, loginPlaces].some((one) => one.path === path)
 
-/** The files with users or webhooks, and the folders with tokens, by their paths. */
+/** Maps the paths of the web console's login files and token folders to their kind. */
 export function loginsOf(folder: string): ReadonlyMap<string, FileEntry['login']> {
   const { userFiles = [], dataFolders = [] } = attempt(() => readLoginPlaces(folder)) ?? {}
   const logins = new Map<string, FileEntry['login']>(userFiles.map((path) => [path, 'users']))
@@ -75,19 +87,22 @@ export function loginsOf(folder: string): ReadonlyMap<string, FileEntry['login']
   return logins
 }
 
-/** The keys that have identified the node, or will. */
+/** Whether a path holds the node's current key, the copy of that key, or the key prepared to replace it. */
 export const isNodeKey = (path: string): boolean =>
   path === nodeKeyCopy.path ||
   ([conf, nextKeys].some((one) => one.path === dirname(path)) &&
     /\/(?:gm|gmen)?node\.key$/.test(path))
 
-/** Whether a file that has vanished stays in the backups. */
+/**
+ * Whether a file stays in the backups after it has disappeared from the machine. Keys, settings and user lists stay.
+ * API tokens, webhooks and prepared node keys do not, because they are deleted on purpose.
+ */
 export const isMissed = ({ path, login }: KnownFile): boolean =>
   login === undefined
     ? (isKey({ path }) || isSetting(path)) && !path.startsWith(`${nextKeys.path}/`)
     : login !== 'token' && login !== 'alerts'
 
-/** The files to back up, by their paths from the folder. */
+/** Lists the files to back up, by their paths relative to the member's folder, or absolute paths. */
 export function listFiles(folder: string): ReadonlyMap<string, Stats> {
   const found = new Map<string, Stats>()
   const skipped = dataFoldersOf(folder)
@@ -117,7 +132,7 @@ function dataFoldersOf(folder: string): readonly string[] {
   return files === undefined ? [] : [resolve(files.folder, files.config.group.dataPath)]
 }
 
-/** A file may vanish or be damaged at any time. */
+/** Runs `read`, and returns `undefined` if it throws. A file may disappear or be damaged at any time. */
 export function attempt<T>(read: () => T): T | undefined {
   try {
     return read()
@@ -126,7 +141,7 @@ export function attempt<T>(read: () => T): T | undefined {
   }
 }
 
-/** What a key file shows without a password. */
+/** Extracts what a key file reveals without a password: its public key, or that the key is in an HSM. */
 export function describeKey(bytes: Uint8Array): Pick<FileEntry, 'publicKey' | 'isInHardware'> {
   const text = textOfFile(bytes).trim()
   if (isPkcs11Uri(text)) return { isInHardware: true }
@@ -140,12 +155,15 @@ export function describeKey(bytes: Uint8Array): Pick<FileEntry, 'publicKey' | 'i
   }
 }
 
-/** By path, the function with which the owner of a file reads it. For a damaged file, it throws or returns `undefined`. */
+/** Maps a file's path to the parser of its format. For a damaged file, the parser throws or returns `undefined`. */
 export type FileChecks = ReadonlyMap<string, (text: string) => unknown>
 
 const OWN_CHECKS: FileChecks = new Map([[MEMBER_FOLDER.backupSettings.path, parseBackupSettings]])
 
-/** The schema of the service takes long to load, and most commands judge no file. */
+/**
+ * Loads the parsers that detect damaged settings. The service's schema is imported on demand, because it is slow to
+ * load and most commands do not need it.
+ */
 export async function loadFileChecks(): Promise<FileChecks> {
   const { parseSettings } = await import('@bcos-ts/service/internal/settings')
   return new Map(OWN_CHECKS)
@@ -154,8 +172,8 @@ export async function loadFileChecks(): Promise<FileChecks> {
 }
 
 /**
- * Backups have the plain content of encrypted files, so that the recovery file alone opens them. A damaged one is returned as it is.
- * Needs `unlockMember`.
+ * Reads a file, and decrypts it if it is encrypted at rest. Backups store the decrypted content, so that the recovery
+ * file alone can open them. A file that fails to decrypt is returned unchanged. Call `unlockMember` first.
  */
 export function plainContentOf(file: string): Uint8Array {
   const bytes = readFileSync(file)
@@ -174,7 +192,8 @@ export function isDamaged(
   checks: FileChecks = OWN_CHECKS,
 ): boolean {
   const { path } = before
-  // This secret never changes, and content that is still encrypted has not opened.
+  // The service's secret never changes, so any difference is damage. Content that is still encrypted has failed to
+  // decrypt.
   if (path === serviceSecret.path || isSealed(bytes)) return true
   const check = checks.get(path)
   if (check !== undefined) return attempt(() => check(textOfFile(bytes))) === undefined
@@ -186,7 +205,7 @@ export function isDamaged(
   )
 }
 
-/** An empty file is intact, because its last user may have been removed. */
+/** Whether a user file has a malformed line. An empty file is intact, because its last user may have been removed. */
 export const hasDamagedUser = (text: string): boolean =>
   text.split('\n').some((line) => !/^$|^#|:scrypt:\d+:\w*:\w{64}$/.test(line.trim()))
 
@@ -197,7 +216,7 @@ function isDamagedKey(before: FileEntry, bytes: Uint8Array): boolean {
   if (isFixedKey(path))
     return before.publicKey === undefined ? bytes.length === 0 : publicKey !== before.publicKey
   const text = textOfFile(bytes).trim()
-  // Keys of documents are hexadecimal digits, and so are the keys of an encrypted node.
+  // Besides PEM, accept plain hexadecimal digits: document keys and the keys of an encrypted node have that form.
   const isWhole =
     publicKey !== undefined ||
     (text.length >= 64 && isHex(text)) ||

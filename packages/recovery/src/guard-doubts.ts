@@ -1,5 +1,6 @@
 /**
- * Tells the service of a restored folder what a recovery knows against the users, API tokens and approval rules of its backup.
+ * Records, during a restore, the reasons why the backup's access policy (users, API tokens and approval rules) may be
+ * outdated. The member's service reads them, and makes no payments while it distrusts its policy.
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
@@ -22,7 +23,7 @@ import { timeOfPart } from './repository.ts'
 
 const UNFINISHED = 'a recovery has not finished replacing them'
 
-/** What the folder of the backup has doubted itself. */
+/** Reads the reasons to distrust the access policy that the member's folder already had when `index` was backed up. */
 export async function doubtsStoredIn(
   { repository }: OpenBackup,
   index: BackupIndex,
@@ -33,7 +34,10 @@ export async function doubtsStoredIn(
   return parseGuardDoubts(isIntact ? fromUtf8(await repository.readPart(part)) : '').ofBackup
 }
 
-/** When the files in a folder of backups were written. Anybody can write there, so a failure tells nothing. */
+/**
+ * The sorted times at which the key and settings parts in a backup folder were written. Unreadable folders are skipped:
+ * anybody may write to the destination, so an error there means nothing.
+ */
 function timesIn(place: string): readonly number[] {
   return ['keys', 'files']
     .flatMap((kind) => attempt(() => readdirSync(join(place, kind))) ?? [])
@@ -42,12 +46,16 @@ function timesIn(place: string): readonly number[] {
     .toSorted((a, b) => a - b)
 }
 
-/** Releases up to 0.3.0 have not marked replaced backups. The next ones usually lie beside them, began later and went on longer. */
+/**
+ * Detects that a later recovery file has replaced this one, and returns a reason to distrust the access policy for each
+ * such file. Releases up to 0.3.0 left no marker for that. So this looks for sibling folders of the same member whose
+ * backups both began and ended later.
+ */
 export function doubtsOfNeighbours({ keys, repository, latest }: OpenBackup): readonly string[] {
   const { place } = repository.destination
   const [firstMs] = isBucketAddress(place) ? [] : timesIn(place)
   if (firstMs === undefined) return []
-  // A member may have the right to list only its own folder.
+  // Ignore a failure to list the parent folder: a member may have access to its own folder only.
   return (attempt(() => readdirSync(dirname(place))) ?? [])
     .filter((name) => name !== basename(place) && name.slice(0, -8) === `${keys.file.name}-`)
     .map((name) => join(dirname(place), name))
@@ -58,7 +66,10 @@ export function doubtsOfNeighbours({ keys, repository, latest }: OpenBackup): re
     .map((other) => `a later recovery file has newer backups in ${other}`)
 }
 
-/** Whether a recovery replaces a file that is intact. A folder from a replaced recovery file also returns to the later backups. */
+/**
+ * Whether a recovery overwrites a file although it is intact. That applies to a distrusted access policy. It also
+ * applies to the backup settings if they belong to another recovery file and nothing speaks against this backup.
+ */
 export function isReplaced(folder: string, backup: OpenBackup, entry: FileEntry): boolean {
   if (backup.replacesGuards !== true) return false
   if (entry.path !== MEMBER_FOLDER.backupSettings.path) return isGuard(entry) && !isKey(entry)
@@ -75,7 +86,11 @@ function removeTokensBeside(folder: string, { index }: OpenBackup): void {
   }
 }
 
-/** Call it before the files are written, and its result afterwards. A service that runs meanwhile accepts no half of them. */
+/**
+ * Call this before restoring the files in `lost`, and call the returned function afterwards. It records the reasons to
+ * distrust the restored access policy. If the policy is being replaced, a running service also distrusts the
+ * half-restored files between the two calls.
+ */
 export async function beginGuardRestore(
   folder: string,
   backup: OpenBackup,
@@ -92,7 +107,8 @@ export async function beginGuardRestore(
   return () => {
     if (!replacesGuards) return
     removeTokensBeside(folder, backup)
-    // Only the newest backup can end a doubt that the log does not confirm.
+    // Only a restore of the newest backup clears the earlier reasons for distrust. An older backup keeps them, because
+    // the alliance log cannot show whether they still apply.
     const ofBackup = index.number === latest.number ? [...new Set(own)] : all
     changeGuardDoubts(folder, { ofBackup, found: [], returned: [] })
   }

@@ -1,5 +1,9 @@
 /**
- * The users, tokens, approval rules and idempotency keys in a backup. No emergency may lose them, or bring back older ones unnoticed.
+ * Restores a member's access policy: its users, API tokens and approval rules, with the secret behind its idempotency
+ * keys. Exported names call this policy "guards". No recovery may lose it, or bring back an older one unnoticed.
+ *
+ * The second half of the file serves a take-over, in which a folder with a new root key inherits from a backup of the
+ * member's previous folder.
  * @module
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -26,8 +30,12 @@ const PUBLIC_KEY_BYTES = 64
 const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|postgres|mongo)/im
 
 /**
- * The backup with the guards that a recovery gives the folder: those of the newest backup. A folder whose service doubts its
- * guards has backed those up itself. In their place, it gets the ones of the chosen backup, or else the last undoubted ones.
+ * Returns `chosen` with the access policy that a recovery of `folder` should restore. Normally that is the policy of
+ * the newest backup, even if an older backup was chosen.
+ *
+ * If the folder's service distrusts its policy, the newest backup contains that same distrusted policy. The recovery
+ * then replaces it with the policy of the chosen backup. If the service itself found the conflict and no older backup
+ * was chosen, it uses the last backup that was made without distrust.
  */
 export async function withGuardsFor(folder: string, chosen: OpenBackup): Promise<OpenBackup> {
   const isReplaced = (await chosen.repository.replacedBy()) !== undefined
@@ -40,7 +48,10 @@ export async function withGuardsFor(folder: string, chosen: OpenBackup): Promise
   return withGuardsOf({ ...chosen, doubts, replacesGuards: true }, source)
 }
 
-/** The service compares those guards with the log again, so a wrong choice lets nothing pass. */
+/**
+ * Finds the newest backup that was made while the service trusted its access policy. A wrong choice is harmless,
+ * because the service checks the restored policy against the alliance log again.
+ */
 async function lastUndoubted({ repository }: OpenBackup): Promise<BackupIndex | undefined> {
   for (const number of await repository.numbers()) {
     const index = await repository.readIndex(number)
@@ -71,25 +82,28 @@ async function withGuardsOf(backup: OpenBackup, source: BackupIndex): Promise<Op
   }
 }
 
-/** What the service of a member has had with its former root key. */
+/** What a take-over reads from the backup of the member's previous folder, which had the old root key. */
 interface FormerFolder {
-  /** The address of that key. */
+  /** The address of the old root key. */
   readonly rootKey: string
-  /** The addresses of the keys of the console. Those of browsers have passphrases, and are not among them. */
+  /** The addresses of the account keys that the web console stores. Keys held in browsers are not included. */
   readonly consoleAccounts: readonly string[]
-  /** Why its guards may not be the newest. */
+  /** The reasons why the backup's access policy may not be the newest, as text for the user. */
   readonly doubts: readonly string[]
-  /** The names and hosts of its webhooks. A thief can have added one that gets hidden amounts, so none is taken over. */
+  /**
+   * The names and hosts of the old alert webhooks, for display only. None is taken over, because a thief may have added
+   * one to receive hidden amounts.
+   */
   readonly webhooks: readonly string[]
-  /** The texts of its secret and its settings. Both are absent if it has never run. */
+  /** The contents of the service's secret file and settings file. Both are `undefined` if the service never ran. */
   readonly secret: string | undefined
   readonly settings: string | undefined
-  /** The texts of its account keys, by the names of their files. */
+  /** The PEM texts of the service's account keys, by file name without `.pem`. */
   readonly accounts: ReadonlyMap<string, string>
   readonly viewingKeys: readonly string[]
 }
 
-/** The certificate shows it also for a key in an HSM. */
+/** The address of the backup's root key. It is read from the certificate, which also works for a key in an HSM. */
 async function rootKeyIn(backup: OpenBackup): Promise<string> {
   const isGuomi = backup.keys.file.suite === 'guomi'
   const path = MEMBER_FOLDER[isGuomi ? 'guomiRootKey' : 'rootKey'].path.replace(/key$/, 'crt')
@@ -103,7 +117,10 @@ async function rootKeyIn(backup: OpenBackup): Promise<string> {
 const digestsOf = ({ files }: BackupIndex): string =>
   JSON.stringify(files.filter(isGuard).map(({ path, digest }) => [path, digest]))
 
-/** An earlier backup counts as the newest if it has the same guards. */
+/**
+ * Collects the reasons to distrust the access policy of a backup in a take-over. Choosing an older backup is such a
+ * reason only if its policy differs from that of the newest.
+ */
 async function doubtsOfFormer(backup: OpenBackup): Promise<readonly string[]> {
   const { index, latest, doubts = [] } = backup
   const isOlder = digestsOf(index) !== digestsOf(latest)
@@ -116,7 +133,7 @@ async function doubtsOfFormer(backup: OpenBackup): Promise<readonly string[]> {
   ]
 }
 
-/** The path of an address can be a secret. */
+/** Lists the backup's alert webhooks as `NAME (HOST)`. The rest of each URL is omitted, because it may be a secret. */
 async function webhooksIn(backup: OpenBackup): Promise<readonly string[]> {
   const found: string[] = []
   for (const { path } of backup.index.files) {
@@ -131,7 +148,7 @@ async function webhooksIn(backup: OpenBackup): Promise<readonly string[]> {
   return found
 }
 
-/** Changes nothing. */
+/** Reads the keys and service settings of the member's previous folder from its backup. Writes nothing. */
 export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder> {
   const { keys, recoveredKeys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
   const keysIn = async (folder: string): Promise<ReadonlyMap<string, string>> => {
@@ -162,7 +179,10 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
   }
 }
 
-/** The groups that the former node has kept on a database server. A take-over leaves their settings behind. */
+/**
+ * The ids of the groups that the backed-up node stored on a database server. A take-over does not copy their storage
+ * settings.
+ */
 export async function groupsOnServers(backup: OpenBackup): Promise<readonly string[]> {
   const groups: string[] = []
   for (const { path } of backup.index.files) {
@@ -173,7 +193,10 @@ export async function groupsOnServers(backup: OpenBackup): Promise<readonly stri
   return groups
 }
 
-/** A thief of the old machine can have written the backup. So it cannot choose a place, except a plain name beside the folder. */
+/**
+ * Where a take-over puts a login file of the backup, or `undefined` for any other file. A thief of the old machine may
+ * have written the backup, so its paths are not trusted, except a simple file name next to the member's folder.
+ */
 function placeInNewFolder(folder: string, entry: FileEntry): string | undefined {
   const { path, login } = entry
   const name = basename(path)
@@ -188,16 +211,19 @@ function placeInNewFolder(folder: string, entry: FileEntry): string | undefined 
 const isUserFile = (folder: string, file: string): boolean =>
   readLoginPlaces(folder).userFiles.some((path) => resolve(folder, path) === resolve(file))
 
-/** The thief of a root key can know every password and API token in a backup, so all get new secrets. */
+/** Gives the users and API tokens of a take-over new secrets. Whoever stole the root key may know all the old ones. */
 interface Renewal {
   renewUsers(text: string): Promise<string>
   renewToken(text: string): Promise<void>
 }
 
-/** The name and the role in the file of a token. */
+/** Extracts the name and role from a token file. They identify the token even after its secret was renewed. */
 const holderOf = (text = ''): string | undefined => /"name":.*"role":"\w+"/.exec(text)?.[0]
 
-/** A take-over from a later backup may have brought tokens that a thief has added. */
+/**
+ * Deletes the API tokens that `backup` does not contain. A previous take-over from a later backup may have brought in
+ * tokens that a thief had added.
+ */
 async function removeOtherTokens(folder: string, backup: OpenBackup): Promise<void> {
   const tokens = memberPath(folder, 'apiTokens')
   const kept = new Set<string | undefined>()
@@ -209,11 +235,18 @@ async function removeOtherTokens(folder: string, backup: OpenBackup): Promise<vo
       removeFile(join(tokens, name))
 }
 
-/** Whether a take-over replaces the guards of the one before: with an earlier backup, or because those are in doubt. */
+/**
+ * Whether a take-over overwrites the users and tokens that a previous take-over installed. It does if an older backup
+ * was chosen, or if the service distrusts the policy that it took over.
+ */
 export const replacesLogins = (folder: string, { index, latest }: OpenBackup): boolean =>
   index.number < latest.number || readGuardDoubts(folder).isOfTakeOver
 
-/** Gives a folder with a new root key the users and tokens of the former one. It replaces a file only for {@link replacesLogins}. Resolves with the files of users. */
+/**
+ * Copies the users and API tokens of the member's previous folder into the folder with the new root key, with new
+ * secrets. Existing files are replaced only if {@link replacesLogins} is true. Resolves with the paths of the user
+ * files.
+ */
 export async function takeOverLogins(
   folder: string,
   backup: OpenBackup,

@@ -1,5 +1,6 @@
 /**
- * Reads a recovery file that a mail program has wrapped, indented, quoted or encoded. Its checksum tells the right reading.
+ * Reads a recovery file that a mail program has wrapped, indented, quoted or encoded. The text may have several
+ * interpretations, and the caller picks the one whose checksum matches.
  * @module
  */
 import { bytesToText, textOfFile, textToBytes, utf8 } from '@bcos-ts/common'
@@ -8,7 +9,7 @@ const BREAKS_MAX = 8
 
 const withoutBlanks = (text = ''): string => text.replaceAll(/\s/g, '')
 
-/** The members that the JSON object in this text may have had. */
+/** Returns the candidate interpretations of a mangled recovery file, each as the fields of its JSON object. */
 export function readingsOf(text: string): readonly Readonly<Record<string, string>>[] {
   const forms = [text, text.replaceAll(/[“”„]/g, '"'), fromQuotedPrintable(text)]
   return forms.flatMap((form) => {
@@ -31,7 +32,7 @@ export function readingsOf(text: string): readonly Readonly<Record<string, strin
   })
 }
 
-/** A break of the line may have replaced a blank. */
+/** Returns every way to rejoin a wrapped value. Each line break may or may not have replaced a space. */
 function unwrapped(text: string): readonly string[] {
   const [first = '', ...others] = text.replaceAll('\u00A0', ' ').split('\n', BREAKS_MAX + 1)
   return others.reduce(

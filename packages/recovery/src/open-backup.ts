@@ -31,46 +31,52 @@ const NAMES_SHOWN = 3
 export interface BackupChoice {
   /** A recovery file, or a folder of backups that has a copy of it. */
   readonly file: string
-  /** Called after the file was found. */
+  /** Asks the user for the passphrase. It is called only after the recovery file was found. */
   readonly askPassphrase: () => Promise<string>
-  /** The destination, if it is not the one that the file names. */
+  /** The folder or bucket of the backups, if it differs from the one that the recovery file names. */
   readonly backups?: string | undefined
-  /** @default the newest */
+  /**
+   * The number of the backup to open.
+   * @default the newest
+   */
   readonly number?: number | undefined
   readonly skipsDamaged?: boolean | undefined
   readonly onProgress?: ((text: string) => void) | undefined
 }
 
-/** A backup that was read completely. */
+/** A backup that is ready to restore: it is unlocked, and its files, blocks and documents were verified. */
 export interface OpenBackup {
   readonly keys: ReaderKeys
   readonly repository: Repository
-  /** The folder or bucket in which the backups continue, unless they were found in a renamed copy. */
+  /** The folder or bucket to which future backups should go. `undefined` if the backups were found in a renamed copy. */
   readonly destination: string | undefined
   readonly index: BackupIndex
-  /** The newest intact index, which is another one if the user has chosen an older backup. */
+  /** The index of the newest intact backup. It differs from `index` if the user chose an older backup. */
   readonly latest: BackupIndex
-  /** What `skipsDamaged` leaves out, in words for people. */
+  /** Descriptions of the damaged items that are left out because `skipsDamaged` was set, as text for the user. */
   readonly damaged: readonly string[]
   readonly isIntact: (parts: readonly Part[]) => boolean
-  /** According to the newest backup, even if an older one was chosen. */
+  /** The documents that were erased according to the newest backup. They stay erased even if an older one is restored. */
   readonly erased: Erasures
-  /** They tell a damaged file from one that is newer than this backup. */
+  /** Parsers that tell whether a local file that differs from the backup is damaged, or merely newer. */
   readonly checks?: FileChecks
-  /** Why its users, API tokens and approval rules may not be the newest, each as a clause for people. */
+  /** The reasons why the backup's users, API tokens and approval rules may not be the newest, as text for the user. */
   readonly doubts?: readonly string[]
-  /** Whether a recovery replaces those of the folder, because its service doubts them. */
+  /**
+   * Whether a recovery overwrites the folder's users, API tokens and approval rules, because its service distrusts
+   * them.
+   */
   readonly replacesGuards?: boolean
 }
 
-/** Changes nothing. Throws `RECOVERY_…`. */
+/** Unlocks a recovery file, finds the chosen backup and verifies it. Writes nothing. Throws `RECOVERY_…`. */
 export async function openBackup(choice: BackupChoice, clock: Clock): Promise<OpenBackup> {
   const { keys, beside } = await unlock(choice)
   choice.onProgress?.('checking the backup')
   return readBackup(keys, { ...choice, backups: choice.backups ?? beside }, clock)
 }
 
-/** The same with the keys of an opened recovery file. */
+/** Finds and verifies a backup as {@link openBackup} does, for a recovery file that is already unlocked. */
 export async function readBackup(
   keys: ReaderKeys,
   choice: Pick<BackupChoice, 'backups' | 'number' | 'skipsDamaged' | 'onProgress'>,
@@ -93,7 +99,8 @@ export async function readBackup(
   const checked = new Map<string, boolean>()
   const isIntact = (parts: readonly Part[]): boolean => parts.every(({ name }) => checked.get(name))
   const damagedIn = async (index: BackupIndex): Promise<readonly string[]> => {
-    // A damaged copy of a folder must not stop a recovery, so it is checked when it is restored.
+    // Skip the copies of database folders: they are optional, so their damage must not stop a recovery. They are
+    // verified when they are restored.
     const content = await contentOf(repository, { ...index, copies: undefined }, erased)
     const unread = content.flatMap(([, parts]) => parts).filter(({ name }) => !checked.has(name))
     const total = bytesOf(unread)
@@ -123,7 +130,10 @@ export async function readBackup(
   )
 }
 
-/** `numbers` are those of all backups there, the newest first. */
+/**
+ * Collects the signs that newer backups exist than `latest`, so that its access policy may be outdated. The last
+ * parameter lists the numbers of all backups in the repository, newest first.
+ */
 async function doubtsAbout(
   repository: Repository,
   latest: BackupIndex,
@@ -153,7 +163,10 @@ async function remedyAmong(
   return `No older backup is intact. Name another copy with --backups, or let ${rest.replace('restores', 'restore')}`
 }
 
-/** In a shared destination, the passphrase selects the member. */
+/**
+ * Reads the recovery file and unlocks it with the passphrase. If `file` is a backup folder that several members share,
+ * the passphrase is tried on each member's copy.
+ */
 async function unlock({
   file: given,
   askPassphrase,
@@ -187,7 +200,7 @@ async function unlock({
   )
 }
 
-/** Throws `RECOVERY_FILE`. */
+/** Reads the bytes of the recovery file at `path`. Throws `RECOVERY_FILE`. */
 export async function bytesAt(path: string): Promise<Uint8Array> {
   if (isBucketAddress(path))
     throw new RecoveryFileError('a bucket', `download its file NAME-…/${COPY_NAME}, and name that`)
@@ -198,7 +211,10 @@ export async function bytesAt(path: string): Promise<Uint8Array> {
   }
 }
 
-/** Follows the marks that a change of the destination has left, because an old recovery file would find old backups. */
+/**
+ * Finds the backups of a recovery file. Unless the user has `given` a location, it follows the markers that each change
+ * of destination leaves behind. Otherwise an old copy of the recovery file would find outdated backups.
+ */
 async function locate(
   keys: ReaderKeys,
   given: string | undefined,

@@ -2,7 +2,10 @@ import { randomBelow, systemRandom } from '@bcos-ts/common'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { PassphraseError } from './errors.ts'
 
-/** Eight words have 88 bits, so a recovery file with such a passphrase can lie beside the backups. */
+/**
+ * The number of words in a generated passphrase. Eight words have 88 bits of entropy, enough to store the recovery file
+ * with the backups.
+ */
 const WORDS = 8
 const CHARACTERS_MIN = 8
 
@@ -13,7 +16,9 @@ export function generatePassphrase(): string {
   ).join(' ')
 }
 
-/** Removes all that differs between two people who type or save the same passphrase, also the label with which it was printed. */
+/**
+ * Normalises a passphrase, so that case, spaces, dashes, commas, quotes and a copied `Passphrase:` label do not matter.
+ */
 export function normalPassphrase(typed: string): string {
   return typed
     .normalize('NFKC')
@@ -30,7 +35,10 @@ export function assertLongEnough(typed: string): void {
   )
 }
 
-/** The words without label, numbers and punctuation. Numbers give the order, because paper may have two columns. */
+/**
+ * Extracts the words of a typed passphrase, without label, numbers and punctuation. If all words are numbered, they are
+ * sorted by number, because a printout may have two columns.
+ */
 function wordsIn(typed: string): readonly string[] {
   const text = typed
     .normalize('NFKC')
@@ -47,7 +55,10 @@ function wordsIn(typed: string): readonly string[] {
   )
 }
 
-/** What a person may have meant. The passphrase as typed comes first, because one's own can contain digits and full stops. */
+/**
+ * Returns the spellings of a typed passphrase to try. The exact input comes first, because a passphrase that the user
+ * chose may really contain digits and full stops.
+ */
 export function spellingsOf(typed: string): readonly string[] {
   const bare = normalPassphrase(typed).replaceAll(/^['‘`「«]|['’`」»]?[.。;]?$/g, '')
   const forms = [typed, bare, wordsIn(typed).join('')]
@@ -55,7 +66,7 @@ export function spellingsOf(typed: string): readonly string[] {
   return forms.filter((form, at) => normal.indexOf(normalPassphrase(form)) === at)
 }
 
-/** What to check in a wrong passphrase. It names only positions, because errors reach logs. */
+/** Returns a hint for a wrong passphrase. The hint gives positions and never words, because errors end up in logs. */
 export function adviceFor(typed: string): string {
   const words = wordsIn(typed)
   const wrong = words.flatMap((word, at) => (wordlist.includes(word) ? [] : `word ${at + 1}`))

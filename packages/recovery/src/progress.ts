@@ -1,5 +1,5 @@
 const MIB = 1_048_576
 
-/** A line such as `checking the backup: 40% of 120 MiB`. */
+/** Formats a progress line, such as `checking the backup: 40% of 120 MiB`. */
 export const progressText = (work: string, done: number, total: number): string =>
   `${work}: ${Math.floor((100 * done) / Math.max(total, 1))}% of ${Math.ceil(total / MIB)} MiB`

@@ -8,12 +8,12 @@ import { indexName, type Repository, timeOfPart } from './repository.ts'
 
 const DAY_MS = 86_400_000
 const NEWEST_KEPT = 10
-/** Of the older backups, the last one of this many days is kept. Days without a backup do not count. */
+/** Besides the newest backups, the last backup of each day is kept for this many days. Days without one do not count. */
 const DAYS_KEPT = 7
-/** Pruning stops after this many locked parts. It begins with the oldest, so the newer ones are locked too. */
+/** Pruning gives up after this many write-locked parts. It starts with the oldest, so the rest are locked too. */
 const REFUSALS_MAX = 10
 
-/** The parts of a backup, each with a name for people. The `erased` documents are left out. */
+/** Lists all parts of a backup, grouped under descriptions for the user. The documents in `erased` are left out. */
 export async function contentOf(
   repository: Repository,
   index: BackupIndex,
@@ -50,21 +50,24 @@ export async function erasuresOf(repository: Repository, index: BackupIndex): Pr
   return groups
 }
 
-/** What the indexes say about the parts. */
+/** What a pruning run has learned about the stored parts by reading the indexes of the backups. */
 interface Survey {
   readonly repository: Repository
   readonly erased: Erasures
   readonly needed: Set<string>
   readonly listed: Set<string>
-  /** The parts of erased documents. */
+  /** The names of the parts that belong to erased documents. */
   readonly unwanted: Set<string>
-  /** An unreadable page of a kept index may list any data up to this time. */
+  /** Data parts written up to this time must stay, because an unreadable page of a kept backup may refer to them. */
   unknownUntilMs: number
 }
 
 /**
- * Call it only with the newest backup, after it was read back. Erased documents leave the older backups too. Resolves with
- * those of their parts that the destination keeps nevertheless. The next call gets them as `unerased`, and tries again.
+ * Deletes old backups and unreferenced parts, and deletes erased documents from all backups. `newest` must be the
+ * newest backup, and must have been read back.
+ *
+ * Resolves with the parts of erased documents that the destination refused to delete. Pass them as `unerased` to the
+ * next call, which retries.
  */
 export async function prune(
   repository: Repository,
@@ -80,7 +83,7 @@ export async function prune(
   const beforeMs = await pruneLocked(survey, newest, unread)
   const names = [...(await destination.names('files')), ...(await destination.names('data'))]
   const knowsAll = !newest.pinned.some((number) => unreadable.has(indexName(number)))
-  // A young part that no index lists may belong to a backup that is being written.
+  // A part that no index lists is deleted only after a day, because it may belong to a backup in progress.
   const isSpare = (name: string): boolean =>
     listed.has(name) || (knowsAll && nowMs - timeOfPart(name) > DAY_MS)
   const spare = names
@@ -96,7 +99,10 @@ export async function prune(
   return erase(survey, new Set(names), new Set(unerased))
 }
 
-/** Ends at the first index that is locked against change. Resolves with its number and those of the older ones. */
+/**
+ * Deletes the indexes of expired backups, from newest to oldest, and stops at the first write-locked one. Resolves with
+ * the numbers that remain to be handled: that of the locked index and all older ones.
+ */
 async function pruneIndexes(survey: Survey, newest: BackupIndex): Promise<readonly number[]> {
   const { pinned } = newest
   const { repository } = survey
@@ -123,8 +129,11 @@ async function pruneIndexes(survey: Survey, newest: BackupIndex): Promise<readon
 }
 
 /**
- * A locked place can have thousands of indexes, and releases the oldest first. So only those are read. Resolves with a time:
- * a part from before it is in the oldest index that stays, or in no later one.
+ * Prunes the indexes of a write-locked destination, from the oldest up to the first that must stay. There can be
+ * thousands, and their locks expire oldest first, so the rest are not read.
+ *
+ * Resolves with a cut-off time. An older part that any remaining backup needs is also listed by the oldest remaining
+ * index, which was read. So only parts older than the cut-off may be deleted.
  */
 async function pruneLocked(
   survey: Survey,
@@ -162,13 +171,17 @@ async function note(
   }
   if (!isKept) return
   const paged = [...Object.values(index.groups), ...Object.values(index.copies ?? {})]
-  // A page is written after its parts. The extra day allows for a clock that was set back.
+  // A page is written after the parts that it lists, so its time is an upper bound for theirs. The extra day allows for
+  // a clock that was set back.
   for (const { name } of paged.flatMap(({ pages }) => Object.values(pages)))
     if (survey.repository.unreadable.has(name))
       survey.unknownUntilMs = Math.max(survey.unknownUntilMs, timeOfPart(name) + DAY_MS)
 }
 
-/** Only erased documents lose their versions, because those protect all else against a wrong removal. */
+/**
+ * Deletes the parts of erased documents, including their old versions in a versioned bucket. Resolves with the parts
+ * that remain. All other files keep their versions, which protect them against a wrong deletion.
+ */
 async function erase(
   { repository: { destination }, unwanted, needed }: Survey,
   present: ReadonlySet<string>,

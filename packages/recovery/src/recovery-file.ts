@@ -1,5 +1,6 @@
 /**
- * The recovery file: the private key of the backups under a passphrase, and where the backups are (protocol/recovery §2).
+ * The recovery file. It holds the private key of the backups, encrypted with a passphrase, and their location
+ * (protocol/recovery §2).
  * @module
  */
 import { scryptSync } from 'node:crypto'
@@ -16,7 +17,7 @@ const SCRYPT = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 }
 const BYTES = 32
 const MAIL_BYTES_MAX = 1_048_576
 
-/** The content of a recovery file. Bytes are hexadecimal digits. */
+/** The content of a recovery file. Binary fields are hexadecimal strings. */
 export interface RecoveryFile {
   readonly name: string
   readonly suite: SuiteName
@@ -24,17 +25,19 @@ export interface RecoveryFile {
   readonly publicKey: string
   readonly salt: string
   readonly sealedKey: string
-  /** Authenticates the other members with the index key. */
+  /** A MAC of the other fields, made with the key that encrypts the backups' indexes. */
   readonly tag: string
 }
 
-/** What the machine of an organisation keeps. With it, one can write and list backups, but read none of their content. */
+/**
+ * The backup keys that are stored on the member's machine. They can write and list backups, but not read their content.
+ */
 export interface WriterKeys {
   readonly file: RecoveryFile
   readonly indexKey: string
 }
 
-/** What the passphrase gives. */
+/** The backup keys that the passphrase unlocks. They include the private key that decrypts the backups. */
 export interface ReaderKeys extends WriterKeys {
   readonly keys: EcKeyPair
 }
@@ -60,7 +63,7 @@ export function createRecoveryFile(
   return withDestination({ file, indexKey: indexKeyOf(suite, secretKey) }, destination)
 }
 
-/** The same file for another destination. The passphrase is not needed, and stays the same. */
+/** Returns the recovery file with a new backup destination. The passphrase is not needed, and stays the same. */
 export function withDestination({ file, indexKey }: WriterKeys, destination: string): WriterKeys {
   const moved = { ...file, destination }
   return { indexKey, file: { ...moved, tag: tagOf(moved, indexKey) } }
@@ -76,7 +79,10 @@ export function recoveryText(file: RecoveryFile): string {
   return `${JSON.stringify({ format: FORMAT, use, ...file, checksum: checksumOf(file) }, undefined, 2)}\n`
 }
 
-/** `path` is for messages. Throws `RECOVERY_FILE`. */
+/**
+ * Parses a recovery file, even one that a mail program has reformatted. `path` is only used in error messages. Throws
+ * `RECOVERY_FILE`.
+ */
 export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile {
   const readings = [
     ...exactReadingOf(bytes),
@@ -122,7 +128,10 @@ function checkedFile(fields: Readonly<Record<string, unknown>>): RecoveryFile | 
     : undefined
 }
 
-/** `path` is for messages. Throws `RECOVERY_PASSPHRASE` and `RECOVERY_FILE`. */
+/**
+ * Decrypts the private key of a recovery file. `path` is only used in error messages. Throws `RECOVERY_PASSPHRASE` and
+ * `RECOVERY_FILE`.
+ */
 export function unlockRecoveryFile(
   file: RecoveryFile,
   passphrase: string,
@@ -161,5 +170,5 @@ function tagOf(file: RecoveryFile, indexKey: string): string {
   return toHex(derive(file.suite, fromHex(indexKey), 'recovery file', bytesOf(file)))
 }
 
-/** Tells a damaged file from a wrong passphrase. */
+/** A checksum that needs no key, so that a damaged file can be told apart from a wrong passphrase. */
 const checksumOf = (file: RecoveryFile): string => hashOf(file.suite, bytesOf(file)).slice(0, 16)

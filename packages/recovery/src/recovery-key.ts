@@ -1,5 +1,6 @@
 /**
- * The key of a recovery file as the *recovery key* of its member, which consents to a new root key (protocol/consent).
+ * Uses the key pair of a recovery file as the member's *recovery key*. Its signature shows that the member consents to
+ * the replacement of its root key (protocol/consent).
  * @module
  */
 import { readdir } from 'node:fs/promises'
@@ -14,7 +15,7 @@ import { parseRecoveryFile, type ReaderKeys, type RecoveryFile } from './recover
 
 const PUBLIC_KEY_BYTES = 64
 
-/** A recovery file, and where it lies. */
+/** A parsed recovery file, with its path. */
 export interface FoundRecoveryFile {
   readonly path: string
   readonly file: RecoveryFile
@@ -22,29 +23,32 @@ export interface FoundRecoveryFile {
 
 const suiteOf = ({ suite }: RecoveryFile) => (suite === 'guomi' ? guomiSuite : standardSuite)
 
-/** The address of its key, 40 digits. */
+/** The address of a recovery file's key, as 40 hexadecimal digits. */
 export function recoveryKeyOf(file: RecoveryFile): string {
   return toHex(suiteOf(file).address(fromHex(file.publicKey)))
 }
 
-/** That of the present recovery file of an organisation; `undefined` without backups. Throws `CLI_FILE_UNREADABLE`. */
+/** The address of a member's current recovery key, or `undefined` if it has no backups. Throws `CLI_FILE_UNREADABLE`. */
 export function recoveryKeyIn(folder: string): string | undefined {
   const settings = readBackupSettings(folder)
   return settings && recoveryKeyOf(settings.file)
 }
 
-/** The consent to the text of a mandate, as hexadecimal digits. */
+/** Signs `text` with the recovery key, as the member's consent. Returns the signature as hexadecimal digits. */
 export function signConsent({ file, keys }: ReaderKeys, text: string): string {
   const suite = suiteOf(file)
   return toHex(suite.sign(consentDigest(text, suite), keys))
 }
 
-/** Throws `RECOVERY_FILE`. */
+/** Reads and parses the recovery file at `path`, without unlocking it. Throws `RECOVERY_FILE`. */
 export async function readRecoveryFile(path: string): Promise<FoundRecoveryFile> {
   return { path, file: parseRecoveryFile(await bytesAt(path), path) }
 }
 
-/** The recovery files of an organisation in these folders, also the copies beside its backups. It skips all that it cannot read. */
+/**
+ * Searches `folders` for the recovery files of the member `name`, including the copies stored with its backups.
+ * Unreadable files and folders are skipped.
+ */
 export async function findRecoveryFiles(
   name: string,
   folders: readonly string[],

@@ -26,31 +26,34 @@ const INDEX_NAME = /^backups\/(\d{10})$/
 const MOVED = 'moved'
 const REPLACED = 'replaced'
 
-/** The parts in `keys` are never deleted. */
+/** The subfolders of a repository that hold parts: keys, other files, and bulk data. Keys are never pruned. */
 export type PartFolder = 'keys' | 'files' | 'data'
 
 export const indexName = (number: number): string => `backups/${String(number).padStart(10, '0')}`
 
-/** Each recovery file has a folder of its own, so that several members can share a destination. */
+/** The name of the subfolder for a recovery file's backups. Each has its own, so members can share a destination. */
 export const folderNameOf = ({ name, publicKey }: RecoveryFile): string =>
   `${name}-${publicKey.slice(0, 8)}`
 
-/** When a part was written, according to its name. */
+/** Extracts from a part's name the time at which it was written, in milliseconds. */
 export const timeOfPart = (name: string): number => Number(/\/(\d+)-[0-9a-f]{32}/.exec(name)?.[1])
 
-/** Every write is read back. Methods throw `RECOVERY_DESTINATION`, and `RECOVERY_DAMAGED` where they say so. */
+/**
+ * Reads and writes the encrypted backups of one recovery file. Every write is verified by reading it back. Methods
+ * throw `RECOVERY_DESTINATION`, and `RECOVERY_DAMAGED` where they say so.
+ */
 export class Repository {
   readonly destination: Destination
   /** The parts that this object has written, and that no index lists yet. */
   readonly uncommitted: Set<string> = new Set()
-  /** The files that exist, but that the destination does not give out. They count as damaged. */
+  /** The files that exist but that the destination refuses to return, as in cold storage. They count as damaged. */
   readonly unreadable: Set<string> = new Set()
   readonly #file: RecoveryFile
   readonly #indexKey: Uint8Array
   readonly #keys: EcKeyPair | undefined
   readonly #nowMs: () => number
   readonly #pages = new Map<string, DocumentPage>()
-  /** The shared secrets, by the public key at the start of a part. */
+  /** A cache of ECDH secrets for reading, by the ephemeral public key with which each part begins. */
   readonly #secrets = new Map<string, Uint8Array>()
   #sender: { readonly publicKey: Uint8Array; readonly secret: Uint8Array } | undefined
 
@@ -66,12 +69,12 @@ export class Repository {
     this.#nowMs = nowMs
   }
 
-  /** A hash that says nothing about the content to those who lack the index key. */
+  /** A keyed hash of `bytes`. It reveals nothing about the content to anyone who lacks the index key. */
   digestOf(bytes: Uint8Array): string {
     return toHex(derive(this.#file.suite, this.#indexKey, 'digest', bytes))
   }
 
-  /** Encrypts bytes for the recovery file. */
+  /** Encrypts `plain` to the recovery file's public key, and stores it as a new part. */
   async writePart(folder: PartFolder, plain: Uint8Array): Promise<Part> {
     const { suite, publicKey } = this.#file
     if (this.#sender === undefined) {
@@ -86,7 +89,7 @@ export class Repository {
     )
   }
 
-  /** Needs the private key. Throws `RECOVERY_DAMAGED`. */
+  /** Reads and decrypts a part. Needs the recovery file's private key. Throws `RECOVERY_DAMAGED`. */
   async readPart(part: Part): Promise<Uint8Array> {
     const { suite } = this.#file
     const bytes = await this.#checked(part)
@@ -114,14 +117,14 @@ export class Repository {
     return this.#write(name, this.#sealed(name, page))
   }
 
-  /** Resolves with `undefined` for a damaged page. */
+  /** Reads one page of a list of documents or files. Resolves with `undefined` if the page is damaged. */
   async readPage(part: Part): Promise<DocumentPage | undefined> {
     const page = this.#pages.get(part.name) ?? (await this.#open<DocumentPage>(part.name))
     if (page !== undefined) this.#pages.set(part.name, page)
     return page
   }
 
-  /** The documents on the intact pages of a group. */
+  /** Maps the ids of a group's backed-up documents to their parts, or to `null` if erased. Damaged pages are skipped. */
   async documentsOf({ pages }: GroupEntry): Promise<Map<string, readonly Part[] | null>> {
     const all = new Map<string, readonly Part[] | null>()
     for (const part of Object.values(pages))
@@ -130,7 +133,7 @@ export class Repository {
     return all
   }
 
-  /** The numbers of the indexes, the newest first. Anybody who can write the destination can add one. */
+  /** The numbers of all backups, newest first. They come from file names, which anyone with write access can add. */
   async numbers(): Promise<readonly number[]> {
     const names = await this.destination.names('backups')
     return names
@@ -139,12 +142,12 @@ export class Repository {
       .toSorted((a, b) => b - a)
   }
 
-  /** Resolves with `undefined` for an index that is missing, damaged or planted. */
+  /** Reads the index of backup `number`. Resolves with `undefined` if it is missing, damaged or forged. */
   readIndex(number: number): Promise<BackupIndex | undefined> {
     return this.#open(indexName(number))
   }
 
-  /** The newest intact index. */
+  /** Reads the index of the newest backup whose index is intact. */
   async latest(): Promise<BackupIndex | undefined> {
     for (const number of await this.numbers()) {
       const index = await this.readIndex(number)
@@ -153,28 +156,36 @@ export class Repository {
     return undefined
   }
 
-  /** Makes a new backup visible. `index` has the number of the backup that it continues. */
+  /**
+   * Writes `index` under the next free number, which completes a backup. On input, `index.number` is the number of the
+   * backup that the new one builds on.
+   */
   async commit(index: BackupIndex): Promise<BackupIndex> {
     const taken = new Set(await this.numbers())
-    // A later index in cold storage may have keys that this one lacks. It stays, but must never count as the newest again.
+    // A later index that is unreadable, as in cold storage, may list keys that this one lacks. Pin it so that it is
+    // never pruned, and number the new index after it so that it never counts as the newest again.
     const cold = [...taken].find((one) => one > index.number && this.unreadable.has(indexName(one)))
     const pinned = cold === undefined ? index.pinned : [...index.pinned, cold]
     let number = (cold ?? index.number) + 1
     while (taken.has(number)) number += 1
     const next = { ...index, number, pinned, timeMs: this.#nowMs() }
-    // An index that reports a failure may still have arrived, so its parts must stay.
+    // Clear this before the write: a write that reports a failure may still have succeeded, so the parts must not be
+    // discarded.
     this.uncommitted.clear()
     await this.#write(indexName(number), this.#sealed(indexName(number), next))
     return next
   }
 
-  /** Removes the parts of a failed attempt, which would keep a full destination full. */
+  /** Deletes the parts of a failed backup, which would otherwise use up space in a destination that may be full. */
   async discard(): Promise<void> {
     for (const name of this.uncommitted) await this.destination.remove(name)
     this.uncommitted.clear()
   }
 
-  /** Leaves the new destination for a recovery file that still names this one. */
+  /**
+   * Writes a marker that points to the new destination, for old copies of the recovery file that still name this one.
+   * With `undefined`, removes the marker.
+   */
   async markMoved(destination: string | undefined): Promise<void> {
     if (destination !== undefined) await this.#write(MOVED, this.#sealed(MOVED, destination))
     else if ((await this.destination.remove(MOVED)) === 'locked' && (await this.movedTo()))
@@ -184,7 +195,7 @@ export class Repository {
       )
   }
 
-  /** Notes where the backups of the next recovery file are. */
+  /** Writes a marker that a new recovery file has replaced this one, and that its backups are in `place`. */
   async markReplaced(place: string): Promise<void> {
     await this.#write(REPLACED, this.#sealed(REPLACED, place))
   }
@@ -197,13 +208,16 @@ export class Repository {
     return this.#open(MOVED)
   }
 
-  /** Resolves with `undefined` for a file that is missing or stays unreadable. A failure of the whole destination is thrown. */
+  /**
+   * Reads a raw file. Resolves with `undefined` if it is missing, or if only this file is unreadable. Throws if the
+   * whole destination fails.
+   */
   async readFile(name: string, isRepeated = false): Promise<Uint8Array | undefined> {
     try {
       return await this.destination.read(name)
     } catch (error) {
       const refusal = refusalOf(error)
-      // Without these marks, a recovery would take outdated backups for the newest.
+      // Never treat an unreadable marker as absent: a recovery would then mistake outdated backups for the newest.
       if (refusal === undefined || name === MOVED || name === REPLACED) throw error
       if (refusal !== 'cold') {
         if (!(await this.#failsAlone(name))) throw error

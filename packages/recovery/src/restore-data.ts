@@ -31,14 +31,17 @@ import type { ChainHead, ChainSource } from './chain-source.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { progressText } from './progress.ts'
 
-/** The series of a group up to its first damaged file. */
+/** A group's full backup and its incremental backups, up to but excluding the first damaged one. */
 export function seriesIn({ index, isIntact }: OpenBackup, groupId: number): readonly ChainEntry[] {
   const { chain } = index.groups[groupId] ?? NO_GROUP
   const end = chain.findIndex(({ parts }) => !isIntact(parts))
   return end < 0 ? chain : chain.slice(0, end)
 }
 
-/** How the blocks of a node fall short of its backup, or `undefined` if they do not. `isShared`: other members run the group too. */
+/**
+ * Compares a group's blocks with its backup, and resolves with the kind of loss, or `undefined` if nothing is lost.
+ * `isShared` says that other members run the group too, so its newer blocks can be fetched from them.
+ */
 export async function lossOfBlocks(
   backup: OpenBackup,
   source: ChainSource,
@@ -61,17 +64,20 @@ export async function lossOfBlocks(
   return (await hasLostArchive(source, group, { ...heights, isShared })) ? 'damaged' : undefined
 }
 
-/** What an error of reading the latest block says about the data. Throws it if it says nothing. */
+/** Classifies an error from reading a group's latest block. Rethrows an error that does not indicate lost data. */
 async function lossAfter(error: unknown, group: StoredGroup): Promise<'missing' | 'damaged'> {
   if (isBcosError(error, 'CLI_PROBE_FAILED')) return 'missing'
   if (isBcosError(error, 'STORAGE_OPEN_FAILED') && (await isEmptyOnServer(group))) return 'missing'
-  // Data on a server that does not answer, and those that a process holds, are not damaged.
+  // An unreachable database server does not mean damage. Nor does a database that a running process has locked.
   if (!isBcosError(error) || group.storage.remote !== undefined) throw error
   await assertStopped(group.dataFolder)
   return 'damaged'
 }
 
-/** Throws when a restore would give up blocks that no other member has. */
+/**
+ * Whether the group's archive lacks blocks. Throws if restoring the backup would discard newer blocks that no other
+ * member has.
+ */
 async function hasLostArchive(
   source: ChainSource,
   group: StoredGroup,
@@ -96,7 +102,10 @@ async function hasLostArchive(
   return true
 }
 
-/** A database that does not exist is empty too. Throws when the server does not answer or refuses the node. */
+/**
+ * Whether the group's database on a server is empty or does not exist. Throws if the server is unreachable or rejects
+ * the node.
+ */
 async function isEmptyOnServer({ config, storage }: StoredGroup): Promise<boolean> {
   const { database } = config.storage
   if (database === undefined || storage.remote === undefined) return false
@@ -107,7 +116,7 @@ export const blockDraftsOf = ({ dataFolder }: StoredGroup): string => join(dataF
 
 interface RestoreOptions {
   readonly onProgress?: (text: string) => void
-  /** Other members have the later blocks, even if this node was alone at the time of the backup. */
+  /** True if other members have the blocks after the backup, even if this node was alone when the backup was made. */
   readonly isContinued?: boolean
 }
 
@@ -146,7 +155,7 @@ export async function restoreBlocks(
   }
 }
 
-/** The documents of the backup that the node lacks or cannot read, without the erased ones. Changes no document. */
+/** Finds the backed-up documents that the node lacks or cannot read, except erased ones. Changes no document. */
 export async function findLostDocuments(
   backup: OpenBackup,
   group: StoredGroup,
@@ -180,7 +189,10 @@ async function readableKey(place: DocumentPlace): Promise<Uint8Array | undefined
   }
 }
 
-/** Writes lost documents into a stopped node. It shows none until it has caught up, because the chain may have erased more. */
+/**
+ * Restores lost documents into a stopped node, and resolves with their number. The node serves none of them until it
+ * has caught up, because later blocks may have erased some.
+ */
 export async function restoreDocuments(backup: OpenBackup, group: StoredGroup): Promise<number> {
   const groupId = String(group.genesis.groupId)
   const lost = await findLostDocuments(backup, group)

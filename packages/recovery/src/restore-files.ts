@@ -32,13 +32,16 @@ import type { OpenBackup } from './open-backup.ts'
 import { withDestination } from './recovery-file.ts'
 import { variablesFor } from './set-up.ts'
 
-/** A file that a folder lacks, and where it goes. */
+/** A backed-up file that must be restored, and the path to which it will be written. */
 export interface LostFile {
   readonly entry: FileEntry
   readonly file: string
 }
 
-/** Gets the data key of an encrypted member from the backup, so that a lost key manager stops nothing. Only a backup without it needs that. */
+/**
+ * Unlocks the files of a member that is encrypted at rest, with the data key from the backup. The key manager, which
+ * may be lost too, is needed only if the backup has no data key.
+ */
 export async function unlockWithBackup(folder: string, backup: OpenBackup): Promise<void> {
   const { index, latest, repository, keys } = backup
   for (const part of [index, latest].flatMap(({ dataKey }) => dataKey?.parts ?? []))
@@ -47,14 +50,17 @@ export async function unlockWithBackup(folder: string, backup: OpenBackup): Prom
   await unlockMember(folder)
 }
 
-/** Changes nothing. A file that is newer than its backup is not lost. An encrypted member needs `unlockWithBackup` first. */
+/**
+ * Lists the backed-up files that are missing or damaged in `folder`. A file that was merely changed after the backup is
+ * not lost. Writes nothing. For an encrypted member, call `unlockWithBackup` first.
+ */
 export function findLostFiles(folder: string, backup: OpenBackup): readonly LostFile[] {
   const { index, repository, isIntact, checks } = backup
   const isEmpty = !existsSync(memberPath(folder, 'settings'))
   const digestAt = (file: string) =>
     existsSync(file) ? repository.digestOf(plainContentOf(file)) : undefined
   const aside = (entry: FileEntry): string => {
-    // The file of an account is named after its address, and the console finds it in this folder.
+    // An account key keeps its file name, which is its address, and goes where the web console looks for accounts.
     if (/0x[0-9a-f]{40}\.(?:pem|p12)(?:\.pub)?$/.test(entry.path))
       return resolve(
         memberPath(folder, 'accounts'),
@@ -70,7 +76,7 @@ export function findLostFiles(folder: string, backup: OpenBackup): readonly Lost
     const { path, digest } = entry
     const file = entry.login === undefined ? resolve(folder, path) : placeOfLogin(folder, entry)
     if (isReplaced(folder, backup, entry)) return file
-    // Folders elsewhere on the lost machine are not created on this one.
+    // Do not recreate the lost machine's other folders here. Put their keys inside the member's folder instead.
     if (isKey(entry) && isAbsolute(path) && !existsSync(dirname(file))) return aside(entry)
     if (!existsSync(file))
       return isMissed(entry) || (isEmpty && !isNodeKey(path)) ? file : undefined
@@ -91,7 +97,10 @@ export function findLostFiles(folder: string, backup: OpenBackup): readonly Lost
   )
 }
 
-/** Logins from a folder that this machine lacks go into the usual data folder of the web console. */
+/**
+ * Where to restore a login file: its original path, or the web console's default data folder if the original folder
+ * does not exist on this machine.
+ */
 function placeOfLogin(folder: string, entry: FileEntry): string {
   const { path, login } = entry
   const home = login === 'token' ? dirname(dirname(path)) : dirname(path)
@@ -103,13 +112,17 @@ function placeOfLogin(folder: string, entry: FileEntry): string {
 export const usualPlaceOfLogin = (folder: string, { path, login }: FileEntry): string =>
   resolve(memberPath(folder, login === 'token' ? 'apiTokens' : 'webConsole'), basename(path))
 
-/** Such a key may still hold money after another one has taken its file. The node replaces its own keys itself. */
+/**
+ * Whether a file is one of the member's own keys, rather than a key of its node or SDK. Such a key may still control
+ * money after another key has replaced its file, so old versions are restored too.
+ */
 const isOwnersKey = ({ path, login }: FileEntry): boolean =>
   isKey({ path, login }) && !isNodeKey(path) && !/^(?:node0|sdk)\//.test(path)
 
 /**
- * A damaged file stays beside the restored one, as `NAME.former`. The backups continue where they were found.
- * The empty file `marker` is written first, so that a caller recognises an interrupted run.
+ * Restores the files in `lost`. A damaged file is kept beside the restored one as `NAME.former`. Restored backup
+ * settings are pointed at the place where the backup was found. The empty file `marker` is written first, so that the
+ * caller can detect an interrupted run.
  */
 export async function restoreFiles(
   folder: string,
@@ -122,9 +135,11 @@ export async function restoreFiles(
     replaceFile(marker, '')
   }
   const endDoubts = await beginGuardRestore(folder, backup, lost)
-  // Until these settings are back, a repeated run also restores the files that people may delete on purpose.
+  // Restore the member's settings last. While they are missing, the folder counts as empty, so a repeated run also
+  // restores the files that could otherwise have been deleted on purpose.
   const isLast = ({ entry }: LostFile): number => Number(entry.path === MEMBER_FOLDER.settings.path)
-  // The settings of the node say whether the other files are encrypted, and which of them the node reads itself.
+  // Restore the node's INI files first. They say whether the other files are encrypted, and which of them the node
+  // reads itself and so needs unencrypted.
   const rankOf = (one: LostFile): number => (one.entry.path.endsWith('.ini') ? -1 : isLast(one))
   for (const { entry, file } of lost.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const plain = await backup.repository.readParts(entry.parts)
@@ -151,7 +166,7 @@ export async function restoreFiles(
   })
 }
 
-/** Writes the accounts and other keys of the owner into a new folder, without those of the node. Throws `CLI_…`. */
+/** Writes the member's account keys and other own keys into a new folder, without the node's keys. Throws `CLI_…`. */
 export async function saveOwnersKeys(
   folder: string,
   { index, repository, isIntact }: OpenBackup,
@@ -182,7 +197,10 @@ export async function textIn(
     : undefined
 }
 
-/** The same from the newest backup that has an intact copy, which may be newer than the chosen one. */
+/**
+ * The text of a file in the newest backup, even if an older one was chosen. Falls back to the chosen backup if the
+ * newest has no intact copy.
+ */
 export async function newestTextIn(backup: OpenBackup, path: string): Promise<string | undefined> {
   const { latest, repository } = backup
   const [part] = latest.files.find((one) => one.path === path)?.parts ?? []
@@ -191,7 +209,10 @@ export async function newestTextIn(backup: OpenBackup, path: string): Promise<st
     : textIn(backup, path)
 }
 
-/** The texts of all keys that the node has had or prepared. Those of an encrypted node need its data key. */
+/**
+ * The contents of all current, previous and prepared node keys. For an encrypted node, they are still encrypted with
+ * its data key.
+ */
 export async function nodeKeysIn({
   index,
   repository,

@@ -1,6 +1,7 @@
 /**
- * Restores what would otherwise need every old block again: the history of state, the index, and the finished operations.
- * A copy that is missing or damaged only costs time. A take-over uses none of them, because a thief can have written them.
+ * Restores the data that would otherwise have to be rebuilt from all blocks: the state history, the index, and the
+ * service's finished operations. A missing or damaged copy only costs time. A folder with a new root key uses none of
+ * these copies, because a thief of the old machine may have written them.
  * @module
  */
 import { existsSync, rmSync } from 'node:fs'
@@ -21,7 +22,7 @@ import type { OpenBackup } from './open-backup.ts'
 import { progressText } from './progress.ts'
 import { blockDraftsOf, restoreBlocks, seriesIn } from './restore-data.ts'
 
-/** A backup, and where the lines for the user go. */
+/** The backup being restored, and the callbacks that show progress and results to the user. */
 export interface Restoring {
   readonly backup: OpenBackup
   readonly onProgress: (text: string) => void
@@ -39,16 +40,16 @@ const draftOf = ({ dataFolder }: StoredGroup, kind: Kind): string =>
 
 const markerOf = ({ dataFolder }: StoredGroup): string => join(dataFolder, '.restoring')
 
-/** Whether a restore was interrupted. The group can then have its blocks, but lack the rest. */
+/** Whether a restore of this group was interrupted. It may then have its blocks, but no state history or index. */
 export const isRestoreUnfinished = (group: StoredGroup): boolean => existsSync(markerOf(group))
 
-/** Marks a group as unfinished until {@link endRestore}. */
+/** Marks a group's restore as in progress, until {@link endRestore} is called. */
 export function beginRestore(group: StoredGroup): void {
   makeFolder(group.dataFolder)
   replaceFile(markerOf(group), '')
 }
 
-/** Also removes the drafts of an interrupted restore. */
+/** Marks a group's restore as finished, and deletes any temporary files that an interrupted restore left. */
 export function endRestore(group: StoredGroup): void {
   remove(blockDraftsOf(group))
   for (const kind of KINDS) remove(draftOf(group, kind))
@@ -68,7 +69,7 @@ function usableCopy(backup: OpenBackup, group: StoredGroup, kind: Kind): FolderC
   return copy?.heads[groupId]?.hash === entry.chain.at(-1)?.header.hash ? copy : undefined
 }
 
-/** The older part of an index can be in the archive, which may be lost too. */
+/** Throws if the restored index keeps its older volumes in the group's archive, and that archive was lost too. */
 async function assertWholeIndex(group: StoredGroup): Promise<void> {
   const archive = archivePlaceOf(group)
   if (archive === undefined) return
@@ -77,7 +78,10 @@ async function assertWholeIndex(group: StoredGroup): Promise<void> {
     throw new ProbeFailedError('Its older part was in the archive, which is empty now.')
 }
 
-/** Writes a copy beside its folder. Resolves with whether that has worked. */
+/**
+ * Restores a group's state history or index into a temporary folder next to the real one. Resolves with `false` if the
+ * backup has no usable copy.
+ */
 async function prepare(run: Restoring, group: StoredGroup, kind: Kind): Promise<boolean> {
   const title = `${TITLES[kind]} of group ${group.genesis.groupId}`
   try {
@@ -102,13 +106,17 @@ function useDraft(group: StoredGroup, kind: Kind): void {
   moveFile(draftOf(group, kind), path)
 }
 
-/** With the history of all blocks, a node builds a complete index without executing them. */
+/**
+ * Whether a group needs the backup's copy of its index. It does not if the index is off, or if it keeps the state
+ * history of all blocks, from which the node can build the index without executing them.
+ */
 const needsIndex = ({ config }: StoredGroup): boolean =>
   config.index?.isOn !== false && config.storage.historyBlocks !== Infinity
 
 /**
- * Restores blocks, history of state and index of a stopped group, and resolves with its height.
- * With `canFetch`, it restores nothing and resolves with `undefined` if the node gets more by executing the blocks of other members.
+ * Restores the blocks, state history and index of a stopped group, and resolves with its height. `canFetch` says that
+ * other members have the blocks. If so, and the backup lacks the history or a needed index, this restores nothing and
+ * resolves with `undefined`: the node rebuilds both by executing the blocks that it fetches.
  */
 export async function restoreLedger(
   run: Restoring,
@@ -134,7 +142,10 @@ export async function restoreLedger(
   }
 }
 
-/** Adds history of state and index to the blocks of an interrupted restore, unless the stopped group has other blocks by now. */
+/**
+ * Finishes an interrupted restore of a stopped group by adding its state history and index. They are skipped if the
+ * group's last block is no longer that of the backup.
+ */
 export async function resumeLedger(
   run: Restoring,
   group: StoredGroup,
@@ -154,19 +165,25 @@ export async function resumeLedger(
   }
 }
 
-/** For a stopped group whose blocks have survived on a database server. The node compares the index with them. */
+/**
+ * Restores only the index of a stopped group whose blocks survived on a database server. The node later checks the
+ * index against the blocks.
+ */
 export async function restoreLostIndex(run: Restoring, group: StoredGroup): Promise<void> {
   if (existsSync(indexOf(group.dataFolder)) || !(await prepare(run, group, 'index'))) return
   useDraft(group, 'index')
   run.onReport(`Lost and restored: the index of group ${group.genesis.groupId}`)
 }
 
-/** LevelDB would skip damaged records, and the service would then forget that it has paid them. Throws `STORAGE_DAMAGED`. */
+/**
+ * Verifies all checksums of the journal's copy. LevelDB would silently skip a damaged record, and the service would
+ * then forget that it has made that payment. Throws `STORAGE_DAMAGED`.
+ */
 function assertWhole(path: string): void {
   const reader = readLevelFolder(path)
   if (reader === undefined) throw new ProbeFailedError('the copy of the journal is empty')
   for (const _ of reader.entries()) {
-    // The reader compares every checksum.
+    // Reading an entry verifies its checksum.
   }
 }
 
@@ -185,7 +202,10 @@ async function heightsOf(
   return heights
 }
 
-/** Restores the finished operations of each group in which the node has the blocks that the lost journal has seen. */
+/**
+ * Restores the finished operations of a lost service journal. It does so only for the groups in which the node has the
+ * block that was backed up with the journal.
+ */
 export async function restoreOperations(
   { backup, onProgress, onReport }: Restoring,
   folder: string,
@@ -208,13 +228,13 @@ export async function restoreOperations(
       assertWhole(from)
       count += await restoreJournal({ from, to, heights, onCount })
     }
-    // This fails if a service has started meanwhile, so its journal stays.
+    // The move fails if a service has started meanwhile and created a journal, so that journal is never overwritten.
     moveFile(to, path)
     onReport(
       `Lost and restored: ${count} finished ${count === 1 ? 'operation' : 'operations'}. The service reads the others from the chain.`,
     )
   } catch (error) {
-    // With an empty journal, this release could repeat the payments of the newer one.
+    // A newer release wrote the journal. Abort: with an empty journal, this release could repeat its payments.
     if (isBcosError(error, 'PROTOCOL_NEWER_DATA')) throw error
     onReport(
       `Left out: the journal, so the service reads all operations from the chain before it pays. ${messageOf(error)}`,

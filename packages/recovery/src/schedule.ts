@@ -20,23 +20,32 @@ import { listFiles, loginsOf } from './folder-files.ts'
 
 const CHECK_MS = 5000
 const MINUTE_MS = 60_000
-/** The pause after a complete backup is this many times its duration, unless the regular one is due earlier. */
+/**
+ * After a complete backup, the next one waits this many times as long as it took, unless the regular backup is due
+ * earlier. This limits the load that frequent changes cause.
+ */
 const PAUSE_FACTOR = 20
 
-/** What the regular backups of an organisation need. */
+/** The dependencies of a {@link BackupSchedule}. */
 export interface ScheduleInit {
   readonly folder: string
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
-  /** False on the twin that waits, because the other one writes the same backups. */
+  /**
+   * Returns false on a passive twin (the copy of the node at a second site), because the active twin writes the same
+   * backups.
+   */
   readonly isActive: () => boolean
   /** Whether the node serves its groups. */
   readonly isNodeReady: () => boolean
   readonly open: () => Promise<NodeData>
 }
 
-/** A kind of backup, which runs when it is due or when its fingerprint has changed. */
+/**
+ * The schedule of one kind of backup. It runs at `dueMs`, or from `earliestMs` on if the fingerprint of its files has
+ * changed.
+ */
 interface Job {
   isBusy: boolean
   fingerprint: string | undefined
@@ -53,7 +62,10 @@ const newJob = (): Job => ({
   problem: undefined,
 })
 
-/** The settings are read at each check, so backups that are set up later need no restart. A failure is logged, and tried again. */
+/**
+ * Runs a member's backups periodically. The settings are re-read at each check, so backups that are set up later need
+ * no restart. A failed backup is logged and retried.
+ */
 export class BackupSchedule implements Startable {
   readonly #init: ScheduleInit
   readonly #keys = newJob()
@@ -73,10 +85,10 @@ export class BackupSchedule implements Startable {
     this.#stop?.()
   }
 
-  /** Starts what is due, and resolves when that has ended. */
+  /** Runs the backups that are due, and resolves when they have ended. */
   async check(): Promise<void> {
     const { folder, isActive, isNodeReady, open, clock } = this.#init
-    // Times that were planned before the clock was set back may be years away.
+    // If the clock was set back, the planned times may be years in the future, so make both backups due now.
     if (clock.nowMs() < this.#checkedMs) for (const job of [this.#keys, this.#data]) job.dueMs = 0
     this.#checkedMs = clock.nowMs()
     if (!isActive()) return
@@ -123,7 +135,10 @@ export class BackupSchedule implements Startable {
   }
 }
 
-/** The web console rewrites its files all the time, so they wait for the regular backup. A removed user or token must not wait. */
+/**
+ * A string that changes when a key or setting changes. The web console's files are excluded, because it rewrites them
+ * all the time. Its users and tokens are included, so that a removal is backed up at once.
+ */
 function fingerprintOfFiles(folder: string): string {
   const logins = loginsOf(folder)
   const files = [...listFiles(folder)].filter(([path]) => {
@@ -135,7 +150,7 @@ function fingerprintOfFiles(folder: string): string {
   return files.map(([path, { size, mtimeMs }]) => `${path} ${size} ${mtimeMs}`).join('\n')
 }
 
-/** It changes with a new group, and with each new or erased document. */
+/** A string that changes when a group is added, or when a document is added or erased. */
 function fingerprintOfData(folder: string): string {
   const registry = groupRegistryOf(readNodeFiles(memberPath(folder, 'config')))
   const timeOf = (id: number) =>

@@ -47,16 +47,19 @@ const SECRET_MODE = 0o600
 const BUCKET_VARIABLE =
   /^AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY|SESSION_TOKEN|SHARED_CREDENTIALS_FILE|PROFILE|(?:DEFAULT_)?REGION)$/
 
-/** What a user asks of the backups of an organisation. */
+/** The user's options for setting up or changing a member's backups. */
 export interface BackupRequest {
   /** A folder, or the address of a bucket. */
   readonly destination: string
-  /** @default `NAME.recovery` beside the folder of the organisation */
+  /**
+   * Where to write the recovery file.
+   * @default `NAME.recovery` beside the folder of the organisation
+   */
   readonly recoveryFile?: string | undefined
-  /** Without it, a passphrase is generated. */
+  /** The passphrase of the recovery file. If omitted, one is generated. */
   readonly passphrase?: string | undefined
   readonly everyMinutes?: number | undefined
-  /** Replaces an existing recovery file by a new one, which begins new backups. */
+  /** Whether to replace the existing recovery file with a new one, which starts a new set of backups. */
   readonly isRenewing?: boolean | undefined
 }
 
@@ -67,17 +70,17 @@ export interface BackupOwner {
   readonly suite: SuiteName
 }
 
-/** Checked settings that are not in force yet. */
+/** Validated backup settings, which take effect when they are passed to {@link startBackups}. */
 export interface BackupPlan {
   readonly folder: string
   readonly settings: BackupSettings
-  /** The generated passphrase, which is stored nowhere. */
+  /** The generated passphrase, if any. It is stored nowhere, so the caller must show it to the user. */
   readonly words: string | undefined
-  /** The settings whose recovery file stays valid. */
+  /** The current settings, if their recovery file stays valid. `undefined` if a new recovery file is created. */
   readonly continued: BackupSettings | undefined
 }
 
-/** Checks a request, and writes and reads a test file in the destination. Throws `RECOVERY_…`. */
+/** Validates a request for backups, and tests the destination by writing and reading a file. Throws `RECOVERY_…`. */
 export async function planBackups(owner: BackupOwner, request: BackupRequest): Promise<BackupPlan> {
   const { folder } = owner
   const { passphrase, isRenewing = false } = request
@@ -116,7 +119,7 @@ export async function startBackups(
   const { destination } = settings.file
   const settingsFile = memberPath(folder, 'backupSettings')
   const before = existsSync(settingsFile) ? readFileSync(settingsFile) : undefined
-  // A new recovery file is also the way on for damaged settings.
+  // Tolerate damaged settings here, because creating a new recovery file is how a user repairs them.
   const replaced = continued === undefined ? attempt(() => readBackupSettings(folder)) : undefined
   const repository = repositoryOf(settings, clock)
   const former =
@@ -145,13 +148,16 @@ export async function startBackups(
       .catch(ignoreUnreachable)
 }
 
-/** A destination is often changed because the former one is gone. */
+/** Ignores an error of the previous destination. Users often change the destination because the old one is gone. */
 function ignoreUnreachable(error: unknown): undefined {
   if (!isBcosError(error, 'RECOVERY_DESTINATION')) throw error
   return undefined
 }
 
-/** The former destination may have keys that the machine has lost or replaced. Their parts are copied as they are. */
+/**
+ * Copies the backed-up keys and settings from the previous destination, still encrypted. It may hold keys that the
+ * machine has since lost or replaced.
+ */
 async function copyKeys(from: Repository, to: Repository): Promise<void> {
   const index = await from.latest().catch(ignoreUnreachable)
   if (index === undefined) return
@@ -192,13 +198,16 @@ function placeOf(typed: string, folder: string): string {
   return place
 }
 
-/** Follows the links in the part of a path that exists. */
+/** Resolves symbolic links in a path whose last components may not exist yet. */
 function realPathOf(path: string): string {
   const whole = resolve(path)
   return existsSync(whole) ? realpathSync(whole) : join(realPathOf(dirname(whole)), basename(whole))
 }
 
-/** No other file is ever replaced, because it may be the only way to the backups of another folder. */
+/**
+ * Chooses the path of the recovery file. Only the member's current recovery file may be overwritten: any other file may
+ * be the only key to another folder's backups.
+ */
 function fileOf(
   { folder, name }: BackupOwner,
   given: string | undefined,
@@ -232,7 +241,10 @@ function isFileOf(file: string, settings: BackupSettings): boolean {
   }
 }
 
-/** The agent keeps the credentials of a bucket, because it has no variables after a restart of the machine. */
+/**
+ * Collects a bucket's credentials from the environment, or else from the earlier settings. They are stored with the
+ * settings, because the agent has no such environment variables after a reboot.
+ */
 export function variablesFor(
   destination: string,
   earlier: BackupSettings | undefined,
@@ -247,7 +259,10 @@ export function variablesFor(
   return hasCredentials ? Object.fromEntries(found) : earlier?.variables
 }
 
-/** The folder above must exist. Otherwise its disk may not be mounted, and the backups would go to the disk below. */
+/**
+ * Creates a backup folder, but not its parent. A missing parent may be a disk that is not mounted, and the backups
+ * would then silently go to the local disk.
+ */
 function makeDestination(place: string): void {
   if (!existsSync(dirname(place)))
     throw new DestinationError(place, `${dirname(place)} does not exist, or is not mounted`)

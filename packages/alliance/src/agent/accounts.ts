@@ -1,5 +1,5 @@
 /**
- * The accounts that may write for an organisation. The chain of each group stores them.
+ * Registers and lists the accounts that may write on behalf of an organisation. Each group's chain stores these rights.
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -18,11 +18,14 @@ export interface Registrar {
   readonly state: AllianceState
   readonly self: string
   readonly host: NodeHost
-  /** Writes to the log. Without it, nothing is claimed or labelled. */
+  /** Writes a statement to the alliance log. If omitted, accounts are not claimed or labelled in the log. */
   declare?(content: Content): Promise<void>
 }
 
-/** Resolves with the rights that it has set. An open group needs none. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Gives accounts a right in the chosen groups, and resolves with the rights that it has set. An open group has no
+ * rights, so there the accounts are only claimed in the alliance log. Throws `ALLIANCE_REFUSED`.
+ */
 export async function register(
   registrar: Registrar,
   { accounts: given, groups, right, isNewOnly = false, label }: Registration,
@@ -55,7 +58,10 @@ export async function register(
   return done
 }
 
-/** Those that are no root key, and whose right no member has set, apart from a former root key of their owner. */
+/**
+ * Filters `all` for a registration with `isNewOnly`. It drops root keys, and accounts whose right some member has
+ * already set. An account that the organisation inherited from its previous root key still counts as new.
+ */
 async function newAccounts(
   registrar: Registrar,
   place: AccountPlace,
@@ -71,7 +77,10 @@ async function newAccounts(
   return accounts
 }
 
-/** Claims and labels accounts in the log. A console must not wait for a first group that has stopped. */
+/**
+ * Claims and labels accounts in the alliance log. With `isNewOnly`, this is skipped while group 1 has no quorum, so
+ * that a console which registers its account does not hang.
+ */
 async function note(
   registrar: Registrar,
   noted: Pick<Registration, 'accounts' | 'right'> & {
@@ -87,7 +96,7 @@ async function note(
   )
   const accounts = [...new Set(noted.accounts)].filter((account) => {
     const { member = self, groups: claimed = [] } = notesOf(state).claims.get(account) ?? {}
-    // The account of another member can still get a right, but the log would refuse the claim.
+    // Skip an account of another member: the log would reject the claim. The account can still get its right.
     const isTaken = member !== self || state.members.has(account) || state.former.has(account)
     if (isTaken && groups.length > 0) return false
     return label !== undefined || groups.some((group) => !claimed.includes(group))
@@ -110,7 +119,10 @@ async function note(
   })
 }
 
-/** The accounts that this organisation has registered in its closed groups. Those that it owns through a former root key have the right `none`. */
+/**
+ * Lists the accounts that this organisation has registered in its closed groups. Accounts that it owns, but that only a
+ * previous root key registered, are listed with the right `none`.
+ */
 export async function registeredAccounts({
   state,
   self,
@@ -147,7 +159,7 @@ async function inheritedAccounts(
   return inherited
 }
 
-/** Whether the organisation owns an account that only its former root key has registered. */
+/** Whether the organisation owns an account that its previous root key registered, but its current one has not. */
 async function isInherited(
   { self, host }: Pick<Registrar, 'self' | 'host'>,
   group: number,
@@ -157,7 +169,7 @@ async function isInherited(
   return found?.owner === self && !found.isRetired && !found.registrars.includes(self)
 }
 
-/** Throws `ALLIANCE_REFUSED`. */
+/** Finds a running group by its number. Throws `ALLIANCE_REFUSED` if there is none. */
 export function runningGroup(state: AllianceState, number: number): AgreedGroup {
   const group = agreedGroups(state).find((one) => one.number === number)
   if (group === undefined) throw new RefusedError(`group ${number} does not run`)
@@ -171,7 +183,7 @@ function ownGroups({ state, self }: Registrar): readonly AgreedGroup[] {
   )
 }
 
-/** Throws `ALLIANCE_REFUSED`. */
+/** Normalises an account address to 40 lower-case digits without `0x`. Throws `ALLIANCE_REFUSED` if it is malformed. */
 export function accountOf(text: string): string {
   const account = bareHex(text)
   if (/^[0-9a-f]{40}$/.test(account)) return account

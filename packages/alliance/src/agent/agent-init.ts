@@ -7,38 +7,53 @@ import type { InviterLog } from './inviter-log.ts'
 import type { AgentMemory, MemoryStore, NodeHost } from './ports.ts'
 import type { Recovery } from './recovery.ts'
 
-/** The organisation and the parts of an {@link AllianceAgent}. */
+/** The identity and the dependencies of an {@link AllianceAgent}. */
 export interface AgentInit {
   readonly organisation: Organisation
-  /** Keys of its authority. */
+  /** The organisation's root key pair. It signs the organisation's statements and the certificates of its nodes. */
   readonly keys: KeyPair
   readonly suite: CryptoSuite
-  /** How it came to the alliance. */
+  /** Whether the organisation founds the alliance, or joins it with an invitation. */
   readonly origin:
     | { readonly kind: 'founder'; readonly title: string; readonly approvals: Approvals }
     | { readonly kind: 'candidate'; readonly invitation: Invitation; readonly inviter: InviterLog }
-  /** For a founder: what the genesis of its node enforces. @default 'open' */
+  /**
+   * For a founder: the protection that the genesis of group 1 enforces.
+   * @default 'open'
+   */
   readonly protection?: Protection | undefined
-  /** For the agent of a further node: the id of its organisation. It only follows the log, and `keys` sign nothing. */
+  /**
+   * Set for the agent of an additional node, to the id of its organisation. Such an agent has no root key: it only
+   * follows the alliance log, and signs no statement with `keys`.
+   */
   readonly furtherNodeOf?: string | undefined
-  /** The public viewing key that it names if it is invited as a regulator, 66 hexadecimal digits. */
+  /** The public viewing key that the organisation announces if it is invited as a regulator, as 66 hexadecimal digits. */
   readonly viewingKey?: string | undefined
-  /** The address of the key in its present recovery file, if it has one. */
+  /** Returns the address of the key in the organisation's current recovery file, if it has one. */
   readonly recoveryKey?: () => string | undefined
   readonly host: NodeHost
-  /** Reports the present block of the first group and each new one, until the result is called. Without it, an idle agent polls. */
+  /**
+   * Subscribes to the blocks of group 1, and returns a function that unsubscribes. The listener is called for the
+   * current block and each new one. If omitted, an idle agent polls.
+   */
   readonly onBlock?: ((listener: () => void) => () => void) | undefined
-  /** New links to the other members, for the announcement of the next node when the revoked one is cut off. */
+  /**
+   * Opens connections to the other members. If this node is revoked and already cut off, the agent announces its
+   * replacement through them.
+   */
   readonly otherMembers?: () => readonly Pick<Recovery, 'announceSuccessor' | 'close'>[]
   readonly memory: MemoryStore
-  /** Called when the organisation has a new node. This agent has ended then, and another one must start. */
+  /**
+   * Called after the organisation's node was replaced by one with a new key. This agent has stopped by then, and the
+   * caller must start a new one.
+   */
   readonly onReplaced?: () => void
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
 }
 
-/** Where an agent continues after its start. */
+/** The phase in which an agent starts, given what it saved in earlier runs. */
 export function firstPhase({ origin }: AgentInit, { isMember }: AgentMemory): Phase {
   if (isMember !== undefined) return isMember ? 'member' : 'former'
   return origin.kind === 'founder' ? 'founding' : 'asking'

@@ -1,5 +1,5 @@
 /**
- * The agent of an organisation: follows the log of its alliance and keeps its node in accordance with it.
+ * The agent of an organisation: follows the alliance log, and keeps the organisation's node consistent with it.
  * @module
  */
 import {
@@ -42,20 +42,20 @@ const REPORTS_MS = 30_000
 
 /** Acts for one organisation: founds or joins an alliance, follows its log, and reconciles the node with it. */
 export class AllianceAgent implements Startable, JoinEndpoint {
-  /** Id of the organisation. */
+  /** The id of the organisation: the address of its root key. */
   readonly self: string
   readonly #init: AgentInit
   readonly #reconciler: NodeReconciler
   readonly #replacement: NodeReplacement
   readonly #pace: Pace
-  /** Outcomes of entries by id: the refusal, or `undefined`. */
+  /** For each statement read so far, by its id: why the log rejected it, or `undefined` if it was accepted. */
   readonly #outcomes = new Map<string, string | undefined>()
   #followed: FollowedLog
   #log: StatementLog | undefined
   #memory: AgentMemory
   #phase: Phase
   #problem: string | undefined
-  /** Statements of an organisation are valid in their order only, so they are written one after the other. */
+  /** Publishes statements one at a time, because the log accepts an organisation's statements only in signing order. */
   readonly #statements = new SerialQueue()
   #isOn = false
 
@@ -91,12 +91,12 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return this.#followed.entries
   }
 
-  /** The member of each node that the alliance ever had, by node id. */
+  /** Maps the id of every node that the alliance ever had to the id of its member. */
   get nodeOwners(): ReadonlyMap<string, string> {
     return this.#followed.nodeOwners
   }
 
-  /** Who did what, the oldest first. */
+  /** Lists what the members did and what was decided, oldest first. */
   async history(): Promise<readonly HistoryEvent[]> {
     const events: HistoryEvent[] = []
     for (const event of this.#followed.events) {
@@ -105,7 +105,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return events
   }
 
-  /** Throws `ALLIANCE_REFUSED` on a further node, which does not have the key of its organisation. */
+  /**
+   * Throws unless this agent may sign statements: `ALLIANCE_REFUSED` on an additional node, which has no root key, and
+   * `ALLIANCE_STATEMENT` if this release is too old for the log.
+   */
   assertCanSign(): void {
     if (this.isOutdated) throw new OutdatedAgentError()
     if (this.#init.furtherNodeOf === undefined) return
@@ -122,7 +125,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return this.#problem
   }
 
-  /** Whether it has stopped acting at a statement of a newer release. */
+  /** Whether the agent has stopped acting, because the log has a statement that only a newer release understands. */
   get isOutdated(): boolean {
     return this.#followed.outdatedFor.has(this.self)
   }
@@ -135,23 +138,23 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     return this.#init.host
   }
 
-  /** What the chains of its node said a few seconds ago, by group. */
+  /** The status of each group that the node runs, by group number, as of the last check a few seconds ago. */
   get statuses(): ReadonlyMap<number, GroupStatus> {
     return this.#reconciler.statuses
   }
 
-  /** Id of the own request while it is not decided. */
+  /** The id of this organisation's request to join, or `undefined` if it has made none. */
   get request(): string | undefined {
     const { ask } = this.#memory
     return ask === undefined ? undefined : statementId(fromHex(ask), this.#init.suite)
   }
 
-  /** The address of the key in its present recovery file. */
+  /** The address of the key in the organisation's current recovery file, if it has one. */
   get recoveryKey(): string | undefined {
     return this.#init.recoveryKey?.()
   }
 
-  /** Signs a mandate or a list of nodes with the root key. */
+  /** Signs a text with the root key: a mandate (recovery key and trustee), or a list of the organisation's nodes. */
   signText(text: string): SignedText {
     this.assertCanSign()
     const { suite, keys } = this.#init
@@ -189,8 +192,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   }
 
   /**
-   * Reads the entries that its node has committed since the last turn, so that a command sees what another member has just
-   * done. A node that does not answer delays this only briefly; {@link problem} tells why.
+   * Reads the log entries that the node has committed since the agent's last turn, so that a command sees what another
+   * member has just done. If the node does not answer, this gives up after three seconds, and {@link problem} says why.
    */
   async catchUp(): Promise<void> {
     if (this.#phase !== 'member') return
@@ -202,13 +205,19 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     })
   }
 
-  /** Reads all entries that its node has. Resolves with false while it lacks some that a recovery has seen at other members. */
+  /**
+   * Reads the log to its end. Resolves with `false` if the node's copy is still empty, or shorter than the log that a
+   * recovery saw at other members.
+   */
   async readWholeLog(): Promise<boolean> {
     await this.#readToEnd()
     return this.state.id !== '' && this.entries.length >= (this.#memory.entriesMin ?? 0)
   }
 
-  /** Waits for new members to report their release, which their agents do within seconds. It ends after a deadline too. */
+  /**
+   * Waits until newly joined members have reported their software revision, which takes seconds. Gives up after 30
+   * seconds.
+   */
   async awaitReports(): Promise<void> {
     for (let ms = 0; ms < REPORTS_MS && isReportExpected(this.state); ms += PERIOD_MS)
       await sleep(this.#init.timers, PERIOD_MS)
@@ -258,7 +267,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       case 'leaving':
         return this.#leave()
       case 'former':
-        // Audits of its past need the names in the log.
+        // An organisation that has left still reads the log, because audits of its past need the names in it.
         this.#log ??= this.#init.host.openLog(this.#memory.log ?? '')
         return this.#readToEnd()
       default:
@@ -315,7 +324,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     })
   }
 
-  /** Approved: the node joins the ledger, whose log then replaces what the inviting member shows. */
+  /**
+   * Joins group 1 after the request was approved. Once the node has caught up, the agent reads the log from its own
+   * node instead of from the inviting member.
+   */
   async #join(): Promise<void> {
     const { host, origin, suite } = this.#init
     if (origin.kind !== 'candidate') return
@@ -327,10 +339,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     await this.#reconciler.connect(this.state)
     await host.startLedger(genesis)
     const log = host.openLog(this.state.log)
-    // Until the other members have added the node to the ledger, it answers with an error.
+    // The node answers with an error until the other members have added it to group 1.
     const entries = await readAll(log).catch(emptyOnError)
     if (entries.length < this.entries.length) {
-      // The member may have news, such as a changed address.
+      // Keep reading from the inviting member, which may have new entries such as a changed address.
       await this.#read()
       return
     }
@@ -350,7 +362,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     try {
       await this.#readToEnd()
     } catch (error) {
-      // The last entries of a dropped node can have ended the membership.
+      // A node that was dropped from group 1 refuses to answer. If the entries read before that ended the membership,
+      // carry on and leave.
       const hasEnded = this.state.former.has(this.self) && !this.state.members.has(this.self)
       if (!(error instanceof RefusedError && hasEnded))
         return this.#replacement.followWithoutLog(error)
@@ -366,7 +379,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#remember({ isMember: false })
   }
 
-  /** A further node keeps its first files until it has fetched the log up to its own entry. */
+  /**
+   * One turn of an additional node's agent. The node keeps its initial configuration until its copy of the log reaches
+   * the entry that added it.
+   */
   async #follow(): Promise<void> {
     const { nodeId } = this.#init.organisation.place
     if (!this.nodeOwners.has(nodeId)) return
@@ -381,7 +397,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#init.onReplaced?.()
   }
 
-  /** The others remove the node from all groups. Until then, the groups need its votes. */
+  /**
+   * One turn after the membership has ended. The agent keeps voting until the other members have removed its node from
+   * all groups, because a group may need that vote for its quorum.
+   */
   async #leave(): Promise<void> {
     await this.#reconciler.reconcileRoles(this.state)
     if ((await this.#reconciler.groupsInNeed(this.state)).length === 0) this.#phase = 'former'
@@ -408,12 +427,13 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const { clock, suite } = this.#init
     if (this.isOutdated) throw new OutdatedAgentError()
     const id = statementId(bytes, suite)
-    // A candidate repeats its request after a lost connection.
+    // The statement may be in the log already: a candidate resends its request after a lost connection.
     if (!this.#outcomes.has(id)) {
       const { refusal } = applyEntry(this.state, { timeMs: clock.nowMs(), bytes }, suite)
       if (refusal !== undefined) throw new RefusedError(refusal)
       await this.#log?.post(bytes).catch(async (error: unknown) => {
-        // A node that is dropped because of this statement shows no receipt, but its log has the statement.
+        // If this very statement drops the node from group 1, no receipt arrives. So look for the statement in the log
+        // before failing.
         if (this.#phase === 'member') await this.#readToEnd().catch(emptyOnError)
         if (!this.#outcomes.has(id)) throw error
       })
@@ -426,11 +446,14 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   async #read(): Promise<void> {
     const from = this.entries.length
     const entries = (await this.#log?.read(from)) ?? []
-    // Another reader may have been faster.
+    // Discard the result if a concurrent read has added entries meanwhile.
     if (from === this.entries.length) this.#add(entries)
   }
 
-  /** The agent must not act on the beginning of a long log, nor on a log that it does not understand. */
+  /**
+   * Reads all pages of the log, so that the agent never acts on a prefix of it. Throws if this release is too old to
+   * understand the log.
+   */
   async #readToEnd(): Promise<void> {
     for (let known = -1; known < this.entries.length; await this.#read()) {
       known = this.entries.length
@@ -454,7 +477,7 @@ function emptyOnError(error: unknown): readonly LogEntry[] {
   return []
 }
 
-/** Errors that waiting does not solve. */
+/** Whether an error is permanent, so that a retry is pointless. */
 function isFinal(error: unknown): boolean {
   return (
     error instanceof InvitationError ||

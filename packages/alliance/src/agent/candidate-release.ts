@@ -1,6 +1,7 @@
 /**
- * Keeps out a candidate whose release would compute another block 0 for a group that it gets with its admission. The log
- * cannot refuse its request, because it has only the hash of the genesis file of group 1.
+ * Rejects a candidate whose release is too old for a group that it would join, because it would compute a different
+ * block 0. The inviting agent checks this. The log's own rules cannot, because the log has only the hash of group 1's
+ * genesis file.
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
@@ -9,13 +10,16 @@ import { RefusedError } from '../errors.ts'
 import type { Asked } from '../log/content.ts'
 import type { AllianceState } from '../log/state.ts'
 
-/** `genesis` is the text of the genesis file of group 1. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Throws `ALLIANCE_REFUSED` unless the candidate's release knows all extensions of the groups that it would join.
+ * `genesis` is the text of group 1's genesis file.
+ */
 export function assertKnowsExtensions(
   state: AllianceState,
   { invitation, revision = 0 }: Pick<Asked, 'invitation' | 'revision'>,
   genesis: string,
 ): void {
-  // The new root key of a member also gets the roles of that member.
+  // A candidate that replaces a member's root key also joins all groups of that member.
   const replaced = state.invitations.get(invitation)?.replaces ?? ''
   const ofRoles = [...state.groups.values()]
     .filter(({ status, roles }) => status === 'running' && roles.has(replaced))
@@ -29,7 +33,10 @@ export function assertKnowsExtensions(
   )
 }
 
-/** The founder's program has written the file, so each of these extensions has the line `NAME=true`. */
+/**
+ * Finds the extensions in a genesis file. bcos-ts has generated the file, so it is enough to look for `NAME=true`
+ * lines.
+ */
 function listedExtensionsIn(genesis: string): readonly ExtensionName[] {
   const lines = new Set(genesis.split('\n').map((line) => line.trim()))
   return extensionNames().filter((name) => isListedExtension(name) && lines.has(`${name}=true`))

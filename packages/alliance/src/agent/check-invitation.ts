@@ -13,7 +13,7 @@ import { readAll } from './ports.ts'
 export async function checkInvitation(init: InviterLogInit): Promise<void> {
   const inviter = new InviterLog(init)
   try {
-    // The first statement is enough to know the alliance.
+    // The id of the alliance is the hash of its first statement, so the rest of the log is not needed.
     const [first] = await inviter.read(0)
     const { id } = applyAll(first === undefined ? [] : [first], init.invitation.suite)
     assertAlliance(id, init)
@@ -22,7 +22,10 @@ export async function checkInvitation(init: InviterLogInit): Promise<void> {
   }
 }
 
-/** Checks an invitation as {@link checkInvitation} does, and reads whom its organisation could choose as its trustee. */
+/**
+ * Checks an invitation as {@link checkInvitation} does, and lists the organisations that the invited one could choose
+ * as its trustee.
+ */
 export async function readTrusteeOffer(init: InviterLogInit, nowMs: number): Promise<TrusteeOffer> {
   const [inviter, { invitation }] = [new InviterLog(init), init]
   try {
@@ -34,7 +37,7 @@ export async function readTrusteeOffer(init: InviterLogInit, nowMs: number): Pro
   }
 }
 
-/** Throws `ALLIANCE_UNTRUSTED` for the log of another alliance. */
+/** Throws `ALLIANCE_UNTRUSTED` unless `id` is the id of the alliance that the invitation names. */
 export function assertAlliance(
   id: string,
   { invitation }: Pick<InviterLogInit, 'invitation'>,

@@ -5,14 +5,17 @@ import { notesOf, REVISION } from '../log/notes.ts'
 import { type AllianceState, NO_ALLIANCE } from '../log/state.ts'
 import { type LogEntry, readUnknownStatement } from '../log/statement.ts'
 
-/** The entries that an agent has read, and all that follows from them. */
+/** The entries of the alliance log that an agent has read, with the state and the history derived from them. */
 export class FollowedLog {
   state: AllianceState = NO_ALLIANCE
   readonly entries: LogEntry[] = []
   readonly events: HistoryEvent[] = []
-  /** The first member of each node that the alliance ever had. A later member cannot take it over. */
+  /** Maps each node that the alliance ever had to the first member that named it. A later member cannot take it over. */
   readonly nodeOwners: Map<string, string> = new Map()
-  /** The members for which this release must not act, because it has missed a statement that may count for them. */
+  /**
+   * The ids of the members for which this release must stop acting, because it could not parse a statement that may
+   * affect them.
+   */
   readonly outdatedFor: Set<string> = new Set()
   readonly #suite: CryptoSuite
 
@@ -20,7 +23,7 @@ export class FollowedLog {
     this.#suite = suite
   }
 
-  /** Returns why the entry changes nothing. */
+  /** Applies the next entry of the log. Returns the reason if the entry was rejected, and otherwise `undefined`. */
   add(entry: LogEntry): string | undefined {
     const { state, refusal, statement } = applyEntry(this.state, entry, this.#suite)
     if (statement !== undefined) {
@@ -39,8 +42,9 @@ export class FollowedLog {
   }
 
   /**
-   * A new kind of statement counts only for members that have reported a release that knows it. Only a member's own key can
-   * report that, so a member that invents a statement stops no agent but its own.
+   * Handles a statement of a kind that this release does not know. This release is then outdated for its author, and
+   * for every member that has reported a newer revision. Only a member's own key can report its revision, so a member
+   * that invents a statement stops no agent but its own.
    */
   #noteUnknown({ bytes }: LogEntry): void {
     const { state } = this

@@ -3,7 +3,7 @@ import type { Credentials } from '@bcos-ts/secure-link'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { RemoteLog } from './remote-log.ts'
 
-/** How an {@link InviterLog} reaches the inviting member. */
+/** The invitation and the credentials with which an {@link InviterLog} connects to the inviting member. */
 export interface InviterLogInit {
   readonly invitation: Invitation
   /** Key and certificates of the candidate's node. */
@@ -11,7 +11,7 @@ export interface InviterLogInit {
   readonly timers: Timers
 }
 
-/** The log as the member that sent an invitation shows it. */
+/** The alliance log as a candidate reads it, over the network from the member that invited it. */
 export class InviterLog extends RemoteLog {
   constructor({ invitation, ...parts }: InviterLogInit) {
     super({ ...invitation, ...parts, keys: keysOfSecret(invitation) })

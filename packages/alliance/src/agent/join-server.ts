@@ -1,5 +1,6 @@
 /**
- * Accepts candidates that hold an invitation, and members that have only their root key left. Shows them the log.
+ * Serves the alliance log to those who cannot read it from a node of their own: candidates with an invitation, and
+ * members that have lost everything but their root key.
  * @module
  */
 import {
@@ -27,31 +28,31 @@ import { MessageLink } from './message-link.ts'
 
 const LIMITS = { connectionsMax: 64, connectionsPerAddressMax: 16 }
 const QUESTION_BYTES_MAX = 200_000
-/** Entries of one answer. Each has at most 64 KiB, usually 1 KiB. */
+/** The most log entries in one answer. An entry has at most 64 KiB, and usually about 1 KiB. */
 const ENTRIES_MAX = 100
 export const ANSWER_BYTES_MAX = 4_000_000
 
-/** What a member shows to candidates. */
+/** The part of a member's agent that a {@link JoinServer} uses to answer candidates. */
 export interface JoinEndpoint {
   readonly state: AllianceState
   readonly entries: readonly LogEntry[]
   genesis(): Promise<string | undefined>
   /** Writes the request of a candidate to the log. Throws `ALLIANCE_REFUSED`. */
   publish(statement: Uint8Array): Promise<void>
-  /** What the chains of its node say, by group. */
+  /** The status of each group that the member's node runs, by group number. */
   readonly statuses?: ReadonlyMap<number, GroupStatus>
 }
 
-/** The hash of one block of a node, and the number of its latest one. */
+/** A node's answer about a block: the hash of the requested block, and the height of its group. */
 export interface BlockAnswer {
   readonly hash: string
   readonly height: number
 }
 
-/** Address, identity and parts of a {@link JoinServer}. */
+/** The listening address, identity and dependencies of a {@link JoinServer}. */
 export interface JoinServerInit extends LinkTarget {
   readonly desk: JoinEndpoint
-  /** A recovering member checks its backup with this. */
+  /** Looks up the hash of a block, which a recovering member compares with its backup. */
   readonly blockHash?: (group: number, number: number) => Promise<BlockAnswer>
   readonly suite: CryptoSuite
   /** Key and certificates of the node. Candidates compare the key with the fingerprint in the invitation. */
@@ -61,17 +62,20 @@ export interface JoinServerInit extends LinkTarget {
   readonly logger: Logger
 }
 
-/** Signed with the key of an invitation, so that a copied greeting is useless for another node. */
+/**
+ * The digest that a candidate signs with its invitation's key when it connects. It contains the ids of both nodes, so a
+ * captured greeting cannot be replayed from or to another node.
+ */
 export function greetingDigest(candidate: string, member: string, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(`candidate ${candidate} greets ${member}`))
 }
 
-/** The node of the first certificate; empty when it belongs to no node. */
+/** The node id in the first certificate of a chain, or an empty string if its key is not a node key. */
 export function nodeIdOf([{ key }]: SecureLink['certificates']): string {
   return key.kind === 'ec' ? key.nodeId : ''
 }
 
-/** Listens on the reception port of a member, and answers candidates that hold an invitation. */
+/** Listens on a member's port for candidates (`reception`), and answers those that prove they hold an invitation. */
 export class JoinServer {
   readonly #init: JoinServerInit
   readonly #links: SecureLinks
@@ -80,11 +84,11 @@ export class JoinServer {
 
   constructor(init: JoinServerInit) {
     this.#init = init
-    // Candidates have no certificate of the alliance yet. The invitation proves who they are.
+    // Accept any certificate: a candidate has none from the alliance yet. It authenticates with its invitation.
     this.#links = secureLinks({ credentials: init.credentials, trustsAnybody: true })
   }
 
-  /** Resolves with its port. */
+  /** Starts listening, and resolves with the port. */
   async start(): Promise<number> {
     const { host, port } = this.#init
     return this.#links.listen(
@@ -120,7 +124,7 @@ export class JoinServer {
   }
 }
 
-/** One connected candidate. */
+/** One connection of a candidate: authenticates it, and answers its requests. */
 class CandidateSession {
   readonly #nodeId: string
   readonly #member: string
@@ -133,7 +137,10 @@ class CandidateSession {
     this.#init = init
   }
 
-  /** `{ value }`, `{ refusal }` with one sentence, or `{ problem }` when a later attempt can succeed. */
+  /**
+   * Answers one request with `{ value }`, with `{ refusal }` for a permanent error, or with `{ problem }` if a retry
+   * may succeed.
+   */
   async answer(message: unknown): Promise<unknown> {
     try {
       const fields = new Fields(message)
@@ -150,7 +157,7 @@ class CandidateSession {
     }
   }
 
-  /** The invitation whose secret the candidate has. */
+  /** Recovers the address of the key that signed the greeting. For a candidate, that is the id of its invitation. */
   #invitationOf(fields: Fields): string | undefined {
     const { suite } = this.#init
     const proof = fromHex(fields.text('proof', /^(?:[0-9a-f]{2}){1,256}$/))
@@ -159,12 +166,14 @@ class CandidateSession {
     return key && idOf(key, suite)
   }
 
-  /** The member whose root key has signed the greeting in place of an invitation. */
+  /** The recovering member, if the greeting was signed with a member's root key instead of an invitation's key. */
   get #recovering(): Member | undefined {
     return this.#init.desk.state.members.get(this.#invitation ?? '')
   }
 
-  /** A further node greets with its own key, to hand in its signatures of extensions. */
+  /**
+   * Whether the greeting was signed by an additional node, which connects only to submit its signatures for extensions.
+   */
   #isFurtherNode(): boolean {
     const { desk, suite } = this.#init
     return furtherNodes(desk.state).some(
@@ -183,7 +192,7 @@ class CandidateSession {
     const { desk, clock } = this.#init
     const invited = desk.state.invitations.get(this.#invitation ?? '')
     if (invited === undefined) return 'no member has sent this invitation'
-    // A candidate comes back until its node has the ledger.
+    // The node that used the invitation may reconnect, because it reads the log here until it has joined group 1.
     if (invited.usedBy === this.#nodeId) return undefined
     if (invited.usedBy !== undefined) return 'the invitation was already used'
     if (notesOf(desk.state).withdrawn.has(this.#invitation ?? ''))
@@ -202,7 +211,7 @@ class CandidateSession {
     return {}
   }
 
-  /** Only the members of a group learn about its blocks. */
+  /** Answers a recovering member's request for a block hash, but only for a group in which it takes part. */
   async #blockHash(fields: Fields): Promise<BlockAnswer | undefined> {
     const range = { min: 0, max: Number.MAX_SAFE_INTEGER }
     const group = fields.number('group', range)
@@ -211,7 +220,10 @@ class CandidateSession {
     return this.#init.blockHash?.(group, fields.number('number', range))
   }
 
-  /** Candidates may write nothing else to the log. */
+  /**
+   * Returns the submitted statement if this client may write it to the log, and otherwise throws `ALLIANCE_REFUSED`. A
+   * candidate may submit only its own request to join, or a consent.
+   */
   async #ownRequest(fields: Fields): Promise<Uint8Array> {
     const { desk, suite } = this.#init
     const bytes = fromHex(fields.text('statement', /^(?:[0-9a-f]{2})+$/))
@@ -219,7 +231,7 @@ class CandidateSession {
     if (by === this.#recovering?.id && ['revoke', 'move'].includes(content.kind)) return bytes
     if (by === this.#invitation && content.kind === 'extensionsSigned' && this.#isFurtherNode())
       return bytes
-    // The log takes a consent only once, and only from the recovery key or the trustee.
+    // Anyone may submit a consent. The log accepts it only once, and only if the recovery key or the trustee signed it.
     if (content.kind === 'consent') return bytes
     const isOwn =
       content.kind === 'ask' &&

@@ -6,13 +6,13 @@ const SILENCE_MS = 30_000
 
 export interface MessageLinkInit {
   readonly timers: Timers
-  /** Closes the link after a longer message. */
+  /** The largest accepted message, in bytes. A longer one closes the link. */
   readonly bytesMax: number
   readonly onMessage: (message: unknown) => void
   readonly onClose: (reason: string) => void
 }
 
-/** JSON messages with their length before them. Silent links are closed. */
+/** Sends and receives length-prefixed JSON messages over a secure link. Closes the link after 30 seconds of silence. */
 export class MessageLink {
   readonly #link: SecureLink
   readonly #init: MessageLinkInit

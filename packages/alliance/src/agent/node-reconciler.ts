@@ -9,17 +9,20 @@ import { executedGroups, forwardingPlan } from './own-groups.ts'
 import type { NodeHost } from './ports.ts'
 import { RoleReconciler } from './role-reconciler.ts'
 
-/** Time for a removed sealer to vote on its own removal. Then it is refused, unless a group has no quorum without it. */
+/**
+ * How long a removed sealer may stay connected to vote on its own removal. After that it is disconnected, unless a
+ * group has no quorum without it.
+ */
 const REMOVAL_GRACE_MS = 30_000
-/** Time for a node with a revoked certificate to announce the next one through the ledger. */
+/** How long a node with a revoked certificate keeps its roles, so that it can announce its replacement in group 1. */
 const RENEWAL_MS = 15_000
-/** The same as {@link REMOVAL_GRACE_MS}, counted from a revocation. */
+/** The grace period of {@link REMOVAL_GRACE_MS} for a revoked node, counted from the revocation. */
 const REVOKED_MS = 45_000
-/** While all nodes have their roles, these are compared less often than the log is read. */
+/** The interval between checks of the groups' roles while every node has its agreed role. */
 const CHECK_MS = 3000
-/** While a node is missing, a step is open, or a standby may be needed. */
+/** The shorter interval between checks while a node lacks its role, a change is in flight, or a standby may be needed. */
 const CHECK_OPEN_MS = 1000
-/** A group has stopped when transactions wait this long without a new block. */
+/** A group counts as stalled when transactions have been pending for this long without a new block. */
 const STALLED_MS = 30_000
 
 export interface NodeReconcilerInit {
@@ -28,31 +31,31 @@ export interface NodeReconcilerInit {
   readonly host: NodeHost
   readonly clock: Clock
   readonly logger: Logger
-  /** Set on a further node, whose agent sends no transactions. */
+  /** Set to the organisation's id on an additional node, whose agent sends no transactions. */
   readonly furtherNodeOf?: string | undefined
 }
 
-/** Keeps the files of a node and the roles in its groups in accordance with the state of the alliance. */
+/** Keeps a node's configuration files, and the roles in its groups, consistent with the alliance log. */
 export class NodeReconciler {
   readonly #init: NodeReconcilerInit
   readonly #roles = new Map<number, RoleReconciler>()
-  /** Since when certificates are revoked, by the clock of this machine. */
+  /** When each node's certificate was revoked, by node id, on this machine's clock. */
   readonly #revokedSince = new Map<string, number>()
-  /** Since when sealers belong to no member. */
+  /** For each sealer that no longer belongs to a member, by node id: when that was first seen. */
   #removedSince: ReadonlyMap<string, number> = new Map()
-  /** Since when transactions wait at a height, by group. */
+  /** For each group with pending transactions: its height, and since when it has stayed at that height. */
   readonly #waiting = new Map<number, { height: number | undefined; sinceMs: number }>()
   #statuses: ReadonlyMap<number, GroupStatus> = new Map()
-  /** What the node was last brought in accordance with. */
+  /** The alliance state that was last applied to the node. */
   #state: AllianceState | undefined
-  /** When the groups were compared, and how long that holds. */
+  /** When the groups were last compared with the log, and how long to wait before the next comparison. */
   #checked = { atMs: 0, forMs: 0 }
 
   constructor(init: NodeReconcilerInit) {
     this.#init = init
   }
 
-  /** The groups that the node runs, by number. */
+  /** The latest status of each group that the node runs, by group number. */
   get statuses(): ReadonlyMap<number, GroupStatus> {
     return this.#statuses
   }
@@ -63,12 +66,12 @@ export class NodeReconciler {
     return isAgreed && this.#statuses.size > 0 && this.#waiting.size === 0
   }
 
-  /** Call it when the node does not answer. */
+  /** Discards the cached statuses of the groups. Call it when the node does not answer. */
   forget(): void {
     this.#statuses = new Map()
   }
 
-  /** Lets the node connect to the members. */
+  /** Configures the node to trust and connect to the nodes of all members. */
   async connect(state: AllianceState): Promise<void> {
     await this.#init.host.applyNetwork(networkPlan(state, new Set()))
   }
@@ -91,7 +94,10 @@ export class NodeReconciler {
     this.#state = state
   }
 
-  /** Compares the groups with the log and starts the next steps. An organisation that leaves still votes on that. */
+  /**
+   * Compares the roles in each group with the log, and starts the transactions that correct them. An organisation that
+   * is leaving calls this too, to vote for its own removal.
+   */
   async reconcileRoles(state: AllianceState): Promise<void> {
     const { host, self, clock, organisation, furtherNodeOf } = this.#init
     const ages = this.#agesOfRevoked(state)
@@ -105,7 +111,8 @@ export class NodeReconciler {
       if (actual === undefined) continue
       const members = group.members.filter(({ nodeId }) => (ages.get(nodeId) ?? 0) < RENEWAL_MS)
       const roles = this.#rolesOf(group.number)
-      // A node that is behind shows an old log. Its agent would vote to undo the newest decisions.
+      // Act only if the node is up to date in group 1. With an outdated log, the agent would vote to undo the newest
+      // decisions.
       const ledger = group.number === ALLIANCE_GROUP ? actual : statuses.get(ALLIANCE_GROUP)?.actual
       const mayAct = furtherNodeOf === undefined && (ledger?.current.has(own) ?? isLeaving)
       if (mayAct) roles.reconcile({ ...group, members }, actual)
@@ -117,7 +124,7 @@ export class NodeReconciler {
     this.#checked = { atMs: clock.nowMs(), forMs: isOpen ? CHECK_OPEN_MS : CHECK_MS }
   }
 
-  /** The groups that still count on the vote of this node, or on the standby of a former member. */
+  /** The groups in which this node is still a sealer. For an organisation that has left, its standby counts too. */
   async groupsInNeed(state: AllianceState): Promise<readonly ActualRoles[]> {
     const { host, organisation, self } = this.#init
     const found: ActualRoles[] = []
@@ -148,7 +155,10 @@ export class NodeReconciler {
     return nowMs - (this.#waiting.get(group)?.sinceMs ?? nowMs) >= STALLED_MS
   }
 
-  /** Milliseconds since each revocation. Clocks differ, so only an agent that starts later uses the time of the block. */
+  /**
+   * The milliseconds since each revocation, by node id. Clocks differ between machines, so a running agent counts from
+   * when it saw the revocation. Only an agent that has just started uses the block's time.
+   */
   #agesOfRevoked({ revoked }: AllianceState): ReadonlyMap<string, number> {
     const nowMs = this.#init.clock.nowMs()
     for (const [nodeId, timeMs] of revoked) {
@@ -158,7 +168,10 @@ export class NodeReconciler {
     return new Map([...this.#revokedSince].map(([nodeId, since]) => [nodeId, nowMs - since]))
   }
 
-  /** Nodes that stay connected, whatever the log says: a group needs their votes to agree on their removal. */
+  /**
+   * The ids of the nodes that must stay connected even if the log has removed or revoked them, because a group needs
+   * their votes to carry out their removal.
+   */
   #leavingNodes(state: AllianceState): ReadonlySet<string> {
     const ages = this.#agesOfRevoked(state)
     const first = Array.from(state.members.values(), ({ place }) => place)
@@ -181,7 +194,10 @@ export class NodeReconciler {
   }
 }
 
-/** Whether a node lacks its role, for example because it is not connected, or may have to take one over. */
+/**
+ * Whether a group must be checked at the shorter interval: a node lacks its agreed role, or a standby may have to take
+ * over.
+ */
 function needsWatching(
   { members, standbys = [], assignments = [] }: AgreedGroup,
   actual: ActualRoles | undefined,

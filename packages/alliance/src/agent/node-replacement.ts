@@ -11,19 +11,22 @@ import type { AgentInit } from './agent-init.ts'
 import type { NodeReconciler } from './node-reconciler.ts'
 import type { AgentMemory } from './ports.ts'
 
-/** Time for the revoked node to announce the next one. Then the other members are asked too. */
+/** How long the revoked node tries to announce its replacement by itself, before the other members are asked too. */
 const OWN_NODE_MS = 5000
-/** Each further member is asked this much later, so that usually only one writes the announcement. */
+/** The delay between asking one member and the next, so that usually only one of them writes the announcement. */
 const STAGGER_MS = 1500
 const OTHER_MEMBER_MS = 30_000
-/** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
+/**
+ * How long to wait for the old node's removal from its groups. By then the other members have disconnected it, unless a
+ * group has no quorum without it.
+ */
 const REPLACEMENT_MS = 60_000
 
 /** What a {@link NodeReplacement} needs from its agent. */
 export interface ReplacingAgent {
   readonly reconciler: NodeReconciler
   state(): AllianceState
-  /** Its place in the log, as far as that is read. */
+  /** The organisation's node id and address, according to the part of the log that was read so far. */
   ownPlace(): Place | undefined
   ownerOf(nodeId: string): string | undefined
   memory(): AgentMemory
@@ -33,8 +36,12 @@ export interface ReplacingAgent {
 }
 
 /**
- * The others may drop or disconnect the revoked node at any moment, also before it has the block with its own announcement.
- * So they are asked to confirm the announcement, or to write it. The revocation itself is believed only from the own chain.
+ * Replaces an organisation's node after its certificate was revoked: creates a new key, announces it in the log, and
+ * restarts the node.
+ *
+ * The other members may disconnect the revoked node at any moment, even before it has the block with its own
+ * announcement. So they are also asked to confirm the announcement, or to write it. The revocation itself is believed
+ * only if the node's own chain shows it.
  */
 export class NodeReplacement {
   readonly #init: AgentInit
@@ -46,7 +53,10 @@ export class NodeReplacement {
     this.#agent = agent
   }
 
-  /** Announces the next node if the log has revoked the present one, and remembers a node that is announced. */
+  /**
+   * Reacts to the organisation's `place` in the log. If that node is revoked, announces a replacement. If it is not the
+   * running node, remembers it as the node to switch to.
+   */
   async follow(place: Place): Promise<void> {
     if (this.#agent.state().revoked.has(place.nodeId)) {
       this.#rememberRevocation()
@@ -58,7 +68,10 @@ export class NodeReplacement {
     }
   }
 
-  /** Call it when the node cannot show the log. Throws that failure, unless the ledger has dropped a revoked node. */
+  /**
+   * Handles a `failure` to read the log from the node. If the node was revoked and group 1 has dropped it, continues
+   * the replacement through the other members. Otherwise rethrows the failure.
+   */
   async followWithoutLog(failure: unknown): Promise<void> {
     if (!(failure instanceof RefusedError) || this.#init.furtherNodeOf !== undefined) throw failure
     this.#rememberRevocation()
@@ -68,7 +81,10 @@ export class NodeReplacement {
     else this.#agent.remember({ nextNode: nodeId })
   }
 
-  /** Resolves with true when the announced node runs. The old node votes on its own removal first, or small groups would stand still. */
+  /**
+   * Restarts the node with the announced key, and resolves with `true`. Resolves with `false` while the old node must
+   * still vote on its own removal, without which a small group would stop.
+   */
   async replace(): Promise<boolean> {
     const agent = this.#agent
     if (agent.memory().isRestarting !== true && (await this.#isOldKeyNeeded())) return false
@@ -103,7 +119,10 @@ export class NodeReplacement {
     this.#agent.remember({ nextNode: nodeId })
   }
 
-  /** All are asked, so a member that confirms the announcement without writing it does no harm. */
+  /**
+   * Asks all other members to write the announcement. Asking all of them means that one which falsely confirms it does
+   * no harm.
+   */
   #askMembers(revoked: string, nodeId: string): readonly Promise<void>[] {
     const { otherMembers, timers } = this.#init
     return (otherMembers?.() ?? []).map(async (member, place) => {
@@ -118,14 +137,17 @@ export class NodeReplacement {
     })
   }
 
-  /** Throws while the node does not answer, because a group that still needs the key would be lost with it. */
+  /**
+   * Whether a group still needs the votes of the old node key. Throws while the node does not answer, because
+   * discarding a key that is still needed could stop that group forever.
+   */
   async #isOldKeyNeeded(): Promise<boolean> {
     const agent = this.#agent
     const { clock } = this.#init
     this.#sinceMs ??= clock.nowMs()
     const isLate = clock.nowMs() - this.#sinceMs > REPLACEMENT_MS
     await agent.readToEnd().catch((error: unknown) => {
-      // The first group may refuse to answer after it has dropped the node.
+      // Ignore a refusal: group 1 stops answering once it has dropped the node.
       if (!(error instanceof RefusedError)) throw error
     })
     const state = agent.state()

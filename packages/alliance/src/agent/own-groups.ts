@@ -1,5 +1,6 @@
 /**
- * What the assignments of an organisation mean for one of its nodes: the groups that it executes, and those that it forwards.
+ * Decides which groups one of an organisation's nodes executes, and for which it forwards requests to another node.
+ * Both follow from the organisation's assignments of groups to nodes.
  * @module
  */
 import type { GroupStatus } from '../control/chain-view.ts'
@@ -7,14 +8,17 @@ import { type Assignment, assignmentOf } from '../log/assignments.ts'
 import { type ForwardingPlan, type GroupPlan, groupPlans } from '../log/plan.ts'
 import type { AllianceState } from '../log/state.ts'
 
-/** A node of the organisation `self`, and what it has last seen of its groups. */
+/** One node of the organisation `self`, with the latest status of the groups that it runs. */
 export interface OwnNode {
   readonly self: string
   readonly nodeId: string
   readonly statuses: ReadonlyMap<number, GroupStatus>
 }
 
-/** A node keeps a group for as long as its chain lists the node, because the next one may still need blocks from it. */
+/**
+ * The groups that this node must execute. A group that was assigned to another node stays while its chain still lists
+ * this one, because the other node may need to fetch blocks from it.
+ */
 export function executedGroups(state: AllianceState, own: OwnNode): readonly GroupPlan[] {
   const { self, nodeId, statuses } = own
   return groupPlans(state, self).filter(({ number }) => {
@@ -26,8 +30,9 @@ export function executedGroups(state: AllianceState, own: OwnNode): readonly Gro
 }
 
 /**
- * The first node forwards each assigned group in which another node has the role of the organisation, so that its agent,
- * commands and web console reach that node. The other nodes answer only the first one.
+ * Plans how requests are forwarded between an organisation's nodes. The first node forwards the requests for each group
+ * whose role another node holds, so that the agent, commands and web console reach that node. The other nodes accept
+ * forwarded requests only from the first.
  */
 export function forwardingPlan(state: AllianceState, own: OwnNode): ForwardingPlan {
   const { self, nodeId, statuses } = own
@@ -43,7 +48,7 @@ export function forwardingPlan(state: AllianceState, own: OwnNode): ForwardingPl
   const groups = new Map<number, readonly string[]>()
   for (const [number, assignment] of assigned) {
     const { members = [] } = statuses.get(number)?.actual.closed ?? {}
-    // Without news of the group, any other node may be the one that has it.
+    // Prefer the node that the chain names. If the group's status is unknown, any of the other nodes may hold the role.
     const holder = members.find(({ member }) => member === self)?.nodeId
     const candidates = new Set([
       holder ?? assignment.node,

@@ -1,19 +1,20 @@
 /**
- * When an agent takes its next turn. After a minute without changes, it sleeps until its node pushes a block.
+ * Paces the agent's main loop. The agent polls twice a second. After a minute without changes, it sleeps until its node
+ * pushes a block.
  * @module
  */
 import type { AgentInit } from './agent-init.ts'
 
 export const PERIOD_MS = 500
 const TURNS_BEFORE_SLEEP = 60_000 / PERIOD_MS
-/** No block tells that a node has stopped or has lost a peer. */
+/** The longest sleep. The agent must still wake up, because no block signals that the node has stopped or lost a peer. */
 const SLEEP_MS = 10_000
 
 export class Pace {
   readonly #init: Pick<AgentInit, 'timers' | 'onBlock'>
   #idleTurns = 0
   #unsubscribe: (() => void) | undefined
-  /** A node that never pushes is polled. */
+  /** Whether the node has ever pushed a block. Until it has, the agent keeps polling. */
   #hasPushed = false
   #isWoken = false
   #endPause: (() => void) | undefined
@@ -27,7 +28,7 @@ export class Pace {
     return this.#hasPushed && this.#idleTurns >= TURNS_BEFORE_SLEEP
   }
 
-  /** Call it after each turn. An idle turn has found no change and no open work. */
+  /** Waits until the next turn is due. `wasIdle` says that the last turn found no change and left no work. */
   async pause(wasIdle: boolean): Promise<void> {
     for (const resolve of this.#afterTurn.splice(0)) resolve()
     this.#idleTurns = wasIdle ? this.#idleTurns + 1 : 0
@@ -37,7 +38,7 @@ export class Pace {
         this.#wake()
       })
     }
-    // A block that came during the turn may not have been read.
+    // Do not sleep if a block arrived during the turn, because the turn may have missed it.
     const maySleep = this.#isAsleep && !this.#isWoken
     await new Promise<void>((resolve) => {
       const cancel = this.#init.timers.after(maySleep ? SLEEP_MS : PERIOD_MS, resolve)
@@ -50,7 +51,7 @@ export class Pace {
     this.#isWoken = false
   }
 
-  /** Lets a sleeping agent take a turn, so that a command does not see an old state of the node. */
+  /** Wakes a sleeping agent and waits for its turn, so that a command does not see a stale status of the node. */
   async refresh(): Promise<void> {
     if (!this.#isAsleep) return
     await new Promise<void>((resolve) => {

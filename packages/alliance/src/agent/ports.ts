@@ -1,5 +1,5 @@
 /**
- * What an agent needs from its surroundings.
+ * The interfaces through which an agent reaches the alliance log, its node, and its saved state.
  * @module
  */
 import type { AccountRight, ClosedGroup } from '@bcos-ts/protocol'
@@ -9,15 +9,15 @@ import type { ActualRoles, GroupPlan, NetworkPlan, RoleStep } from '../log/plan.
 import type { LogEntry } from '../log/statement.ts'
 import type { RuleStep } from '../log/steps.ts'
 
-/** The log of an alliance: on the chain, or as a member shows it to a candidate. */
+/** Access to the alliance log: through the organisation's own node or, for a candidate, through another member. */
 export interface StatementLog {
-  /** Entries from an index on, at least one if there are any. */
+  /** Reads a page of entries, starting at index `from`. The result is empty only at the end of the log. */
   read(from: number): Promise<readonly LogEntry[]>
-  /** Resolves when the statement is in the log. */
+  /** Appends a signed statement, and resolves when it is in the log. */
   post(statement: Uint8Array): Promise<void>
-  /** Throws `ALLIANCE_UNTRUSTED` when the log is kept by another contract than the known one. */
+  /** Throws `ALLIANCE_UNTRUSTED` unless the contract that stores the log has the expected code. */
   verify?(): Promise<void>
-  /** The number of the block with this time; `undefined` if the node does not have it. */
+  /** Finds the number of the block with this timestamp. Resolves with `undefined` if the node does not have it. */
   blockAt?(timeMs: number): Promise<number | undefined>
 }
 
@@ -30,7 +30,10 @@ export async function readAll(log: StatementLog): Promise<readonly LogEntry[]> {
   }
 }
 
-/** Where accounts are registered: in a closed group, or as operators of 2.x. */
+/**
+ * The group in which accounts get a right. A closed group registers them. Any other makes them operators under the
+ * permissions of FISCO BCOS 2.x.
+ */
 export interface AccountPlace {
   readonly group: number
   readonly isClosed: boolean
@@ -41,90 +44,102 @@ export interface AccountOwner {
   readonly owner: string | undefined
   readonly isRetired: boolean
   readonly successor: string | undefined
-  /** The members that give it a right, the earliest first. */
+  /** The ids of the members that currently give the account a right, earliest first. */
   readonly registrars: readonly string[]
 }
 
-/** The contracts that protect groups. Transactions are signed with the key of the organisation. */
+/** Calls to the native contracts that govern a group. Transactions are signed with the organisation's root key. */
 export interface GroupRules {
-  /** Sends nothing that would change nothing. Throws when the chain refuses the step. */
+  /** Sends the transaction for one step, unless it would change nothing. Throws if the chain rejects it. */
   send(group: number, step: RuleStep): Promise<void>
-  /** The consent of the node to close a running group with these members, as hexadecimal digits. */
+  /** Returns the node's signature, as hexadecimal digits, that agrees to close a running group with these members. */
   signClosing(group: number, closed: ClosedGroup): Promise<string>
   setAccounts(place: AccountPlace, accounts: readonly string[], right: AccountRight): Promise<void>
   /** Whether any member has given this account a right, or has taken it away. */
   knows(place: AccountPlace, account: string): Promise<boolean>
-  /** The accounts of the organisation in a closed group. */
+  /** The accounts that the organisation has registered in a closed group, each with its right. */
   accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>>
-  /** All accounts that a member has ever registered in a closed group, from an index on. The list only grows. */
+  /**
+   * The accounts that `member` has ever registered in a closed group, starting at index `from`. The list is
+   * append-only.
+   */
   registeredBy?(group: number, member: string, from: number): Promise<readonly string[]>
   /** The members that have ever registered an account in a closed group, the earliest first. */
   registrarsOf?(group: number, account: string): Promise<readonly string[]>
-  /** `undefined` in a group without the extension `ownership`. */
+  /**
+   * Reads the owner and retirement of an account. Resolves with `undefined` if the group lacks the extension
+   * `ownership`.
+   */
   ownerOf?(group: number, account: string): Promise<AccountOwner | undefined>
-  /** The owner retires an account, and may name its successor. For an account without an owner, this is a vote. */
+  /**
+   * Retires an account that the organisation owns, and optionally names its successor. For an account without an owner,
+   * this casts a vote to retire it.
+   */
   retire?(group: number, account: string, successor?: string): Promise<void>
-  /** Votes to end the retirement and the ownership of an account. */
+  /** Votes to release an account, which ends both its retirement and its ownership. */
   release?(group: number, account: string): Promise<void>
 }
 
-/** The node of the organisation: its files, and its groups. */
+/** The agent's access to the organisation's node: its configuration files and its groups. */
 export interface NodeHost {
-  /** Creates the contract with the log on the first group. Resolves with its address. */
+  /** Deploys the contract that stores the alliance log in group 1. Resolves with its address. */
   createLog(): Promise<string>
   openLog(address: string): StatementLog
-  /** The genesis file of the first group; `undefined` before the organisation has joined. */
+  /** The text of group 1's genesis file, or `undefined` before the organisation has joined. */
   genesis(): Promise<string | undefined>
-  /** Starts the first group with this genesis file. */
+  /** Starts group 1, which holds the alliance log, with this genesis file. */
   startLedger(genesis: string): Promise<void>
-  /** Authorities, peers and allowed nodes. Does nothing when they are in use already. */
+  /** Sets the node's trusted certificate authorities, peers and allowed nodes. Does nothing if they are unchanged. */
   applyNetwork(plan: NetworkPlan): Promise<void>
-  /** Starts groups, and stops those in which the organisation no longer takes part. */
+  /** Starts the `wanted` groups, and stops the `ended` ones, in which this node no longer takes part. */
   applyGroups(wanted: readonly GroupPlan[], ended: readonly number[]): Promise<void>
   /** The Ethereum chain ids of the running groups. */
   chainIds?(): Promise<readonly { readonly group: number; readonly chainId: number }[]>
-  /** `undefined` while the node does not take part in the group. */
+  /**
+   * Reads the roles in a group from its chain. Resolves with `undefined` while the node does not take part in the
+   * group.
+   */
   rolesOf(group: number): Promise<ActualRoles | undefined>
-  /** What the index of a group says that an account has. Throws without an index. */
+  /** Reads an account's token balances from the group's index. Throws if the group has no index. */
   holdingsOf?(group: number, account: string): Promise<readonly Pick<Holding, 'token' | 'amount'>[]>
-  /** The names of the hidden assets in which an account is open. */
+  /** The names of the hidden (encrypted) assets in which an account has been opened. */
   hiddenAssetsOf?(group: number, account: string): Promise<readonly string[]>
   changeRole(group: number, step: RoleStep): Promise<void>
-  /** Creates the key for the next node of the organisation, unless it exists. Resolves with the node id. */
+  /** Creates the key for the node's replacement, unless it exists already. Resolves with the new node id. */
   prepareNode(): Promise<string>
-  /** Restarts the node with the prepared key and a new certificate. Can be repeated after a failure. */
+  /** Restarts the node with the key from `prepareNode` and a new certificate. Safe to retry after a failure. */
   replaceNode(): Promise<void>
-  /** An organisation without rules can take part only in open groups. */
+  /** Access to the contracts that govern groups. Without it, the organisation can take part only in open groups. */
   readonly rules?: GroupRules
 }
 
-/** Throws `ALLIANCE_REFUSED`. */
+/** Returns the host's access to the governance contracts. Throws `ALLIANCE_REFUSED` if it has none. */
 export function rulesOf({ rules }: NodeHost): GroupRules {
   if (rules === undefined) throw new RefusedError('the host of this agent has no rules for groups')
   return rules
 }
 
-/** What an agent must remember between its starts. */
+/** The state that an agent saves across restarts. */
 export interface AgentMemory {
-  /** Address of the contract with the log. */
+  /** The address of the contract that stores the alliance log. */
   readonly log?: string
-  /** Own request to be admitted, as hexadecimal digits. */
+  /** The organisation's signed request to join, as hexadecimal digits. */
   readonly ask?: string
-  /** `true` when the node has joined the ledger, `false` after the membership has ended. */
+  /** `true` once the node has joined group 1, and `false` after the membership has ended. */
   readonly isMember?: boolean
-  /** Id of the own node once its chain has shown its revocation, until the next node runs. */
+  /** The id of the organisation's node, from when its own chain shows it as revoked until its replacement runs. */
   readonly revokedNode?: string | undefined
-  /** Id of the announced node, until it runs. */
+  /** The id of the replacement node, from its announcement until it runs. */
   readonly nextNode?: string | undefined
-  /** Whether the old node is no longer needed, and may have been stopped. */
+  /** Whether the switch to the replacement node has begun, so that the old node may already be stopped. */
   readonly isRestarting?: boolean | undefined
-  /** After a recovery: the entries that its node must have before the agent acts. */
+  /** Set by a recovery: the number of log entries that the node must have before the agent may act. */
   readonly entriesMin?: number
 }
 
-/** Stores what an agent remembers. */
+/** Persists an agent's {@link AgentMemory}. */
 export interface MemoryStore {
   load(): AgentMemory
-  /** Durable when the call returns. */
+  /** Saves the state. It is durable when the call returns. */
   save(memory: AgentMemory): void
 }

@@ -12,30 +12,30 @@ import type { BlockAnswer } from './join-server.ts'
 import { type AgentMemory, readAll } from './ports.ts'
 import { RemoteLog, type RemoteLogInit } from './remote-log.ts'
 
-/** What the log says about an organisation that has lost its node. */
+/** What an organisation that has lost its node learns from the alliance log, in order to rebuild that node. */
 interface Membership {
   readonly state: AllianceState
   readonly member: Member
-  /** The genesis file of the first group. */
+  /** The text of group 1's genesis file. */
   readonly genesis: string
   readonly network: NetworkPlan
-  /** For its next agent. */
+  /** The saved state with which the organisation's new agent should start. */
   readonly memory: AgentMemory
-  /** Names of the groups that make no block without its node. */
+  /** The names of the groups that cannot make blocks without the lost node. */
   readonly stopped: readonly string[]
-  /** Numbers of the groups in which it seals, and that make blocks without it. */
+  /** The numbers of the groups that the organisation seals, and that keep making blocks without it. */
   readonly continuing: readonly number[]
-  /** Numbers of the groups in which no other member seals. */
+  /** The numbers of the groups in which the organisation is the only sealer. */
   readonly sealedAlone?: readonly number[]
-  /** Numbers of its groups that another member runs too. */
+  /** The numbers of the organisation's groups that at least one other member runs too. */
   readonly shared: readonly number[]
-  /** The key of that node, encrypted for the root key. */
+  /** The private key of the lost node, encrypted to the root key, if the log has such a copy. */
   readonly keyCopy: string | undefined
 }
 
 /**
- * Reads and writes the log through another member, with nothing but the root key. That member cannot show another
- * alliance, because the root key has signed the id of this one.
+ * Lets an organisation that has only its root key read and write the alliance log through another member. That member
+ * cannot substitute another alliance, because the root key's own statements contain the id of this one.
  */
 export class Recovery {
   readonly #init: RemoteLogInit & { readonly clock: Clock }
@@ -46,7 +46,10 @@ export class Recovery {
     this.#log = new RemoteLog(init)
   }
 
-  /** Throws `ALLIANCE_REFUSED`, `ALLIANCE_UNREACHABLE` and `ALLIANCE_UNTRUSTED`. */
+  /**
+   * Reads the log and derives the organisation's membership from it. Throws `ALLIANCE_REFUSED`, `ALLIANCE_UNREACHABLE`
+   * and `ALLIANCE_UNTRUSTED`.
+   */
   async read(): Promise<Membership> {
     const { keys, suite } = this.#init
     const entries = await readAll(this.#log).catch((error: unknown) => {
@@ -91,7 +94,10 @@ export class Recovery {
     }
   }
 
-  /** Throws `ALLIANCE_REFUSED` while the other member is connected to the node. Two nodes must not have one key. */
+  /**
+   * Throws `ALLIANCE_REFUSED` if the other member is still connected to the supposedly lost node, because two nodes
+   * must never run with the same key.
+   */
   async assertOffline(): Promise<void> {
     if (!(await this.#log.isOwnNodeOnline())) return
     throw new RefusedError(
@@ -99,12 +105,15 @@ export class Recovery {
     )
   }
 
-  /** The hash of a block at the other member, if it tells it. Throws `ALLIANCE_UNREACHABLE`, also for a block that it lacks. */
+  /**
+   * Asks the other member for the hash of a block. Resolves with `undefined` if it declines to answer. Throws
+   * `ALLIANCE_UNREACHABLE` if it cannot be reached or lacks the block.
+   */
   blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
     return this.#log.blockHash(group, number)
   }
 
-  /** Revokes the present node, and names the next one. */
+  /** Revokes the organisation's current node in the log, and announces the node at `place` as its replacement. */
   async replaceNode(place: Place): Promise<void> {
     const { state, member } = await this.read()
     const { nodeId } = member.place
@@ -113,7 +122,10 @@ export class Recovery {
     await this.#declare({ kind: 'move', place })
   }
 
-  /** Names the node that follows a revoked one, unless the log has it. Throws `ALLIANCE_REFUSED` if another node has followed. */
+  /**
+   * Announces `nodeId` as the replacement of the `revoked` node, unless the log has it already. Throws
+   * `ALLIANCE_REFUSED` if a different node has replaced it.
+   */
   async announceSuccessor(revoked: string, nodeId: string): Promise<void> {
     const { place } = (await this.read()).member
     if (place.nodeId === nodeId) return

@@ -16,19 +16,25 @@ interface Waiting {
   readonly reject: (error: Error) => void
 }
 
-/** How a {@link RemoteLog} reaches a member. */
+/** The address of the member that a {@link RemoteLog} connects to, and the credentials that it uses. */
 export interface RemoteLogInit extends LinkTarget {
   readonly suite: CryptoSuite
-  /** Those of an invitation, or the root key of a member. */
+  /**
+   * The key pair that authenticates the caller: that of an invitation, a member's root key, or an additional node's
+   * key.
+   */
   readonly keys: KeyPair
-  /** Of the member's node, if it is known. */
+  /** The expected fingerprint of the remote member's node. If omitted, any server is accepted. */
   readonly fingerprint?: string
-  /** Key and certificates of the own node. */
+  /** The TLS key and certificates of the caller's node. */
   readonly credentials: Credentials
   readonly timers: Timers
 }
 
-/** The log as a member shows it. Connects when needed, and again after a failure. */
+/**
+ * Reads and writes the alliance log over the network, through another member's `JoinServer`. Connects on first use, and
+ * reconnects after a failure.
+ */
 export class RemoteLog implements StatementLog {
   readonly #init: RemoteLogInit
   readonly #links: SecureLinks
@@ -39,11 +45,11 @@ export class RemoteLog implements StatementLog {
   constructor(init: RemoteLogInit) {
     this.#init = init
     const { credentials } = init
-    // The certificate is compared with the fingerprint in the invitation instead.
+    // Skip the usual certificate check. `#open` compares the server's key with the expected fingerprint instead.
     this.#links = secureLinks({ credentials, trustsAnybody: true })
   }
 
-  /** The genesis file of the alliance's ledger. */
+  /** The text of group 1's genesis file, as the remote member sent it. */
   async genesis(): Promise<string> {
     await this.#connect()
     return this.#genesis
@@ -59,12 +65,15 @@ export class RemoteLog implements StatementLog {
     await this.#ask({ kind: 'ask', statement: toHex(statement) })
   }
 
-  /** With a root key: whether the member has a connection to the node of that organisation. */
+  /** Asks whether the remote member is connected to the caller's node. Only for a caller with a root key. */
   async isOwnNodeOnline(): Promise<boolean> {
     return (await this.#ask({ kind: 'isOnline' })) === true
   }
 
-  /** With a root key: the hash of a block. `undefined` if the member does not tell it, as one with 0.2.0. */
+  /**
+   * Asks for the hash of a block, for a caller with a root key. Resolves with `undefined` if the member declines to
+   * answer, as release 0.2.0 always does.
+   */
   async blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
     const answer = await this.#ask({ kind: 'blockHash', group, number })
     const { hash, height } = recordOf(answer)
@@ -121,7 +130,7 @@ export class RemoteLog implements StatementLog {
       this.#genesis = answer.text('genesis', /\[group\]/)
       return messages
     } catch (error) {
-      // An open link would keep the process of a refused candidate running.
+      // Close the link, or it would keep the process of a rejected candidate alive.
       messages.close()
       throw error
     }

@@ -13,7 +13,7 @@ import { type GroupRules, rulesOf } from './ports.ts'
 
 interface ClosedGroups {
   readonly running: readonly AgreedGroup[]
-  /** Those in which the organisation writes, and which its node does not run now. */
+  /** The closed groups in which the organisation writes, but which its node does not run at the moment. */
   readonly missing: readonly AgreedGroup[]
 }
 
@@ -29,7 +29,10 @@ async function closedGroups({ state, self, host }: Registrar): Promise<ClosedGro
   return { running, missing }
 }
 
-/** A stolen key would keep its rights in a group that was left out. The others come first, because they must not wait for it. */
+/**
+ * Throws if any group was skipped, because a stolen key would keep its rights there. Call it last, so that the groups
+ * that do run are not held up.
+ */
 function assertComplete(
   missing: readonly AgreedGroup[],
   done: readonly { readonly group: string }[],
@@ -59,7 +62,10 @@ export async function lacksOwner(
   return found.registrars.includes(self) && present.get(first ?? '') === self
 }
 
-/** Resolves with the rights of the new account. It can be repeated after a failure. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Passes the rights and label of `account` to the account `by` in all closed groups, and retires or unregisters the old
+ * one. Resolves with the result in each group. Safe to retry after a failure. Throws `ALLIANCE_REFUSED`.
+ */
 export async function replaceAccount(
   registrar: Registrar,
   given: { readonly account: string; readonly by: string },
@@ -89,7 +95,10 @@ export async function replaceAccount(
   return done
 }
 
-/** An owned account can still be replaced when it has no right: after `account unregister`, and after a new root key. */
+/**
+ * The right that the new account gets in a group, or `undefined` if there is nothing to replace there. An account that
+ * the organisation owns can be replaced even without a right, as after `account unregister` or a new root key.
+ */
 async function rightToPass(
   { state, self, host }: Registrar,
   { number: group, name, members }: AgreedGroup,
@@ -126,7 +135,10 @@ async function endAccount(
   return (await rules.ownerOf?.(number, account))?.isRetired === true ? 'retired' : 'needsVotes'
 }
 
-/** Without `groups`, it acts in the groups in which a member has registered the account. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Retires or releases an account in `groups`, by default in every closed group in which a member has registered it.
+ * `isDone` is false where more votes are needed. Throws `ALLIANCE_REFUSED`.
+ */
 export async function setRetired(
   registrar: Registrar,
   init: {
@@ -152,13 +164,13 @@ export async function setRetired(
   throw new RefusedError(`no member has registered 0x${account} in a closed group`)
 }
 
-/** Resolves with whether the account is retired now. */
+/** Retires an account or votes for that, and resolves with whether it is now retired. */
 async function retire(rules: GroupRules, group: AgreedGroup, account: string): Promise<boolean> {
   if (!(await ownerIn(rules, group, account)).isRetired) await rules.retire?.(group.number, account)
   return (await ownerIn(rules, group, account)).isRetired
 }
 
-/** Resolves with whether the account is released now. */
+/** Votes to release an account, and resolves with whether it is now neither owned nor retired. */
 async function release(rules: GroupRules, group: AgreedGroup, account: string): Promise<boolean> {
   await ownerIn(rules, group, account)
   await rules.release?.(group.number, account)

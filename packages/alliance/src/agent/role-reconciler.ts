@@ -9,9 +9,12 @@ import { type Step, stepsOf } from '../log/steps.ts'
 import { type NodeHost, rulesOf } from './ports.ts'
 import { Seats } from './seats.ts'
 
-/** For a step that one member can take for all, each member waits this much longer than the one before it, so that usually only one acts. */
+/**
+ * When any one member can take a step for all, each member waits this much longer than the previous one, so that
+ * usually only one sends the transaction.
+ */
 const STAGGER_MS = 4000
-/** The pause after each attempt of a step. */
+/** The backoff between attempts of the same step. */
 const BACKOFF = { firstMs: 4000, maxMs: 300_000 }
 
 export interface RoleReconcilerInit {
@@ -19,7 +22,7 @@ export interface RoleReconcilerInit {
   readonly host: NodeHost
   readonly clock: Clock
   readonly logger: Logger
-  /** Called when a transaction has changed something. */
+  /** Called after a step has succeeded, so that the caller re-reads the group's roles soon. */
   readonly onChange: () => void
 }
 
@@ -31,12 +34,12 @@ interface Attempts {
   refusal: string | undefined
 }
 
-/** Sends the transactions that bring one group to what the log says, and pauses after each attempt. */
+/** Sends the transactions that bring one group's roles in line with the alliance log, and retries them with a backoff. */
 export class RoleReconciler {
   readonly #init: RoleReconcilerInit
   readonly #seats = new Seats()
   #open = new Map<string, Attempts>()
-  /** Members on whose role this organisation may have an open vote. */
+  /** The ids of the members about whose role this organisation has voted, where that vote may still be pending. */
   readonly #voted = new Set<string>()
 
   constructor(init: RoleReconcilerInit) {
@@ -47,7 +50,7 @@ export class RoleReconciler {
     return this.#open.size > 0
   }
 
-  /** Why a step has failed that is still necessary. */
+  /** The error of a step that has failed and is still needed, if there is one. */
   get refusal(): string | undefined {
     return [...this.#open.values()].find(({ refusal }) => refusal !== undefined)?.refusal
   }
@@ -66,7 +69,7 @@ export class RoleReconciler {
     })
     this.#open = new Map(entries)
     for (const attempts of this.#open.values()) {
-      // Not awaited, because a group without a quorum answers late.
+      // Do not await the attempt: a group without a quorum may take a long time to answer.
       if (!attempts.isRunning && nowMs >= attempts.nextMs) void this.#attempt(agreed, attempts)
     }
     if (steps.length === 0) this.#withdrawVotes(agreed, actual)
@@ -96,7 +99,10 @@ export class RoleReconciler {
     attempts.nextMs = clock.nowMs() + pauseMs
   }
 
-  /** Withdraws the votes of this member that the log no longer wants, or another member could complete them. A vote for the present role does that. */
+  /**
+   * Withdraws this member's pending votes for changes that the log no longer wants, so that another member cannot
+   * complete them. A vote is withdrawn by voting for the current role.
+   */
   #withdrawVotes(agreed: AgreedGroup, { closed }: ActualRoles): void {
     const { host, logger } = this.#init
     for (const member of this.#voted) {
@@ -119,7 +125,10 @@ function send(host: NodeHost, group: number, step: Step): Promise<void> {
   return rulesOf(host).setAccounts({ group, isClosed: true }, [GROUP_MEMBERS_ADDRESS], 'write')
 }
 
-/** The number of waits of `STAGGER_MS` before this member takes a step. A vote needs every member, so it does not wait. */
+/**
+ * How many periods of `STAGGER_MS` this member waits before it takes a step. Votes do not wait, because each member
+ * must send its own.
+ */
 function turnOf(
   step: Step,
   { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },
@@ -130,7 +139,7 @@ function turnOf(
     0,
     agreed.members.findIndex(({ member }) => member === self),
   )
-  // A member of the committee needs its node to vote on its own removal.
+  // Delay role changes while a committee member is being removed, because it needs its node to vote on that.
   const isHeld =
     step.kind === 'role' && steps.some((one) => one.kind === 'committee' && !one.isGranted)
   return place + (isHeld ? 2 : 0)

@@ -21,34 +21,37 @@ import { type ActualRoles, canLoseOne, hasQuorum } from '../log/plan.ts'
 import type { FurtherNode } from '../log/state.ts'
 
 /**
- * A holder has failed when it stays out of `heard` for this long, counted from when a quorum was heard without it. A sealer
- * leaves `heard` only a few seconds after its last vote, so those seconds come before this time.
+ * A sealing node counts as failed when its votes have been missing for this long while a quorum of others was heard. A
+ * node leaves `ActualRoles.heard` only a few seconds after its last vote, so those seconds come on top.
  */
 const FAILED_AFTER_MS = 1500
 /**
- * A holder that works gives way to the preferred node only after that node has followed the chain for this long. A dead
- * connection is closed within this time, so a node that has just failed cannot still look like a follower.
+ * A healthy sealing node hands over to the member's preferred node only after that one has followed the chain for this
+ * long. Dead connections are closed within this time, so a node that has just failed cannot pass as a follower.
  */
 const PLANNED_HAND_OVER_AFTER_MS = 30_000
 
-/** Chooses the holders of the seats of one group. It remembers since when nodes have been silent or following. */
+/**
+ * Chooses, for each member of one group, whether its first node or its standby should seal. Tracks how long each node
+ * has been silent or following the chain.
+ */
 export class Seats {
-  /** The time since which each silent sealer has been silent, by node id. */
+  /** For each sealer whose votes have stopped arriving, by node id: when that was first seen. */
   #silentSince: ReadonlyMap<string, number> = new Map()
   /** The time since which each observer has been at most a few blocks behind, by node id. */
   #followingSince: ReadonlyMap<string, number> = new Map()
 
   /**
-   * `agreed` is the group as the log of the alliance describes it, with the first nodes as sealers. `actual` is what the chain
-   * and the connections of this node show. Returns `agreed` with the chosen holders as its sealers.
+   * Returns `agreed` with the node that should seal for each member. `agreed` is the group as the alliance log
+   * describes it, with the first nodes as sealers. `actual` is what this node's chain and connections show.
    */
   choose(agreed: AgreedGroup, actual: ActualRoles, nowMs: number): AgreedGroup {
     const { standbys = [] } = agreed
     const { sealers, observers, heard = new Set(sealers), near = actual.current } = actual
     const since = (before: ReadonlyMap<string, number>, ids: readonly string[]) =>
       new Map(ids.map((id) => [id, before.get(id) ?? nowMs]))
-    // Without a quorum of heard sealers, this node may be the one that is cut off, or the group may be waiting for a
-    // leader. It then starts no new count of silence, but continues the counts that have begun.
+    // If this node hears no quorum, it may itself be cut off, or the group may be waiting for a leader. It then marks
+    // no further sealer as silent, but keeps those that it has marked.
     const canJudge = hasQuorum({ ...actual, connected: heard })
     this.#silentSince = since(
       this.#silentSince,
@@ -82,21 +85,22 @@ export class Seats {
     return chosen
   }
 
-  /** Returns the node id that should hold the seat of one member. */
+  /** Returns the id of the node that should seal for one member: its first node or its standby. */
   #holderOf(
     { member, first, nodeId: standby, isPreferred }: FurtherNode & { readonly first: string },
     { closed, sealers }: ActualRoles,
     nowMs: number,
   ): string {
     const seat = closed?.members.find((one) => one.member === member && mayWrite(one))
-    // A member that has no seat on the chain yet starts with its first node.
+    // A member that does not seal on the chain yet starts with its first node.
     if (seat === undefined) return first
     // If the chain names neither node, the key of one was replaced. The first node then counts as the holder.
     const [holder, other] = seat.nodeId === standby ? [standby, first] : [first, standby]
     const followingSince = this.#followingSince.get(other)
-    // A light client trusts a new list of sealers through the sealers that stay, and in a group of one nobody would stay.
+    // Never hand over in a group with one sealer: a light client trusts a new list of sealers through those that stay,
+    // and none would stay.
     if (followingSince === undefined || sealers.length === 1) return holder
-    // A group that cannot lose one sealer makes no block without the holder, so it could not vote on a hand-over.
+    // A group that cannot lose one sealer makes no block without the failed node, so it could not vote on a hand-over.
     const hasFailed =
       canLoseOne(sealers.length) &&
       nowMs - (this.#silentSince.get(seat.nodeId) ?? nowMs) >= FAILED_AFTER_MS

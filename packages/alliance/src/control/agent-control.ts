@@ -46,22 +46,22 @@ import { voteStatements } from './vote-statements.ts'
 const HOUR_MS = 3_600_000
 const NODE_ID_BYTES = 64
 
-/** The agent and the parts of an {@link AgentControl}. */
+/** The agent that an {@link AgentControl} operates, and its other dependencies. */
 export interface AgentControlInit {
   readonly agent: AllianceAgent
   readonly name: string
   readonly suite: CryptoSuite
   readonly clock: Clock
   readonly random: RandomSource
-  /** An inbox without these parts has only the items of the log. */
+  /** Gives the inbox access to the groups' chains. If omitted, the inbox lists only the decisions in the alliance log. */
   readonly inbox?: InboxParts
-  /** The trustee that the organisation has asked for. Without it, nobody is chosen. */
+  /** Stores the trustee that the organisation has asked for. If omitted, the agent knows of no such choice. */
   readonly trusteeChoice?: ChoiceStore
-  /** For a further node, which cannot write to the log: how its signatures get there. */
+  /** Set on an additional node, which cannot write to the log: submits its signatures through a member's agent. */
   readonly handIn?: ((note: Content) => Promise<void>) | undefined
 }
 
-/** {@link AllianceControl} of an agent in this process. */
+/** Implements {@link AllianceControl} for an agent that runs in this process. */
 export class AgentControl implements AllianceControl {
   readonly inbox: InboxControl['inbox']
   readonly decide: InboxControl['decide']
@@ -74,7 +74,7 @@ export class AgentControl implements AllianceControl {
   readonly #directory: Directory
   readonly #mandate: OwnMandate
   readonly #guards: OwnGuards
-  /** The display name that the first report tries. */
+  /** The display name to announce together with the first report of the agent's revision. */
   #displayName = ''
   #reporting: Promise<void> | undefined
 
@@ -87,7 +87,7 @@ export class AgentControl implements AllianceControl {
       ...init,
       choice: init.trusteeChoice,
       declare: async (content) => {
-        // Only the first report tries the display name.
+        // Make the regular revision report first, because the display name is announced only with the first report.
         if (content.kind === 'revision') await this.#tryReport()
         await this.#declare(content)
       },
@@ -154,10 +154,11 @@ export class AgentControl implements AllianceControl {
   ): Promise<NewInvitation> {
     if (!isName(name)) throw new RefusedError(`"${name}" is not a name: ${NAME_RULE}`)
     const { suite, clock, random } = this.#init
-    // A new invitation replaces a lost one.
+    // Withdraw any open invitation for this name, so that a lost one is replaced.
     await this.#withdraw(name)
     const secret = newSecret(random)
-    // The log judges by the time of its blocks, which a wrong clock may have moved ahead for good.
+    // The log checks expiry against block times, which a wrong clock may have pushed far ahead for good. In that case,
+    // count from the latest entry's time.
     const [nowMs, logMs] = [clock.nowMs(), this.#agent.entries.at(-1)?.timeMs ?? 0]
     const untilMs = (logMs > nowMs + HOUR_MS ? logMs : nowMs) + hours * HOUR_MS
     const invitation = idOf(keysOfSecret({ suite, secret }).publicKey, suite)
@@ -197,7 +198,7 @@ export class AgentControl implements AllianceControl {
     )
   }
 
-  /** Resolves with whether there was one. */
+  /** Withdraws this organisation's open invitations for `name`, and resolves with whether there were any. */
   async #withdraw(name: string): Promise<boolean> {
     const { state, self } = this.#agent
     const own = openInvitations(state, this.#init.clock.nowMs()).filter(
@@ -213,7 +214,9 @@ export class AgentControl implements AllianceControl {
     for (const content of statements) await this.#declare(content)
   }
 
-  /** Approves the next mandate of another member, as its trustee or as a bank. */
+  /**
+   * Approves another member's change of its recovery key or trustee: by consent as its trustee, or by a vote as a bank.
+   */
   approveMandate({ text, isTrustee }: { text: string; isTrustee: boolean }): Promise<void> {
     return isTrustee
       ? this.consent(this.#agent.signText(text))
@@ -228,7 +231,7 @@ export class AgentControl implements AllianceControl {
     return this.#mandate.propose(init.trustee, init.keepsRecoveryKey)
   }
 
-  /** Puts the recovery key, the trustee and the nodes of the organisation into the log, unless they are there. */
+  /** Publishes the organisation's recovery key, trustee and list of nodes in the log, unless they are up to date there. */
   async keepMandate({ isUrgent = false }: { isUrgent?: boolean } = {}): Promise<void> {
     if (this.#mandate.isDue(isUrgent) && (await this.#isLogRunning()))
       await this.#mandate.keep(isUrgent)
@@ -241,7 +244,10 @@ export class AgentControl implements AllianceControl {
     await this.#declare({ kind: 'name', displayName })
   }
 
-  /** Tells the other members once that this agent knows notes. Before that, it tries the display name. */
+  /**
+   * Reports this agent's revision (the log features that it understands) to the other members, unless it has already.
+   * The first report is preceded by an attempt to set the display name.
+   */
   async introduce(displayName = ''): Promise<void> {
     this.#displayName = displayName
     if (this.#isReportDue() && (await this.#isLogRunning())) await this.#report()
@@ -258,7 +264,10 @@ export class AgentControl implements AllianceControl {
     return this.#reporting
   }
 
-  /** If the report is refused, the statement that needs it gives the better error. */
+  /**
+   * Reports the revision, and ignores a rejection: the statement that depends on the report then fails with a better
+   * message.
+   */
   async #tryReport(): Promise<void> {
     await this.#report().catch((error: unknown) => {
       if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
@@ -280,7 +289,7 @@ export class AgentControl implements AllianceControl {
     if (refusal instanceof Error) throw refusal
   }
 
-  /** Puts the encrypted key of the present node into the log, unless it is there. */
+  /** Stores the encrypted key of the current node in the log for a later recovery, unless it is there already. */
   async keepKeyCopy({ nodeId, copy }: Omit<KeyCopied, 'kind'>): Promise<void> {
     const { state, self, phase } = this.#agent
     const isDue =
@@ -291,7 +300,7 @@ export class AgentControl implements AllianceControl {
       await this.#declare({ kind: 'keyCopy', nodeId, copy })
   }
 
-  /** Names the public viewing key of a regulator in the log, unless it is there. */
+  /** Publishes a regulator's public viewing key in the log, unless it is there already. */
   async keepViewingKey(viewingKey: string): Promise<void> {
     const { state, self, phase } = this.#agent
     const { isObserver, memberKind = 'regulator' } = state.members.get(self) ?? {}
@@ -306,19 +315,22 @@ export class AgentControl implements AllianceControl {
 
   async noteGuards(guards: GuardsVersion): Promise<void> {
     if (!(await this.#isLogRunning())) throw new RefusedError('the log takes no statement now')
-    // The first report also tries the display name.
+    // Make the regular revision report first, because the display name is announced only with the first report.
     await this.#tryReport()
     await this.#declare({ kind: 'revision', revision: REVISION, guards })
   }
 
-  /** A statement of the agent that waits for a block would hold up those of people. */
+  /**
+   * Whether group 1 makes blocks. The agent's automatic statements check this first, because one that waits for a block
+   * would hold up the user's statements in the queue.
+   */
   async #isLogRunning(): Promise<boolean> {
     const chain = (await this.view()).ledger?.chain
     return chain !== undefined && chain.stop === undefined
   }
 
   async addNode({ nodeId, host, port, proof, isStandby }: NewNode): Promise<void> {
-    // The log accepts a further node only after every member has reported its release.
+    // The log accepts an additional node only after every member has reported its revision.
     await this.#tryReport()
     await this.#agent.awaitReports()
     return this.#declare({
@@ -446,7 +458,7 @@ export class AgentControl implements AllianceControl {
 
   async ownerToAccept(init: { account: string; group: number }): Promise<{ owner?: string }> {
     if (!(await lacksOwner(this.#agent, init))) return {}
-    // A further node has no root key.
+    // Publish the mandate first, unless this is an additional node, which has no root key to sign it.
     if (this.#init.handIn === undefined) {
       await this.keepMandate({ isUrgent: true })
       await this.#mandate.bringTo(init.group)
@@ -469,7 +481,8 @@ export class AgentControl implements AllianceControl {
   }
 
   async #declare(content: Content): Promise<void> {
-    // The statement may need the revision of every member, which a founder reports only some seconds after its start.
+    // The statement may require that all members have reported their revision. A founder does that only some seconds
+    // after its start, so do it now.
     if (obstacleTo(this.#agent.state, content) !== undefined) await this.#tryReport()
     try {
       await this.#agent.declare(content)
@@ -485,7 +498,10 @@ export class AgentControl implements AllianceControl {
   }
 }
 
-/** The error does not repeat the text, which may contain control characters. */
+/**
+ * Normalises and validates a display name or label. The error does not quote the text, which may contain control
+ * characters.
+ */
 function shownText(given: string, what: string): string {
   const text = typedName(given)
   if (text === '' || isDisplayName(text)) return text

@@ -1,5 +1,5 @@
 /**
- * What the chain of a group says, which can differ from what the log says.
+ * Describes a group as its chain shows it, which can differ from what the members have agreed in the alliance log.
  * @module
  */
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
@@ -9,53 +9,59 @@ import { nameOf, notesOf } from '../log/notes.ts'
 import { type ActualRoles, hasQuorum } from '../log/plan.ts'
 import type { AllianceState } from '../log/state.ts'
 
-/** What an agent has last seen of a group that its node runs. */
+/** The agent's latest observation of a group that its node runs. */
 export interface GroupStatus {
   readonly actual: ActualRoles
-  /** Whether transactions have been waiting for long without a new block. */
+  /** Whether transactions have been pending for 30 seconds without a new block. */
   readonly isStalled: boolean
-  /** Why a step of the agent has failed. */
+  /** The error of the agent's last failed transaction in this group, while that change is still needed. */
   readonly refusal: string | undefined
 }
 
 /** A node of a group, with its actual and its agreed role. */
 export interface NodeView {
-  /** Its organisation, or the start of its id. */
+  /** The name of the node's organisation, or the first digits of the node id if that is unknown. */
   readonly name: string
   readonly nodeId?: string
   /** Whether the chain of a closed group names it as the node of its organisation. */
   readonly isHolder?: boolean
-  /** On the chain. */
+  /** The role that the node has on the chain now. */
   readonly role: Role
   readonly agreedRole: Role
-  /** Whether it is connected to the node of this organisation, or other sealers of the group forward its votes. */
+  /** Whether the node is connected to this organisation's node, or other sealers of the group forward its votes. */
   readonly isOnline: boolean
-  /** Whether it runs, but neither this node nor another sealer of the group has a connection to it. */
+  /** Whether the node is running, but neither this node nor another sealer of the group is connected to it. */
   readonly isUnreachable?: boolean
-  /** Whether it is a further node of its organisation. */
+  /** Whether this is an additional node of its organisation, rather than the first one. */
   readonly isFurther?: boolean
-  /** Whether this further node seals when the first one fails. */
+  /** Whether this additional node takes over sealing when the first node fails. */
   readonly isStandby?: boolean
-  /** Whether it observes, and the accounts of its organisation write. */
+  /** Whether the node only observes, but its organisation's accounts may write. */
   readonly isWriter?: boolean
-  /** Whether it should seal for an organisation that neither writes nor votes. */
+  /** Whether the node is meant to seal for an organisation that neither writes nor votes. */
   readonly isWitness?: boolean
 }
 
-/** A group as the chain has it, beside what the log says. */
+/** A group's nodes and health according to its chain, compared with the roles agreed in the alliance log. */
 export interface ChainView {
-  /** The nodes on the chain, and the agreed ones that are missing there. */
+  /** The nodes that have a role on the chain, and the agreed nodes that do not have one yet. */
   readonly nodes: readonly NodeView[]
-  /** What the chain enforces at present. */
+  /** The access rules that the chain enforces now. */
   readonly protection: Protection
-  /** Why it makes no blocks: too few sealers are online, or transactions wait although enough are. */
+  /**
+   * Why the group makes no blocks. `quorum`: too few sealers are online. `stalled`: enough are, but transactions stay
+   * pending. `undefined` if it is healthy.
+   */
   readonly stop: 'quorum' | 'stalled' | undefined
-  /** Sealers that a block needs. */
+  /** The number of sealers that must sign a block. */
   readonly quorum: number
   readonly refusal: string | undefined
 }
 
-/** `running`: nodes without a connection that are heard in the first group. */
+/**
+ * Builds the view of one group. `running` lists the nodes that have no connection to this node, but are known to run
+ * because their votes arrive in group 1.
+ */
 export function chainView(
   state: AllianceState,
   agreed: AgreedGroup,
@@ -110,7 +116,7 @@ function nameOfNode(state: AllianceState, { closed }: ActualRoles, nodeId: strin
   return known?.name ?? `${nodeId.slice(0, 8)}…`
 }
 
-/** A committee of other accounts protects nothing that was agreed. */
+/** The protection that a chain really enforces. A committee without any member of the alliance counts as none. */
 function protectionOf(
   { members }: AllianceState,
   { closed, committee = [] }: ActualRoles,
@@ -119,7 +125,7 @@ function protectionOf(
   return committee.some((account) => members.has(account)) ? 'committee' : 'open'
 }
 
-/** One sentence about a group that makes no blocks; `undefined` while it does. */
+/** Explains in one sentence why a group makes no blocks. Returns `undefined` if it does make blocks. */
 export function stopText({ stop, nodes, quorum }: ChainView): string | undefined {
   if (stop === undefined) return undefined
   if (stop === 'stalled') {

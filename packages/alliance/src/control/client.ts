@@ -5,21 +5,21 @@ import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
 import { controlOf } from './methods.ts'
 
-/** How programs reach an agent. */
+/** The address and token of an agent's control interface. */
 export interface ControlTarget {
-  /** `http://127.0.0.1:PORT` */
+  /** The base URL, in the form `http://127.0.0.1:PORT`. */
   readonly url: string
   readonly token: string
   /** Creates the error for an agent that does not answer. */
   readonly noAnswer: (cause: unknown) => Error
 }
 
-/** The control interface of a running agent. Throws the errors of the agent. */
+/** Creates a client for a running agent's control interface. Its methods rethrow the agent's errors. */
 export function controlClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
   return agentClient({ url, token, noAnswer })
 }
 
-/** The same, with a type in which no method is optional. */
+/** Creates a client as {@link controlClient} does, typed so that all methods are present. */
 export function agentClient({ url, token, noAnswer }: ControlTarget): Required<AllianceControl> {
   return controlOf(async (method, input = {}) => {
     const target = { url: `${url}/${method}`, authorization: `Bearer ${token}` }
@@ -32,7 +32,7 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
   })
 }
 
-/** An agent of 0.2.0 sends no reason. */
+/** Rebuilds the error in an agent's response. Release 0.2.0 sends no `reason`, so it is then derived from the message. */
 function errorIn(fields: Fields): BcosError {
   const [code, message] = [fields.text('code', /./), fields.text('message', /./)]
   const [reason] = fields.textsIfValid('reason', (text) => text !== '')

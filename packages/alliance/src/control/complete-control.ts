@@ -1,12 +1,13 @@
 /**
- * Completes an `AllianceControl` that was written for an earlier release. Behind this adapter, every method is required.
+ * Adapts an `AllianceControl` that was written for an earlier release and lacks newer methods, so that callers can rely
+ * on every method.
  * @module
  */
 import { RefusedError } from '../errors.ts'
 import type { AllianceControl } from './control.ts'
 import { type CompleteControl, controlOf } from './methods.ts'
 
-/** The answers that are true without the feature. Every other missing method is refused. */
+/** Defaults for the missing methods for which an empty result is correct. Any other missing method throws. */
 const DEFAULTS: Partial<AllianceControl> = {
   inbox: async () => ({ items: [], moreFrom: [], unread: [] }),
   signVote: async () => ({}),
@@ -16,7 +17,7 @@ const DEFAULTS: Partial<AllianceControl> = {
   history: async () => [],
 }
 
-/** A control with all methods. It does not change the given one. */
+/** Wraps `control` in an object that has all methods. The given object is not modified. */
 export function completeControl(control: AllianceControl): CompleteControl {
   return controlOf(async (name, input) => {
     const method = control[name] ?? DEFAULTS[name]

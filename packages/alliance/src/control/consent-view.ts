@@ -1,5 +1,5 @@
 /**
- * What the people of an organisation see of its mandate.
+ * Shows an organisation its mandate: the recovery key and the trustee that can consent to replacing its root key.
  * @module
  */
 import {
@@ -18,45 +18,57 @@ import { dismissalDueMs, hasChosen } from '../log/trustees.ts'
 import type { GroupStatus } from './chain-view.ts'
 import type { OwnState } from './find-by-name.ts'
 
-/** Who can consent to a new root key of this organisation. A candidate sees those of the member whose place it asks for. */
+/**
+ * Who can consent to a new root key of this organisation. A candidate that asks to replace a member's root key sees
+ * that member's recovery key and trustee.
+ */
 export interface ConsentView {
-  /** The address of the key in a recovery file, 40 digits. */
+  /** The address of the recovery file's key, as 40 hexadecimal digits. */
   readonly recoveryKey: string | undefined
-  /** One that is no member has no inbox. */
+  /** The organisation's trustee, if any. A trustee that is no longer a member has no inbox in which it could be asked. */
   readonly trustee:
     | {
         readonly name: string
         readonly isMember: boolean
-        /** The address of the root key with which it signs at present, 40 digits. */
+        /** The address of the trustee's current root key, as 40 hexadecimal digits. */
         readonly key?: string
-        /** Whether this organisation has chosen or confirmed that key. */
+        /** Whether this organisation has itself chosen or confirmed that key as its trustee. */
         readonly isChosen?: boolean
       }
     | undefined
-  /** The mandate of this organisation that is not in force yet. */
+  /** The organisation's pending change of recovery key or trustee, if any. */
   readonly waiting:
     | {
         readonly text: string
         readonly hasConsent: boolean
-        /** The name of the next trustee, if that is another one. Empty for none. */
+        /** The name of the new trustee if the trustee changes, or an empty string if it is removed. */
         readonly newTrustee?: string
-        /** If it only removes the trustee, and has its consent: from when it needs no approval. 0: already. */
+        /**
+         * For a change that only removes the trustee and has its consent: the time from which it needs no approval. 0
+         * means at once.
+         */
         readonly dueMs?: number
       }
     | undefined
   /** Whether this root key replaces an earlier one. */
   readonly isNewKey: boolean
-  /** Whether another key asks to replace this one. */
+  /** Whether a request to replace this organisation's root key is pending. */
   readonly isBeingReplaced?: boolean
-  /** The recovery key of that earlier root key. */
+  /** The recovery key of the root key that this one replaces. */
   readonly formerRecoveryKey: string | undefined
-  /** Why the log takes no mandates. */
+  /** Why the log cannot accept mandates yet, such as members with an older release. `undefined` if it can. */
   readonly obstacle: string | undefined
-  /** The numbers of its groups that lack the extension `consent`. */
+  /** The numbers of the organisation's groups that lack the extension `consent`. */
   readonly groupsWithoutRule: readonly number[]
-  /** The numbers of its other groups whose chains do not have what the log says, or do not answer. */
+  /**
+   * The numbers of the organisation's other groups whose chains do not have its latest mandate or node list yet, or do
+   * not answer.
+   */
   readonly groupsBehind: readonly number[]
-  /** The numbers of its groups in which its list of nodes lacks its present first node. That node neither sends nor gets documents there. */
+  /**
+   * The numbers of the groups in which the organisation's signed node list lacks its current first node. That node
+   * neither sends nor receives documents there.
+   */
   readonly groupsWithoutNode?: readonly number[]
 }
 
@@ -121,7 +133,10 @@ function mandateView(
   }
 }
 
-/** A chain without a list of the member is about to get the one in the log, which can be outdated too. */
+/**
+ * Whether the member's signed node list lacks its current first node. `row` has the lists on a chain. If the member has
+ * none there, the list in the log is checked, because the chain is about to get that one.
+ */
 function lacksOwnNode({ state, self }: OwnState, row: string | undefined): boolean {
   const nodeId = state.members.get(self)?.place.nodeId
   if (row === undefined || nodeId === undefined) return false

@@ -9,60 +9,72 @@ import type { AllianceView } from './view.ts'
 /** An invitation that was just created. */
 export interface NewInvitation {
   readonly name: string
-  /** What the invited organisation passes to `bcos-ts alliance join`. Not kept anywhere. */
+  /** The text that the invited organisation passes to `bcos-ts alliance join`. It is stored nowhere. */
   readonly text: string
   readonly untilMs: number
 }
 
-/** The latest versions of the guards of an organisation. */
+/**
+ * The latest versions of an organisation's access policy (users, API tokens and approval rules) that the alliance log
+ * records.
+ */
 export interface GuardsInLog {
-  /** False until the node has compared its log with that of another member, once after each start of the agent. */
+  /**
+   * Whether the node has caught up with another member's log since the agent started. Until then, the versions may be
+   * outdated.
+   */
   readonly isCurrent: boolean
   readonly own?: GuardsVersion | undefined
-  /** By the addresses of its former root keys, with `0x`. */
+  /** The versions recorded by the organisation's previous root keys, by their addresses with `0x`. */
   readonly former: Readonly<Record<string, GuardsVersion>>
 }
 
-/** Accounts, and the right that they get in groups. */
+/** A request to give accounts a right in some groups. */
 export interface Registration {
-  /** 40 hexadecimal digits each, with or without `0x`. */
+  /** The account addresses, as 40 hexadecimal digits with or without `0x`. */
   readonly accounts: readonly string[]
-  /** Numbers. Default: the groups that this organisation seals, without the first one. */
+  /** The group numbers. By default, all groups in which this organisation may write, except group 1. */
   readonly groups?: readonly number[]
   readonly right: AccountRight
-  /** Skips the accounts of organisations, and those whose right any member has set before, also to `none`. */
+  /** Whether to skip root keys, and accounts whose right any member has set before, even to `none`. */
   readonly isNewOnly?: boolean
-  /** Shown beside the accounts, to all members. Empty: removes the label. */
+  /** A label that all members see next to the accounts. An empty string removes the label. */
   readonly label?: string
 }
 
-/** A further node of the organisation. */
+/** An additional node that the organisation wants to add to the alliance. */
 export interface NewNode {
   readonly nodeId: string
   readonly host: string
-  /** P2P port. */
+  /** The node's P2P port. */
   readonly port: number
-  /** Its signature over `nodeDigest`, as hexadecimal digits. */
+  /**
+   * The node's signature of `nodeDigest`, as hexadecimal digits. It proves that the node agrees to belong to the
+   * organisation.
+   */
   readonly proof: string
-  /** Whether it seals when the first node fails. */
+  /** Whether the node takes over sealing when the first node fails. */
   readonly isStandby?: boolean | undefined
 }
 
-/** An asset in an account of the organisation. */
+/** The balance of one token in one of the organisation's accounts. */
 export interface Holding {
   /** Name of the group. */
   readonly group: string
   readonly account: string
   /** Address of the token. */
   readonly token: string
-  /** In its smallest unit. */
+  /** The balance in the token's smallest unit. */
   readonly amount: string
 }
 
-/** What the indexes of its node know about the assets of the organisation. Up to 1000 for each account. */
+/** The organisation's balances according to its node's indexes, with at most 1000 tokens for each account. */
 export interface Holdings {
   readonly items: readonly Holding[]
-  /** The accounts in hidden assets, which may be empty. `token` is the name of the asset. An agent of an earlier release lacks the list. */
+  /**
+   * The accounts opened in hidden assets. Their balances are encrypted, and may be zero. `token` is the asset's name.
+   * An agent of an earlier release omits this list.
+   */
   readonly hidden?: readonly Omit<Holding, 'amount'>[]
   /** Names of the groups whose index has not answered. */
   readonly unknown: readonly string[]
@@ -74,44 +86,51 @@ export interface AccountView {
   readonly group: string
   readonly account: string
   readonly right: AccountRight
-  /** Who owns the account. Groups without the extension `ownership` do not say it. */
+  /** Who owns the account. Absent in groups without the extension `ownership`. */
   readonly owner?: 'self' | 'other' | 'none'
 }
 
-/** A new account with its right in a group, and what has become of the old one there. */
+/** The result of replacing an account in one group: the new account with its right, and what became of the old one. */
 export interface Replacement extends AccountView {
   /**
-   * `succeeded`: it is retired, and the new account acts for it. `retired`: it has no successor, because it had no owner.
-   * `needsVotes`: it had no owner, and is retired only when the sealers have voted. Without `ownership` it is only unregistered.
+   * What became of the old account. `succeeded`: it is retired, and the new account acts for it. `retired`: it had no
+   * owner, so it is retired without a successor. `needsVotes`: it had no owner, and is retired only when enough sealers
+   * have voted. Absent in a group without `ownership`, where it is only unregistered.
    */
   readonly old?: 'succeeded' | 'retired' | 'needsVotes'
 }
 
-/** An organisation that is or was a member, with all that belongs or belonged to it. */
+/** A current or past member, with all nodes and accounts that it has ever had. */
 export interface NamedOrganisation {
   readonly name: string
-  /** Such as "Bank of China". */
+  /** The name to show to people, such as "Bank of China". */
   readonly displayName: string
   readonly isSelf: boolean
   readonly isFormer: boolean
   readonly nodeIds: readonly string[]
-  /** `0x` text in lower case, also of accounts whose right has ended. Without `group`, it belongs to it in all groups. */
+  /**
+   * The organisation's accounts, including those whose right has ended. Addresses are in lower case with `0x`. An
+   * account without `group` belongs to it in all groups.
+   */
   readonly accounts: readonly {
     readonly address: string
     readonly group?: number
     readonly label?: string
-    /** Only a former root key has set its label. It keeps that name for the past, and receives nothing by it. */
+    /**
+     * True if the label was set only by a previous root key. The label still describes past activity, but payments
+     * cannot be addressed to it.
+     */
     readonly isFormer?: boolean
-    /** The label that it has had until this time, in milliseconds since 1970. */
+    /** A label that the account no longer has, and when it ended, in milliseconds since 1970. */
     readonly removedLabel?: { readonly label: string; readonly timeMs: number }
-    /** Names of members that have registered it too: later, or in another group. */
+    /** The names of other members that have registered the same account, later or in another group. */
     readonly sharedWith?: readonly string[]
   }[]
 }
 
-/** The names that the members have agreed on. */
+/** The names of an alliance's groups and organisations, with the nodes and accounts of each organisation. */
 export interface AllianceDirectory {
-  /** `isInternal`: the group that contains the log of the alliance. */
+  /** All groups that have started. `isInternal` marks group 1, which holds the alliance log. */
   readonly groups: readonly {
     readonly number: number
     readonly name: string
@@ -121,26 +140,32 @@ export interface AllianceDirectory {
 }
 
 /**
- * What the people of an organisation can do in their alliance. Members and groups are given by name. Methods resolve when
- * all members see the effect, and throw `ALLIANCE_REFUSED` with one sentence.
+ * The actions that an organisation can take in its alliance. Members and groups are identified by name. Methods resolve
+ * once the action is committed to the log, and throw `ALLIANCE_REFUSED` with a one-sentence reason.
  */
 export interface AllianceControl {
   view(): Promise<AllianceView>
-  /** Everything that waits for a decision of this organisation, in the log and on the chains of its closed groups. */
+  /** Lists everything that waits for this organisation's decision, in the log and on the chains of its closed groups. */
   inbox?(): Promise<Inbox>
-  /** Approves or declines an item of the inbox. An item that has changed has another id. */
+  /** Approves or declines an inbox item. If an item changes, so does its id, so a stale approval is rejected. */
   decide?(init: InboxAnswer): Promise<InboxOutcome>
   /**
-   * If the call is a vote in a group that this organisation seals, and `account` has no vote there: the same call as a
-   * transaction of the organisation's own account, in hexadecimal digits. The caller sends it.
+   * Signs a contract call with the organisation's own account, if the call is a vote in a group that the organisation
+   * seals and `account` may not vote there. `raw` is the transaction as hexadecimal digits, which the caller must send.
    */
   signVote?(init: VoteCall & { readonly account: string }): Promise<{ readonly raw?: string }>
-  /** The open votes for a call. Empty if it is no vote in a closed group. */
+  /** Counts the votes cast so far for a contract call. The result is empty if the call is not a vote in a closed group. */
   countVotes?(init: VoteCall): Promise<Partial<VoteCount>>
-  /** Puts proposals of extensions into the inboxes of the other sealers, with the approval of this organisation. */
+  /**
+   * Proposes extensions to the other sealers of a group, through their inboxes. Proposing counts as this organisation's
+   * approval.
+   */
   proposeExtensions?(init: ExtensionRequest): Promise<InboxOutcome>
   invite(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
-  /** Approves or declines a request, by its id. An approval needs the words or digits that the candidate has read out. */
+  /**
+   * Approves or declines a request to join, given by its id. An approval needs in `words` the verification phrase
+   * (words or digits) that the candidate has read out.
+   */
   vote(init: {
     readonly request: string
     readonly isFor: boolean
@@ -149,11 +174,12 @@ export interface AllianceControl {
   /** Votes to remove a member. */
   remove(init: { readonly member: string }): Promise<void>
   /**
-   * Revokes the certificate of a node, given by its id or the name of its organisation. The own one at once, another one
-   * with the votes of more than half of the others. The organisation gets a new node key and certificate.
+   * Revokes the certificate of a node, given by its id or its organisation's name. An organisation revokes its own node
+   * at once. Another member's node needs the votes of more than half of the others. The affected organisation then gets
+   * a new node key and certificate.
    */
   revoke(init: { readonly node: string }): Promise<void>
-  /** Ends the own membership. */
+  /** Ends this organisation's membership. */
   leave(): Promise<void>
   /** Announces a new address of this organisation. */
   move(init: {
@@ -165,36 +191,39 @@ export interface AllianceControl {
     readonly name: string
     readonly sealers: readonly string[]
     readonly observers: readonly string[]
-    /** Set when the group starts with the extension `ethereum`. */
+    /** The Ethereum chain id. Setting it starts the group with the extension `ethereum`. */
     readonly ethereumChainId?: number | undefined
     readonly hasHiddenTransfers?: boolean | undefined
-    /** Further extensions. Those that they need are added. */
+    /** Additional extensions for the group. The extensions that they depend on are added automatically. */
     readonly privateExtensions?: readonly OptionalExtension[] | undefined
     /** Members that write without sealing. */
     readonly writers?: readonly string[] | undefined
     /** Members that seal without writing or voting. */
     readonly witnesses?: readonly string[] | undefined
-    /** For the first group of a founder: organisations that take part once they are members. */
+    /** Only for a founder's first group: organisations that will take part once they have joined the alliance. */
     readonly expected?: readonly Expected[] | undefined
     /**
-     * With it, the group has documents, hidden settlement and table owners. It keeps documents for ten years, and its
-     * regulator audits every hidden asset.
+     * Whether to create a business group, which has documents, hidden settlement and table owners. It keeps documents
+     * for ten years, and its regulator audits every hidden asset.
      */
     readonly isBusiness?: boolean | undefined
   }): Promise<void>
   /** Accepts or declines to take part in groups. */
   answer(init: { readonly groups: readonly string[]; readonly isYes: boolean }): Promise<void>
-  /** Votes for a role of a member in groups. A member steps down alone. */
+  /** Votes to give a member a role in some groups. A member needs no other votes to lower its own role. */
   changeRole(init: {
     readonly groups: readonly string[]
     readonly member: string
     readonly role: Role
-    /** With the role `observer`: its accounts write. */
+    /** With the role `observer`: whether the member's accounts may write. */
     readonly isWriter?: boolean | undefined
-    /** With the role `observer`: its node seals. Only this can change in group 1, which has the name `1`. */
+    /**
+     * With the role `observer`: whether the member's node seals, without a vote. In group 1, which is named `1` here,
+     * this is the only possible change.
+     */
     readonly isWitness?: boolean | undefined
   }): Promise<void>
-  /** Invites an organisation that is no bank. With `isWitness`, it also seals group 1. */
+  /** Invites a participant, a regulator or a witness: a member without a vote. With `isWitness`, it also seals group 1. */
   inviteAs?(init: {
     readonly name: string
     readonly hours: number
@@ -202,9 +231,9 @@ export interface AllianceControl {
     readonly isWitness?: boolean | undefined
   }): Promise<NewInvitation>
   /**
-   * Chooses the node of this organisation that executes a group: `first`, `standby`, a further node by the start of its id
-   * or by `host:port`. It gets the role of the organisation as soon as it has the blocks. With `isOnly`, the other nodes
-   * then stop executing the group, except a standby.
+   * Chooses which of this organisation's nodes executes a group. `node` is `first`, `standby`, or an additional node's
+   * id prefix or `host:port`. That node takes over the organisation's role as soon as it has the blocks. With `isOnly`,
+   * the other nodes then stop executing the group, except a standby.
    */
   assignGroup?(init: {
     readonly group: number
@@ -213,61 +242,79 @@ export interface AllianceControl {
   }): Promise<void>
   /** Invites an organisation that will only observe, such as a regulator. */
   inviteObserver?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
-  /** Votes to protect a running group, given by its number. All its sealers must do the same. */
+  /** Votes to turn on access rules in a running group, given by its number. All of its sealers must vote the same way. */
   closeGroup?(init: {
     readonly group: number
     readonly protection: Exclude<Protection, 'open'>
   }): Promise<void>
-  /** Sets what accounts may do for this organisation. Resolves with the rights that it has set. Open groups need none; there it claims the accounts. */
+  /**
+   * Gives accounts a right on behalf of this organisation, and resolves with the rights that it has set. Open groups
+   * have no rights, so there the accounts are only claimed as this organisation's.
+   */
   register?(init: Registration): Promise<readonly AccountView[]>
   /** The accounts of this organisation in closed groups. */
   accounts?(): Promise<readonly AccountView[]>
   /** The names of groups, and the owners of nodes and accounts. */
   directory?(): Promise<AllianceDirectory>
-  /** Who proposed, invited, approved, declined and left, the oldest first. */
+  /** Lists who proposed, invited, approved, declined and left, oldest first. */
   history?(): Promise<readonly HistoryEvent[]>
-  /** Sets the display name of this organisation. Empty: removes it. */
+  /** Sets this organisation's display name. An empty string removes it. */
   rename?(init: { readonly displayName: string }): Promise<void>
-  /** Takes back the open invitations that this organisation has sent to another one. */
+  /** Withdraws the open invitations that this organisation has sent to the organisation `name`. */
   withdraw?(init: { readonly name: string }): Promise<void>
-  /** Announces a further node, which observes all groups of this organisation. */
+  /** Announces an additional node, which observes all groups of this organisation. */
   addNode?(init: NewNode): Promise<void>
-  /** Invites a member to take its own place with a new root key and a new node. The other members approve that. */
+  /** Invites an existing member to rejoin with a new root key and a new node. The other members must approve that. */
   inviteNewKey?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /**
-   * Names the key of the present recovery file and a trustee, which can consent to a new root key. An empty name stands for
-   * no trustee, and without one the trustee stays. Once the organisation has either, a change waits for their consent.
-   * `keepsRecoveryKey`: the removal of a trustee that it has not chosen goes before a new recovery key that waits.
+   * Proposes this organisation's mandate: the key of its current recovery file, and a trustee. Either can consent to a
+   * new root key. An empty `trustee` means none, and omitting it keeps the current one. Once the organisation has a
+   * recovery key or a trustee, a change waits for their consent.
+   *
+   * With `keepsRecoveryKey`, the removal of a trustee that the organisation never chose keeps the recovery key in
+   * force, even if a new one is pending.
    */
   proposeMandate?(init: {
     readonly trustee?: string | undefined
     readonly keepsRecoveryKey?: boolean
   }): Promise<void>
-  /** Hands in the signature of a recovery key or a trustee, as hexadecimal digits, for a mandate that waits. */
+  /** Submits the signature with which a recovery key or a trustee consents to a pending mandate, as hexadecimal digits. */
   consent?(init: { readonly text: string; readonly signature: string }): Promise<void>
-  /** Chooses which node of this organisation seals while both run. The groups follow within seconds. */
+  /**
+   * Chooses whether the standby or the first node seals while both are running. The groups switch over once that node
+   * has followed the chain long enough.
+   */
   handOver?(init: { readonly isToStandby: boolean }): Promise<void>
   /** Passes the rights and the label of an account to another one. Its assets do not move. */
   replaceAccount?(init: {
     readonly account: string
     readonly by: string
   }): Promise<readonly Replacement[]>
-  /** The id of this organisation, if the account is attributed to it and may write, but has not accepted it as its owner yet. */
+  /**
+   * Resolves with this organisation's id as `owner` if the account should now accept it as its owner: the organisation
+   * was the first to register the account, still gives it a right, and the account has no owner yet.
+   */
   ownerToAccept?(init: {
     readonly account: string
     readonly group: number
   }): Promise<{ readonly owner?: string }>
-  /** Retires an account in closed groups, or ends its retirement and its ownership. All but the owner's retirement are votes. */
+  /**
+   * Retires an account in closed groups or, with `isRetired: false`, ends its retirement and its ownership. An owner
+   * retires its account at once. Every other case is a vote.
+   */
   setRetired?(init: {
     readonly account: string
     readonly isRetired: boolean
     readonly groups?: readonly number[]
   }): Promise<readonly { readonly group: string; readonly isDone: boolean }[]>
   holdings?(): Promise<Holdings>
-  /** What the log says about the users, API tokens and approval rules of this organisation. */
+  /** Reads which versions of this organisation's access policy (users, API tokens and approval rules) the log records. */
   guardsInLog?(): Promise<GuardsInLog>
-  /** Puts a version of them into the log. It counts only with a higher number than the one before. */
+  /**
+   * Records a new version of this organisation's access policy in the log. It counts only if its number is higher than
+   * the previous one.
+   */
   noteGuards?(version: GuardsVersion): Promise<void>
-  /** Removes a further node of this organisation, given by the start of its id or by `host:port`. */
+  /** Removes an additional node of this organisation, given by a prefix of its id or by `host:port`. */
   removeNode?(init: { readonly node: string }): Promise<void>
 }

@@ -1,6 +1,7 @@
 /**
- * Who owns nodes and accounts. An account belongs to the member that was the first to register or claim it in a group.
- * Neither the log nor a chain forgets that, so no later statement or transaction changes an owner.
+ * Works out which member each node and account belongs to. An account belongs to the first member that registered or
+ * claimed it in a group. Both the log and the chains keep that order forever, so nothing later can change the
+ * attribution.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -21,17 +22,20 @@ interface Source {
   history(): Promise<readonly HistoryEvent[]>
 }
 
-/** What has been read of a closed group. */
+/** The account registrations that have been read so far from one closed group. */
 interface Registrations {
-  /** Length of the list of each member. */
+  /** How many of each member's registrations have been read, by member id. */
   readonly counts: Map<string, number>
-  /** Members by account, the earliest first. */
+  /** For each account, the members that registered it, earliest first. */
   readonly registrars: Map<string, readonly string[]>
 }
 
 type Account = NamedOrganisation['accounts'][number]
 
-/** `rootKeys` are those of its member, the present one last. A thief may have set the labels of the others. */
+/**
+ * Finds an account's label. `rootKeys` are all root keys that its member has had, the current one last. A label set by
+ * a previous key is marked `isFormer`, because a thief of that key may have set it.
+ */
 function namingOf(
   state: AllianceState,
   rootKeys: readonly string[],
@@ -50,7 +54,7 @@ function namingOf(
   return { label, ...(nextRootKey !== undefined && { isFormer: true, nextRootKey }) }
 }
 
-/** Reads each registration once. */
+/** Builds the {@link AllianceDirectory}. It caches the registrations on the chains, so each is read only once. */
 export class Directory {
   readonly #source: Source
   readonly #groups = new Map<number, Registrations>()
@@ -73,7 +77,7 @@ export class Directory {
     )
     const accounts = await this.#accountsByMember(state)
     const all = everyMember(state)
-    // An organisation that has joined again under its name is listed once.
+    // An organisation that has rejoined under the same name is listed once.
     const latest = all.filter((one) => all.findLast(({ name }) => sameName(name, one.name)) === one)
     return {
       groups: groups.map(({ number, name }) => ({
@@ -105,9 +109,9 @@ export class Directory {
     const found: [account: string, group: number, members: readonly string[]][] = []
     const concerned = new Map<string, readonly string[]>()
     const add = (account: string, group: number, members: readonly string[]): void => {
-      // The key of an organisation is its own, whoever has registered it.
+      // A root key always belongs to its own organisation, whoever has registered it.
       if (owned.has(account)) return
-      // Its registration is a consent to new rules.
+      // This is not a real account: members register this address to agree to version 2 of the rules of closed groups.
       if (account === GROUP_MEMBERS_ADDRESS) return
       found.push([account, group, members])
       concerned.set(account, [...(concerned.get(account) ?? []), ...members])
@@ -143,7 +147,10 @@ export class Directory {
     return owned
   }
 
-  /** `keys` are the root keys of its member, and `members` all that have registered it. */
+  /**
+   * Finds an account's label, and treats it as removed if its owner has given the account up and someone else has
+   * registered it. `keys` are the owner's root keys, and `members` are all that have registered the account.
+   */
   async #naming(
     state: AllianceState,
     keys: readonly string[],
@@ -151,13 +158,13 @@ export class Directory {
   ): Promise<Partial<Account>> {
     const { nextRootKey, ...naming } = namingOf(state, keys, account)
     const { label, timeMs } = naming.removedLabel ?? { label: naming.label, timeMs: Infinity }
-    // Only a registration by the root key that has set the label vouches for what the account does.
+    // A label is trustworthy only while the root key that set it also keeps the account registered.
     const voucher = nextRootKey === undefined ? keys.at(-1) : undefined
     const hasOthers = members.some((id) => id !== voucher && !keys.slice(0, -1).includes(id))
     const isRevived =
       label !== undefined && hasOthers && (await this.#isGivenUp(group, account, voucher))
     if (!isRevived) return naming
-    // The label has ended at the latest with its root key. Only the history of the group tells an earlier end.
+    // The label ended at the latest when its root key was replaced. Only the group's history could show an earlier end.
     const endMs =
       nextRootKey === undefined
         ? Number.MAX_SAFE_INTEGER
@@ -165,7 +172,7 @@ export class Directory {
     return { removedLabel: { label, timeMs: Math.min(timeMs, endMs) } }
   }
 
-  /** The time at which one of the root keys of a member was admitted. */
+  /** The time at which the root key `id` was admitted. `keys` are all root keys of its member, oldest first. */
   async #admissionOf(id: string, keys: readonly string[]): Promise<number> {
     const known = this.#admittedMs.get(id)
     if (known !== undefined) return known
@@ -178,13 +185,16 @@ export class Directory {
     return timeMs
   }
 
-  /** Whether an account has no right from this root key, and is not retired. Somebody else can then let it write again. */
+  /**
+   * Whether the root key `voucher` no longer registers an account that is not retired. Another member could then let
+   * that account write again.
+   */
   async #isGivenUp(group: number, account: string, voucher = ''): Promise<boolean> {
     try {
       const found = await this.#source.host.rules?.ownerOf?.(group, account)
       return found?.isRetired === false && !found.registrars.includes(voucher)
     } catch (error) {
-      // The node does not run the group now, so nothing confirms the label.
+      // The node does not run the group at the moment. Assume the worst, because nothing confirms the label.
       if (!isBcosError(error)) throw error
       return true
     }
@@ -208,7 +218,7 @@ export class Directory {
         read.counts.set(id, from + accounts.length)
       }
     } catch (error) {
-      // The node does not run the group. A part of the lists could name the wrong owner, so it is dropped.
+      // The node does not run the group. Drop this partial result, because incomplete lists could name the wrong owner.
       if (!isBcosError(error)) throw error
       return
     }

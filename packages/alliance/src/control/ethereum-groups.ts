@@ -1,6 +1,6 @@
 /**
- * What an agent checks before it agrees to a group with extensions. The log cannot refuse these statements,
- * because earlier releases accept them.
+ * Checks that an agent makes before it agrees to a group with extensions. The log's rules cannot make them, because
+ * earlier releases accept such statements and all members must compute the same state.
  * @module
  */
 import type { SuiteName } from '@bcos-ts/crypto'
@@ -10,7 +10,10 @@ import { nameOf } from '../log/notes.ts'
 import { membersUnawareOf } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 
-/** An earlier agent would write another genesis. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Throws `ALLIANCE_REFUSED` unless the agents of all `members` know these extensions. An older agent would write a
+ * different genesis file.
+ */
 export function assertUpdated(
   state: AllianceState,
   members: readonly string[],
@@ -26,7 +29,10 @@ export function assertUpdated(
   }
 }
 
-/** `running` has the chain ids on the own node. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Throws `ALLIANCE_REFUSED` unless a group can have the extension `ethereum` with this chain id. `running` lists the
+ * chain ids that this organisation's node already uses.
+ */
 export function assertPossible(
   state: AllianceState,
   { name, chainId }: { readonly name: string; readonly chainId: number },
@@ -40,7 +46,7 @@ export function assertPossible(
       'this alliance admits C++ nodes, which cannot run the extension ethereum',
     )
   }
-  // The id belongs to the first group that has named it, unless that one never started.
+  // A chain id belongs to the first group that named it, unless that group ended without ever starting.
   const first = [...state.groups.values()].find(
     (one) =>
       one.ethereumChainId === chainId && (one.status !== 'ended' || one.number !== undefined),

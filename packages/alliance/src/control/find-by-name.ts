@@ -1,5 +1,5 @@
 /**
- * Finds members and nodes by what people type.
+ * Resolves the names that users type to members and nodes.
  * @module
  */
 import { RefusedError } from '../errors.ts'
@@ -9,13 +9,13 @@ import { endpointOf, sameName } from '../names.ts'
 
 const ID_START_MIN = 8
 
-/** The log, and the id of the organisation that reads it. */
+/** The state of the alliance, and the id of the organisation that is looking at it. */
 export interface OwnState {
   readonly state: AllianceState
   readonly self: string
 }
 
-/** Throws `ALLIANCE_REFUSED`. */
+/** Finds the id of a current member by its name or id. Throws `ALLIANCE_REFUSED` if there is none. */
 export function memberIdOf(state: AllianceState, name: string): string {
   const members = [...state.members.values()]
   const member = members.find((one) => sameName(one.name, name) || one.id === name)
@@ -24,7 +24,10 @@ export function memberIdOf(state: AllianceState, name: string): string {
   throw new RefusedError(`there is no member ${name}; the members are ${known}`)
 }
 
-/** An own further node, by the start of its id, its host, `host:port`, or the word `standby`. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Finds one of this organisation's additional nodes by an id prefix, its host, `host:port`, or the word `standby`.
+ * Throws `ALLIANCE_REFUSED` unless exactly one matches.
+ */
 export function furtherNodeOf({ state, self }: OwnState, node: string): FurtherNode {
   const own = furtherNodes(state).filter(({ member }) => member === self)
   const text = node.toLowerCase().replace(/…$/, '')

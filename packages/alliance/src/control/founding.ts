@@ -8,10 +8,10 @@ import { canLoseOne } from '../log/plan.ts'
 import { isName, NAME_RULE, sameName } from '../names.ts'
 import type { AllianceControl, NewInvitation } from './control.ts'
 
-/** The organisations that a founder names, and their first group. */
+/** What a founder specifies: the names of its partners by kind, and their first business group. */
 export interface Founding {
   readonly founder: string
-  /** Name of the first group. */
+  /** The name of the business group that all partners will join. */
   readonly group: string
   readonly banks: readonly string[]
   readonly regulators: readonly string[]
@@ -20,8 +20,8 @@ export interface Founding {
 }
 
 /**
- * What each partner will be. The first regulator also seals while the others are too few to lose one. Throws
- * `ALLIANCE_REFUSED` for a wrong or repeated name.
+ * Lists the founder's partners with their kinds. The first regulator also becomes a witness (it seals) if the group
+ * could otherwise not survive the loss of one sealer. Throws `ALLIANCE_REFUSED` for an invalid or repeated name.
  */
 export function partnersOf(founding: Founding): readonly Expected[] {
   const { founder, group, banks, regulators, participants, witnesses } = founding
@@ -46,7 +46,10 @@ export function partnersOf(founding: Founding): readonly Expected[] {
   return partners
 }
 
-/** Proposes the first group, and invites its organisations. The group starts when all have joined, and the banks have accepted it. */
+/**
+ * Proposes the first business group, and invites all partners. The group starts when all have joined, and the banks
+ * have accepted it.
+ */
 export async function invitePartners(
   control: Required<AllianceControl>,
   founding: Founding,
@@ -60,7 +63,7 @@ export async function invitePartners(
   return invitations
 }
 
-/** Invites an organisation with its kind. */
+/** Invites one partner, as a bank or as the kind of member that `memberKind` names. */
 export function invitePartner(
   control: Required<AllianceControl>,
   { name, memberKind, isWitness }: Expected,

@@ -1,5 +1,5 @@
 /**
- * Turns what people ask about groups into statements of the log.
+ * Turns a user's requests about groups into statements for the alliance log.
  * @module
  */
 import {
@@ -22,13 +22,13 @@ import { memberIdOf, type OwnState } from './find-by-name.ts'
 
 type GroupRequest = Parameters<AllianceControl['proposeGroup']>[0]
 
-/** What a business group has. Any ten years fit into its days. */
+/** The extensions and document retention of a business group. 3653 days cover any ten years, including leap days. */
 const BUSINESS = {
   extensions: ['hidden_settlement', 'documents', 'table_owners'],
   documentDays: 3653,
 } as const
 
-/** Throws `ALLIANCE_REFUSED`. */
+/** Builds the statement that proposes a group. Throws `ALLIANCE_REFUSED`. */
 export function groupStatement({ state, self }: OwnState, request: GroupRequest): GroupProposed {
   const { name, ethereumChainId, expected = [], isBusiness = false } = request
   const idsOf = (names: readonly string[] = []) => names.map((one) => memberIdOf(state, one))
@@ -59,7 +59,8 @@ function checkedExtensions(state: AllianceState, request: GroupRequest, others: 
   )
   if (optionalExtensions().some((one) => extensions.has(one)) && closed === undefined)
     throw new RefusedError(NEEDS_CLOSED_ALLIANCE)
-  // The log leaves out an included extension that a member does not know. A chosen one must not get lost like that.
+  // The log silently drops an extension that some member's release does not know. That is fine for one that is included
+  // by default, but one that the user chose must fail here instead.
   const chosen = [...extensions].filter(
     (one) =>
       one === 'ethereum' || (isListedExtension(one) && EXTENSIONS[one].includedIn === undefined),
@@ -68,7 +69,10 @@ function checkedExtensions(state: AllianceState, request: GroupRequest, others: 
   return extensions
 }
 
-/** Binds the answer to the groups that have these names now, if the log needs a release that knows this anyway. */
+/**
+ * Builds the statement that accepts or declines groups. `proposalCount` keeps the answer from applying to a later group
+ * of the same name. It is added only if the log already requires a release that understands it.
+ */
 export function answerStatement(
   state: AllianceState,
   { groups, isYes }: Omit<GroupsAnswered, 'kind'>,
@@ -78,7 +82,10 @@ export function answerStatement(
   return { kind: 'answer', groups, isYes, ...(proposalCount > 0 && { proposalCount }) }
 }
 
-/** Group 1 has a statement of its own, because the banks of the whole alliance decide there. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Builds the statements that vote for a member's role in some groups. Group 1 gets a separate `witness` statement,
+ * because all banks of the alliance decide there. Throws `ALLIANCE_REFUSED`.
+ */
 export function roleStatements(
   { state, self }: OwnState,
   request: Parameters<AllianceControl['changeRole']>[0],

@@ -3,7 +3,7 @@ import type { Registrar } from '../agent/accounts.ts'
 import { agreedGroups } from '../log/agreed-group.ts'
 import type { AllianceDirectory, Holding, Holdings } from './control.ts'
 
-/** The assets of all accounts that an organisation has or had, in its present groups. */
+/** Collects the balances of all accounts that the organisation has ever had, in the groups in which it takes part now. */
 export async function holdingsOf(
   { state, self, host }: Registrar,
   { organisations }: AllianceDirectory,

@@ -1,5 +1,6 @@
 /**
- * The methods of an agent. Its server, its clients and the rights in the web console follow from this table.
+ * The table of an agent's control methods. The control server, its clients and the web console's permissions are all
+ * derived from it.
  * @module
  */
 import { isHex } from '@bcos-ts/common'
@@ -10,24 +11,30 @@ import type { Fields } from '../log/fields.ts'
 import { readExpected, readGuardsVersion, readSignedText } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
 
-/** A control in which no method is optional. */
+/** An {@link AllianceControl} in which all methods are present. */
 export type CompleteControl = Required<AllianceControl>
 type MethodName = keyof AllianceControl
 type InputOf<TName extends MethodName> = Parameters<CompleteControl[TName]>[0]
 
 /** A call that the web console passes to the agent. */
 export interface WebCall {
-  /** Everybody may do what a viewer may, and an administrator may do everything. */
+  /**
+   * The lowest console role that may make the call. Every user may do what a viewer may, and an administrator may do
+   * everything.
+   */
   readonly role: 'viewer' | 'developer' | 'operator' | 'administrator'
   readonly run: (control: CompleteControl, fields: Fields) => Promise<unknown>
 }
 
 interface Method<TInput> {
-  /** The method receives only the fields that this has checked. */
+  /** Parses and validates the request body. The method receives only the fields that this returns. */
   readonly input: (fields: Fields) => TInput
-  /** `none`: it needs the command line, as do all changes that end a membership or move the node. */
+  /**
+   * The console role that the method needs. `none` restricts it to the command line, as for all changes that end a
+   * membership or move the node.
+   */
   readonly webRole: WebCall['role'] | 'none'
-  /** Replaces `input` if users of the web console may set fewer fields. */
+  /** Used instead of `input` for calls from the web console, if its users may set fewer fields. */
   readonly webInput?: (fields: Fields) => TInput
 }
 
@@ -199,7 +206,7 @@ function readInvitation(fields: Fields): InputOf<'invite'> {
   return { name: fields.text('name', isText), hours: fields.number('hours', HOURS) }
 }
 
-/** Throws `ALLIANCE_STATEMENT`. */
+/** Parses a request body with an account and a group number. Throws `ALLIANCE_STATEMENT`. */
 export function readAccountInGroup(fields: Fields): InputOf<'ownerToAccept'> {
   return { account: fields.text('account', isText), group: fields.number('group', GROUP) }
 }
@@ -245,7 +252,7 @@ export function callMethod(
   return Reflect.apply(control[name], control, [METHODS[name].input(fields)])
 }
 
-/** `undefined` for a name that the web console does not pass. */
+/** Looks up a method for the web console. Returns `undefined` if it does not exist or is not available there. */
 export function webCallOf(name: string): WebCall | undefined {
   if (!isMethod(name)) return undefined
   const { webRole: role, input, webInput = input } = METHODS[name]
@@ -256,7 +263,7 @@ export function webCallOf(name: string): WebCall | undefined {
   }
 }
 
-/** A control that passes each method to `call`. */
+/** Builds a control object whose methods all delegate to `call`, with their name and input. */
 export function controlOf(
   call: (name: MethodName, input: unknown) => Promise<unknown>,
 ): CompleteControl {

@@ -1,5 +1,6 @@
 /**
- * What the log knows about the guards of this organisation (ADR 0055).
+ * Reads the versions of this organisation's access policy (users, API tokens and approval rules) from the alliance log
+ * (ADR 0055).
  * @module
  */
 import { type Clock, SteadyClock } from '@bcos-ts/common'
@@ -9,14 +10,17 @@ import { ALLIANCE_GROUP } from '../log/state.ts'
 import { sameName } from '../names.ts'
 import type { GuardsInLog } from './control.ts'
 
-/** A peer that announces blocks and delivers none for this time is not believed, so it cannot keep a member from paying. */
+/**
+ * If peers announce newer blocks but deliver none for this long, the node counts as up to date. Otherwise a lying peer
+ * could keep the member from making payments.
+ */
 const DELIVERY_MS = 30_000
 
 export class OwnGuards {
   readonly #agent: AllianceAgent
   readonly #clock: Clock
   #isCurrent = false
-  /** Since when the node has stayed at a height below that of its peers. */
+  /** While the node is behind its peers: its height, and since when it has been stuck there. */
   #behind: { readonly height: number | undefined; readonly sinceMs: number } | undefined
 
   constructor(agent: AllianceAgent, clock: Clock) {
@@ -25,7 +29,8 @@ export class OwnGuards {
   }
 
   async read(): Promise<GuardsInLog> {
-    // A folder can have become an old copy only while its agent was stopped.
+    // Catching up once per start is enough, because the folder can be rolled back to an old copy only while its agent
+    // is stopped.
     if (!this.#isCurrent && (await this.#hasCaughtUp()))
       this.#isCurrent = await this.#agent.readWholeLog()
     const { state, self } = this.#agent

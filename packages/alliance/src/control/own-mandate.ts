@@ -1,5 +1,6 @@
 /**
- * Keeps the mandate of an organisation, and the list of its nodes, in the log.
+ * Publishes an organisation's mandate and its list of nodes in the alliance log, and keeps them up to date. A mandate
+ * names the recovery key and the trustee that can consent to a new root key (protocol/consent).
  * @module
  */
 import { bareHex, type Clock, isBcosError } from '@bcos-ts/common'
@@ -39,7 +40,10 @@ import {
   standInFor,
 } from './trustee-choice.ts'
 
-/** The log judges a notice by the time of its blocks. An agent whose clock is ahead must not fill it with attempts. */
+/**
+ * The pause after the log has rejected a trustee's dismissal as too early. The log goes by block time, so an agent
+ * whose clock is ahead would otherwise keep retrying.
+ */
 const RETRY_MS = 600_000
 const LACKS_FILE =
   'a member keeps a recovery key or a trustee, and the alliance knows no recovery file of this one; make one with "bcos-ts alliance backup --backup-to DIR", or name another trustee'
@@ -58,7 +62,7 @@ export class OwnMandate implements TrusteeAnswers {
   readonly #clock: Clock
   readonly #declare: (content: Content) => Promise<void>
   readonly #choice: ChoiceStore | undefined
-  /** A command and the regular call take turns, because each text has the next number. */
+  /** Serialises user commands and the periodic update, because each signed text must carry the next sequence number. */
   readonly #turns = new SerialQueue()
   #refusedMs = -Infinity
 
@@ -69,7 +73,7 @@ export class OwnMandate implements TrusteeAnswers {
     this.#choice = choice
   }
 
-  /** Whether {@link keep} has anything to state. */
+  /** Whether {@link keep} has anything to publish. */
   isDue(isUrgent = false): boolean {
     if (!this.#isPossible()) return false
     if (this.#dueDismissals().length > 0) return true
@@ -78,8 +82,9 @@ export class OwnMandate implements TrusteeAnswers {
   }
 
   /**
-   * States the first mandate, asks for the key of a new recovery file, lists new nodes, and completes dismissals.
-   * `isUrgent`: the organisation is about to get property, so it waits for no trustee.
+   * Publishes whatever is due: the first mandate, a change to a new recovery file's key, a changed node list, or a
+   * trustee's dismissal. `isUrgent` says that the organisation is about to own property, so the first mandate must not
+   * wait for the chosen trustee to join.
    */
   keep(isUrgent = false): Promise<void> {
     return this.#turns.run(async () => {
@@ -92,7 +97,7 @@ export class OwnMandate implements TrusteeAnswers {
     })
   }
 
-  /** Hands in a consent. If it completes a dismissal, that is in force afterwards. */
+  /** Submits the consent of a recovery key or trustee. If that makes the dismissal of a trustee due, completes it too. */
   consent(signed: { readonly text: string; readonly signature: string }): Promise<void> {
     return this.#turns.run(async () => {
       await this.#declare({ kind: 'consent', ...signed })
@@ -100,7 +105,10 @@ export class OwnMandate implements TrusteeAnswers {
     })
   }
 
-  /** See `AllianceControl.proposeMandate`. */
+  /**
+   * Proposes a mandate with the trustee `name`: empty for none, `undefined` to keep it. See
+   * `AllianceControl.proposeMandate`.
+   */
   propose(name: string | undefined, keepsRecoveryKey = false): Promise<void> {
     return this.#turns.run(async () => {
       if (!this.#isAdopted()) {
@@ -128,7 +136,7 @@ export class OwnMandate implements TrusteeAnswers {
     if (choice === undefined || !this.#isPossible() || !isChoiceOpen(this.#agent)) return undefined
     const { mandates } = consentOf(state)
     const certain = chosenMemberOf(state, choice)
-    // The agent names that one by itself.
+    // No need to ask the user: the chosen member is certain, so the agent puts it into the first mandate by itself.
     if (certain !== undefined && !isPrepared(mandates.get(self))) return undefined
     const key = certain ?? namesakeOf(state, choice)
     return key === self || key === trusteeOf(mandates, self) ? undefined : key
@@ -146,14 +154,20 @@ export class OwnMandate implements TrusteeAnswers {
     if (this.#choice?.load() !== undefined) this.#choice.save(undefined)
   }
 
-  /** The organisation has compared the words with a candidate, so it knows whose key that is. */
+  /**
+   * Binds the chosen trustee's name to this candidate's root key. Call it after the user has checked the candidate's
+   * verification phrase, which proves whose key it is.
+   */
   recognise({ id, name, replaces }: Member): void {
     const choice = this.#choice?.load()
     if (choice === undefined || replaces !== undefined || !sameName(choice.name, name)) return
     if (!isBound(this.#agent.state, choice)) this.#choice?.save({ name, key: id })
   }
 
-  /** Call it before the organisation gets property in a group, whose sealers could otherwise hold its mandate back. */
+  /**
+   * Copies the organisation's mandate and node list to a group's chain. Call it before the organisation gets property
+   * there, because the group's sealers could otherwise withhold the mandate.
+   */
   async bringTo(group: number): Promise<void> {
     const { state, self, host } = this.#agent
     const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
@@ -182,7 +196,10 @@ export class OwnMandate implements TrusteeAnswers {
     return isMember && this.#isAdopted() && obstacleIn(state, SINCE.consent) === undefined
   }
 
-  /** While no group runs, the first mandate waits for the partners. A trustee that comes later needs the passphrase and the banks. */
+  /**
+   * Whether the first mandate should still wait for partners to join, which it does only while no business group runs.
+   * Adding a trustee later would need the recovery passphrase and the banks' approval.
+   */
   #isEarly(isUrgent: boolean): boolean {
     const { state, self, recoveryKey } = this.#agent
     const isRunning = [...state.groups.values()].some(({ status }) => status === 'running')
@@ -204,7 +221,10 @@ export class OwnMandate implements TrusteeAnswers {
       : key
   }
 
-  /** The folder of a twin can have an earlier recovery file. So the agent asks by itself only for a key that was never in force. */
+  /**
+   * The recovery key for the next mandate. The key of the local recovery file is used only if it has never been in
+   * force, because a twin's folder may still hold an older file.
+   */
   #nextRecoveryKey(): string | undefined {
     const { state, self, recoveryKey } = this.#agent
     const isEarlier = consentOf(state).accepted.some(
@@ -213,7 +233,10 @@ export class OwnMandate implements TrusteeAnswers {
     return (isEarlier ? undefined : recoveryKey) ?? latestOf(this.#agent)?.recoveryKey
   }
 
-  /** A new recovery key would take the place of a dismissal that waits, and needs the approval of others. */
+  /**
+   * The text of the mandate that the agent should publish by itself, if any. There is none while a trustee's dismissal
+   * is pending: a new mandate would replace it, and would need the approval of others.
+   */
   #dueMandate(): string | undefined {
     const { state, self } = this.#agent
     const waiting = consentOf(state).waiting.get(self)
@@ -222,7 +245,7 @@ export class OwnMandate implements TrusteeAnswers {
     return nextMandate(this.#agent, { recoveryKey, trustee: this.#trusteeWith(recoveryKey) })
   }
 
-  /** The trustee of a mandate for which nobody has named one now. */
+  /** The trustee for the next mandate when the user has not named one now. */
   #trusteeWith(recoveryKey: string | undefined): string | undefined {
     const { state, self } = this.#agent
     const [present, latest] = [consentOf(state).mandates.get(self), latestOf(this.#agent)]
@@ -230,7 +253,8 @@ export class OwnMandate implements TrusteeAnswers {
       return this.#chosen() ?? (recoveryKey === undefined ? standInFor(state, self) : undefined)
     if (!isPrepared(present)) return this.#chosen()
     if (latest?.recoveryKey === recoveryKey) return latest?.trustee
-    // A new recovery file ends a stand-in and a declined trustee. It brings no other one, which a thief may have asked for.
+    // A new recovery file drops a trustee that the member never chose, if it only stood in for a missing file or was
+    // declined. It never adopts a pending new trustee, which a thief may have proposed.
     const isUnwanted = present.recoveryKey === undefined || latest?.trustee === undefined
     return isUnwanted && unchosenTrusteeOf(state, self) !== undefined ? undefined : present.trustee
   }
@@ -239,7 +263,7 @@ export class OwnMandate implements TrusteeAnswers {
     const { state, self } = this.#agent
     if (key === self) throw new RefusedError('a trustee is another member')
     const { mandates } = consentOf(state)
-    // The mandate keeps the first root key of a trustee that has a new one.
+    // If the current trustee has since replaced its root key, the mandate keeps naming its original key.
     const trustee = key === trusteeOf(mandates, self) ? mandates.get(self)?.trustee : key
     if (!hasChosen(state, self, key)) await this.#note(key)
     const recoveryKey = this.#nextRecoveryKey()
@@ -265,7 +289,7 @@ export class OwnMandate implements TrusteeAnswers {
     for (const content of this.#dueDismissals()) {
       await this.#declare(content).catch((error: unknown) => {
         if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
-        // The vote of another bank may have decided it.
+        // Ignore a rejected vote: another bank's vote may have decided the dismissal already.
         if (content.kind !== 'dismiss') return
         this.#refusedMs = this.#clock.nowMs()
         throw error
@@ -290,7 +314,10 @@ function isFounding({ members, groups }: AllianceState): boolean {
   return members.size === 1 || expected.some(({ memberKind }) => memberKind === 'regulator')
 }
 
-/** Whether the organisation has neither got a trustee of its choice nor changed its mandate since its start. */
+/**
+ * Whether the organisation's initial choice of a trustee is still unresolved: it has no trustee that it chose, and has
+ * not changed its first mandate.
+ */
 function isChoiceOpen({ state, self }: OwnState): boolean {
   const { mandates, waiting } = consentOf(state)
   const { number = 0, trustee } = mandates.get(self) ?? {}
@@ -298,13 +325,13 @@ function isChoiceOpen({ state, self }: OwnState): boolean {
   return number <= 1 && !isSettled && !waiting.has(self)
 }
 
-/** The mandate that waits, or else the one in force. */
+/** The organisation's pending mandate, or else the one in force. */
 function latestOf({ state, self }: OwnState): Mandate | undefined {
   const { mandates, waiting } = consentOf(state)
   return waiting.get(self)?.mandate ?? mandates.get(self)
 }
 
-/** `undefined` if the log has it. */
+/** The text of a mandate with these keys, or `undefined` if the latest one in the log has them already. */
 function nextMandate(own: OwnState, { recoveryKey, trustee }: Keys): string | undefined {
   const [{ state, self: member }, latest] = [own, latestOf(own)]
   if (latest && latest.trustee === trustee && latest.recoveryKey === recoveryKey) return undefined
@@ -312,7 +339,11 @@ function nextMandate(own: OwnState, { recoveryKey, trustee }: Keys): string | un
   return encodeMandate({ alliance: state.id, member, number, recoveryKey, trustee })
 }
 
-/** While one member runs an earlier release, the log knows no `dismiss`. The agents of the banks then vote without asking anybody. */
+/**
+ * The statements that complete the trustee dismissals that are due. Normally a member completes its own with `dismiss`.
+ * While any member runs a release without that statement, the banks' agents vote for the dismissal automatically
+ * instead.
+ */
 function dueDismissals({ state, self }: OwnState, nowMs: number): readonly Content[] {
   return [...consentOf(state).waiting].flatMap(([member, waiting]): Content | [] => {
     const { text, votes } = waiting
@@ -324,7 +355,7 @@ function dueDismissals({ state, self }: OwnState, nowMs: number): readonly Conte
   })
 }
 
-/** `undefined` if the log has it, or the member needs none. */
+/** The text of the member's next node list, or `undefined` if the log is up to date or the member needs no list. */
 function nextNodeList({ state, self: member }: OwnState): string | undefined {
   const first = state.members.get(member)?.place
   if (first === undefined || !isProtectedMember(state, member)) return undefined

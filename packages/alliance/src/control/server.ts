@@ -21,23 +21,26 @@ import { callMethod, type CompleteControl, isMethod } from './methods.ts'
 const TOKEN_BYTES = 32
 const BODY_BYTES_MAX = 1_000_000
 
-/** How programs reach an agent. Save it where only its user can read it. */
+/** The port and token of a running agent's control server. Store them where only the agent's user can read them. */
 export interface ControlAddress {
   readonly port: number
   readonly token: string
 }
 
-/** What a {@link ControlServer} serves, and who learns its address. */
+/** The dependencies of a {@link ControlServer}. */
 export interface ControlServerInit {
   readonly control: AllianceControl
   readonly random: RandomSource
-  /** Called when the server listens. */
+  /** Called with the port and token once the server is listening. */
   readonly onListening: (address: ControlAddress) => void
   /** Runs before each method, so that the method sees the latest entries of the log. */
   readonly catchUp?: () => Promise<void>
 }
 
-/** HTTP on the loopback address. Every request needs the token, which is new after each start. */
+/**
+ * Serves an agent's control interface over HTTP on the loopback address. Every request needs the bearer token, which is
+ * generated anew at each start.
+ */
 export class ControlServer implements Startable {
   readonly #init: ControlServerInit
   readonly #control: CompleteControl
@@ -50,7 +53,7 @@ export class ControlServer implements Startable {
     this.#token = toHex(init.random.bytes(TOKEN_BYTES))
   }
 
-  /** Throws `HTTP_LISTEN_FAILED`. */
+  /** Starts listening on a free port. Throws `HTTP_LISTEN_FAILED`. */
   async start(): Promise<void> {
     this.#server = await serveLoopback({
       authorization: `Bearer ${this.#token}`,

@@ -1,5 +1,6 @@
 /**
- * Whom a new member is offered as its trustee, and which key its answer stands for.
+ * Helps a new member choose its trustee: the other member that can consent to replacing its root key. Lists the
+ * options, and resolves the choice to a root key.
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -11,16 +12,19 @@ import type { AllianceState, Member } from '../log/state.ts'
 import { ownSuccessorOf } from '../log/trustees.ts'
 import { sameName } from '../names.ts'
 
-/** The trustee that an organisation has asked for. A name alone makes nobody a trustee, because the banks give names away. */
+/**
+ * The trustee that an organisation has asked for. A name alone never makes anyone a trustee, because the banks decide
+ * who gets a name.
+ */
 export interface TrusteeChoice {
   readonly name: string
-  /** The address of its root key, 40 digits. */
+  /** The address of the trustee's root key, as 40 hexadecimal digits. */
   readonly key?: string | undefined
-  /** For one that had no key yet: the id of its invitation. */
+  /** The id of the trustee's invitation, if it had not joined yet and so had no known key. */
   readonly invitation?: string | undefined
 }
 
-/** Keeps the choice until the log has it. */
+/** Stores the organisation's choice of a trustee until it is recorded in the log. */
 export interface ChoiceStore {
   load(): TrusteeChoice | undefined
   save(choice: TrusteeChoice | undefined): void
@@ -30,15 +34,18 @@ export interface ChoiceStore {
 export interface TrusteeOffer {
   /** The other members, the candidates, and the organisations that are invited. */
   readonly parties: readonly TrusteeChoice[]
-  /** The regulator among them. */
+  /** The suggested trustee: the regulator among `parties`, if there is one. */
   readonly proposed?: TrusteeChoice | undefined
   /** Whether the regulator becomes the trustee of a member that has no recovery file and chooses nobody. */
   readonly hasStandIn: boolean
-  /** For the new root key of a protected member, which cannot choose: the trustee that it keeps, if there is one. */
+  /**
+   * Set if the candidate replaces the root key of a protected member, and so cannot choose: the trustee that it keeps,
+   * or an empty list.
+   */
   readonly kept?: readonly TrusteeChoice[]
 }
 
-/** `invitation` is the id of that of the candidate. */
+/** Lists the possible trustees for the candidate that holds the invitation with the id `invitation`. */
 export function trusteeOffer(
   state: AllianceState,
   invitation: string,
@@ -76,20 +83,23 @@ export function isNamedBy({ name, key }: TrusteeChoice, text: string): boolean {
   return sameName(name, text) || key === bareHex(text)
 }
 
-/** The regulator of the earliest group that has one, or else the earliest one of the alliance. */
+/** The id of the regulator of the earliest group that has one, or else of the alliance's earliest regulator. */
 function firstRegulatorOf(state: AllianceState): string | undefined {
   const ofGroups = [...state.groups.values()].flatMap((group) => regulatorsOf(state, group))
   const byKind = [...state.members.values()].find(({ memberKind }) => memberKind === 'regulator')
   return ofGroups[0] ?? byKind?.id
 }
 
-/** The trustee of a member that the vote alone could replace otherwise. With `approvals=1`, no vote can. */
+/**
+ * The default trustee, a regulator, for a member that a vote alone could otherwise replace. With `approvals=1` there is
+ * none, because a replacement then always needs consent.
+ */
 export function standInFor(state: AllianceState, self: string): string | undefined {
   const regulator = state.approvals === 1 ? undefined : firstRegulatorOf(state)
   return regulator === self ? undefined : regulator
 }
 
-/** The present member that a choice stands for, if that is certain. */
+/** The id of the current member that a choice of trustee refers to, or `undefined` if that is not certain. */
 export function chosenMemberOf(
   state: AllianceState,
   choice: TrusteeChoice | undefined,
@@ -99,18 +109,21 @@ export function chosenMemberOf(
   return key !== undefined && state.members.has(key) ? key : undefined
 }
 
-/** Whether the key of a choice has been a member. The choice then never stands for another party. */
+/** Whether the chosen key is or was a member's. If so, the choice can never be matched to another organisation by name. */
 export function isBound(state: AllianceState, { key }: TrusteeChoice): boolean {
   return everyMember(state).some(({ id }) => id === key)
 }
 
-/** The member that has the name of a choice, which only a person can accept for it. */
+/** The id of the member that merely has the chosen trustee's name. A person must confirm that it is the right one. */
 export function namesakeOf(state: AllianceState, choice: TrusteeChoice): string | undefined {
   if (isBound(state, choice)) return undefined
   return [...state.members.values()].find(({ name }) => sameName(name, choice.name))?.id
 }
 
-/** The log knows the user of an invitation by its node, which a candidate with another invitation can name too. */
+/**
+ * The member that joined with the chosen invitation, if that is unambiguous. The log records only the node that used an
+ * invitation, and a candidate with another invitation could name the same node.
+ */
 function holderOfInvitation(
   state: AllianceState,
   { name, invitation = '' }: TrusteeChoice,

@@ -1,5 +1,5 @@
 /**
- * What people see of their alliance, for commands and the web console.
+ * The view of an alliance that commands and the web console show.
  * @module
  */
 import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
@@ -36,27 +36,33 @@ export interface MemberView extends MemberStanding {
   readonly id: string
   readonly name: string
   readonly nodeId: string
-  /** P2P address of its node, `host:port`. */
+  /** The P2P address of the member's node, as `host:port`. */
   readonly endpoint: string
   readonly isSelf: boolean
   /** Names of members that voted to remove it. */
   readonly removalVotes: readonly string[]
   readonly removalVotesNeeded: number
-  /** Names of members that voted to revoke the certificate of its node. As many votes are needed as for a removal. */
+  /**
+   * The names of the members that voted to revoke this member's node certificate. `removalVotesNeeded` applies here
+   * too.
+   */
   readonly revocationVotes: readonly string[]
-  /** Whether the certificate of its node is revoked, and the next node is not announced yet. */
+  /** Whether the member's node certificate is revoked, and no replacement node has been announced yet. */
   readonly isRevoked: boolean
-  /** Whether it is no bank, and so has no vote. */
+  /** Whether the member is not a bank, and so has no vote. */
   readonly isObserver?: boolean
-  /** Names of the members that voted to change `isWitness`. As many votes are needed as for a removal. */
+  /** The names of the members that voted to change `isWitness`. `removalVotesNeeded` applies here too. */
   readonly witnessVotes?: readonly string[]
-  /** Whether its node is connected to that of this organisation; `undefined` while the own node does not answer. */
+  /** Whether the member's node is connected to this organisation's node. `undefined` while the latter does not answer. */
   readonly isOnline?: boolean | undefined
-  /** Whether its node runs, but is heard only through other members. Usually both are behind NAT or a firewall. */
+  /**
+   * Whether the member's node runs, but its votes arrive only through other members. Usually both nodes are then behind
+   * NAT or a firewall.
+   */
   readonly isIndirect?: boolean
-  /** Such as "Bank of China"; its name if it has chosen none. */
+  /** The name to show to people, such as "Bank of China". Equals `name` if the member has chosen none. */
   readonly displayName?: string
-  /** They observe its groups. A standby seals in place of the first node when that fails. */
+  /** The member's additional nodes, which observe its groups. A standby takes over sealing when the first node fails. */
   readonly furtherNodes?: readonly (Pick<MemberView, 'nodeId' | 'endpoint' | 'isOnline'> & {
     readonly isStandby?: boolean | undefined
   })[]
@@ -73,15 +79,15 @@ export interface RequestView extends MemberStanding {
   readonly votesFor: readonly string[]
   readonly votesAgainst: readonly string[]
   readonly votesNeeded: number
-  /** Whether this organisation has voted for it. */
+  /** Whether this organisation has approved the request. */
   readonly isApproved: boolean
-  /** Whether it would only observe the alliance. */
+  /** Whether the candidate would be a member without a vote. */
   readonly isObserver?: boolean
-  /** Whether its invitation had been withdrawn. It can only be declined. */
+  /** Whether the candidate's invitation was withdrawn. The request can then only be declined. */
   readonly isWithdrawn?: boolean
-  /** Whether it would take the place of the member of this name, with a new root key. */
+  /** Whether the request is for a new root key of the existing member with this name. */
   readonly isNewKey?: boolean
-  /** Whether it still needs the consent of the recovery key or the trustee of that member. */
+  /** Whether such a new root key still needs the consent of the member's recovery key or trustee. */
   readonly lacksConsent?: boolean
 }
 
@@ -96,9 +102,9 @@ export interface InvitationView {
 export interface ParticipantView {
   readonly name: string
   readonly role: Role
-  /** An observer whose accounts write. */
+  /** Whether the member is an observer whose accounts may write. */
   readonly isWriter?: boolean
-  /** An observer whose node seals. */
+  /** Whether the member is an observer whose node seals, without a vote. */
   readonly isWitness?: boolean
 }
 
@@ -111,40 +117,40 @@ export interface GroupChangeView extends ParticipantView {
 /** A proposed or running group. */
 export interface GroupView {
   readonly name: string
-  /** Number on the chain, once it has started. */
+  /** The group's number, once it has started. */
   readonly number: number | undefined
   readonly status: AllianceGroup['status']
   readonly proposedBy: string
-  /** If it was proposed with the extension `ethereum`. */
+  /** The Ethereum chain id, if the group was proposed with the extension `ethereum`. */
   readonly ethereumChainId?: number | undefined
   readonly hasHiddenTransfers?: boolean | undefined
   readonly privateExtensions?: readonly PrivateExtension[] | undefined
-  /** The extensions of its genesis that have no field of their own. */
+  /** The other extensions in the group's genesis, which the fields above do not cover. */
   readonly extensions?: readonly ExtensionName[] | undefined
-  /** Whether it stops while any one of its agreed sealers is down. */
+  /** Whether the group stops making blocks as soon as any one of its agreed sealers is down. */
   readonly needsAllSealers?: boolean
-  /** The agreed roles. */
+  /** The members that take part, with their agreed roles. */
   readonly members: readonly ParticipantView[]
-  /** Members that have not answered. */
+  /** The members that were asked to take part and have not answered. */
   readonly waiting: readonly ParticipantView[]
-  /** The organisations of the first group that are not members yet. */
+  /** For a founder's first business group: the organisations that will take part, but have not joined the alliance yet. */
   readonly expected?: readonly Expected[]
   /** Names of the members that receive every document. */
   readonly regulators?: readonly string[]
-  /** The days for which it starts to keep documents, if it was proposed with such terms. */
+  /** The initial retention period of documents in days, if the proposal set one. */
   readonly documentDays?: number
-  /** Whether its genesis requires the auditor's key of its regulator. */
+  /** Whether the group's genesis requires its regulator's key as the auditor of hidden assets. */
   readonly isAudited?: boolean
-  /** The id of the node to which this organisation has assigned it. */
+  /** The id of the node that this organisation has chosen to execute the group, if it has chosen one. */
   readonly assignedNode?: string | undefined
-  /** Whether this organisation is asked to take part. */
+  /** Whether this organisation was asked to take part and has not answered. */
   readonly isWaitingForSelf: boolean
   readonly changes: readonly GroupChangeView[]
-  /** What its chain says; `undefined` when the node of this organisation does not run it. */
+  /** The group's state on its chain. `undefined` if this organisation's node does not run the group. */
   readonly chain?: ChainView | undefined
-  /** What the members have agreed on. */
+  /** The access rules that the members have agreed on. `chain.protection` has those in force. */
   readonly protection?: Protection
-  /** Names of the sealers that have voted to protect it. All of them must. */
+  /** The names of the sealers that have voted to turn on access rules. All sealers must. */
   readonly closingVotes?: readonly string[]
 }
 
@@ -155,27 +161,28 @@ export type RunningView = Pick<
 >
 
 /**
- * `founding`: the alliance is being created. `asking`: this organisation waits for approval. `joining`: approved, and its
- * node is fetching the ledger. `leaving`: no longer a member, but a group still counts on the vote of its node.
+ * The organisation's stage of membership. `founding`: it is creating the alliance. `asking`: it waits for approval.
+ * `declined`: its request has failed. `joining`: it is approved, and its node is syncing group 1. `leaving`: it is no
+ * longer a member, but a group still needs its node's vote. `former`: it has left.
  */
 export type Phase = 'founding' | 'asking' | 'declined' | 'joining' | 'member' | 'leaving' | 'former'
 
-/** All that an agent shows of its alliance. */
+/** The alliance as one organisation's agent shows it. */
 export interface AllianceView {
-  /** What the agent knows of the log. Agents before revision 4 do not say it. */
+  /** The revision of the log's rules that this agent understands. Agents before revision 4 omit it. */
   readonly revision?: number
   readonly phase: Phase
-  /** Why there is no progress at present. */
+  /** The error that currently keeps the agent from making progress, if any. */
   readonly problem: string | undefined
   readonly title: string
   readonly id: string
-  /** Version of the list of members. */
+  /** The number of statements that have changed members, requests or groups. */
   readonly version: number
   /** Name of this organisation. */
   readonly self: string
-  /** While this organisation asks: the phrase that members compare. */
+  /** While this organisation waits for approval: the verification phrase that it reads out to the members. */
   readonly phrase: string | undefined
-  /** The same as digits. */
+  /** The verification phrase in the form of digits. */
   readonly digits?: string | undefined
   readonly members: readonly MemberView[]
   readonly requests: readonly RequestView[]
@@ -183,7 +190,7 @@ export interface AllianceView {
   readonly groups: readonly GroupView[]
   /** Group 1, which contains the log. */
   readonly ledger?: RunningView
-  /** Agents before revision 8 do not say it. */
+  /** The organisation's recovery key and trustee. Agents before revision 8 omit it. */
   readonly consent?: ConsentView
 }
 
@@ -192,7 +199,7 @@ export type ListsView = Pick<
   'members' | 'requests' | 'invitations' | 'groups' | 'ledger'
 >
 
-/** The lists of a view for the organisation `self` (its id). */
+/** Builds the lists of members, requests, invitations and groups, as the organisation with the id `self` sees them. */
 export function listsOf(
   state: AllianceState,
   self: string,
@@ -352,8 +359,8 @@ function seals({ role, isWitness }: ParticipantView): boolean {
 }
 
 /**
- * The sealers of a group, also a proposed one, that run but cannot exchange votes with this organisation: it has no connection
- * to them, nor to another sealer that could forward.
+ * The names of a running or proposed group's sealers that are up, but cannot exchange votes with this organisation.
+ * That is the case if it is connected neither to them nor to another sealer that could forward the votes.
  */
 export function unreachableIn(
   view: AllianceView,

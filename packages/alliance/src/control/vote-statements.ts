@@ -1,5 +1,5 @@
 /**
- * Turns the answer to the request of a candidate into statements of the log.
+ * Turns a member's answer to a request to join into statements for the alliance log.
  * @module
  */
 import type { ErrorReason } from '@bcos-ts/common/internal'
@@ -13,8 +13,9 @@ import { isPhraseOf, publicIdOf } from '../phrase.ts'
 import type { AllianceControl } from './control.ts'
 
 /**
- * The words prove that a request is that of the right organisation, not of a person who intercepted the invitation. The
- * approval of a trustee is also its consent. Throws `ALLIANCE_REFUSED`.
+ * Builds the statements that approve or decline a request to join. An approval needs the verification phrase in
+ * `words`, which proves that the request comes from the invited organisation and not from someone who intercepted the
+ * invitation. A trustee's approval of a new root key is also its consent. Throws `ALLIANCE_REFUSED`.
  */
 export function voteStatements(
   agent: Pick<AllianceAgent, 'state' | 'self' | 'signText'>,

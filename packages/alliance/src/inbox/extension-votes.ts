@@ -1,6 +1,6 @@
 /**
- * The part of an agent in the votes on extensions. People approve for the members that seal. When all of these have, the
- * agents of all other nodes sign, and those of the sealers send the signatures.
+ * Carries out the vote that switches extensions on in a group. A person approves for each sealing member. Once all
+ * have, the agents of the remaining nodes sign automatically, and the sealers' agents send the signatures to the chain.
  * @module
  */
 import { messageOf } from '@bcos-ts/common'
@@ -17,21 +17,21 @@ import type { AllianceState, ProposedExtensions } from '../log/state.ts'
 import { type InboxOutcome, phrase } from './item.ts'
 import type { ExtensionSwitch, Pending } from './ports.ts'
 
-/** What a member proposes. */
+/** A member's request to switch extensions on in a group. */
 export type ExtensionRequest = Omit<ExtensionsProposed, 'kind' | 'signatures'>
 
 export interface ExtensionVotesInit {
-  /** The state of the agent is read again at each use. */
+  /** The agent. Its `state` is read anew at each use. */
   readonly agent: OwnState
   readonly nodeId: string
   readonly chain: ExtensionSwitch
-  /** Resolves when the note is in the log. */
+  /** Writes a statement to the alliance log, and resolves when it is there. */
   readonly declare: (note: ExtensionsProposed | ExtensionsSigned) => Promise<void>
 }
 
 export class ExtensionVotes {
   readonly #init: ExtensionVotesInit
-  /** The ids of the proposals that are on or have lapsed. */
+  /** The ids of the proposals that need no more work, because they are in effect or have expired. */
   readonly #over = new Set<string>()
   #failure = ''
   readonly #turns = new SerialQueue()
@@ -40,7 +40,10 @@ export class ExtensionVotes {
     this.#init = init
   }
 
-  /** Proposing is the approval of this organisation. Throws `ALLIANCE_REFUSED`. */
+  /**
+   * Proposes extensions to the other sealers. Proposing counts as this organisation's approval. Throws
+   * `ALLIANCE_REFUSED`.
+   */
   async propose(request: ExtensionRequest): Promise<InboxOutcome> {
     const { agent, chain, declare } = this.#init
     const proposals = request.proposals.flatMap((text) => decodeExtensionProposal(text) ?? [])
@@ -54,7 +57,7 @@ export class ExtensionVotes {
     return this.#advance(own?.id ?? '')
   }
 
-  /** The open proposals of a group that this organisation seals and has not approved. */
+  /** The inbox items for a group's open proposals that this organisation has not approved yet. */
   async items({ number, name: group }: AgreedGroup): Promise<readonly Pending[]> {
     const { state, self } = this.#init.agent
     const items: Pending[] = []
@@ -89,7 +92,10 @@ export class ExtensionVotes {
     return items
   }
 
-  /** Signs and sends what all sealers have approved. Call it regularly. One proposal that fails does not stop the others, and a lasting failure is thrown once. */
+  /**
+   * Signs and sends every proposal that all sealers have approved. Call it periodically. A failing proposal does not
+   * stop the others, and an error that repeats is thrown only the first time.
+   */
   async advanceAll(): Promise<void> {
     const failures: unknown[] = []
     for (const { id } of proposedExtensions(this.#init.agent.state)) {
@@ -101,7 +107,10 @@ export class ExtensionVotes {
     if (this.#failure !== '' && this.#failure !== known) throw new RefusedError(this.#failure)
   }
 
-  /** A command and the regular call take turns, so that nothing is signed or sent twice. */
+  /**
+   * Takes the next step for one proposal. Calls are serialised, so that a command and the periodic call never sign or
+   * send twice.
+   */
   #advance(id: string): Promise<InboxOutcome> {
     return this.#turns.run(() => this.#advanceNow(id))
   }

@@ -1,5 +1,6 @@
 /**
- * How a further node signs extensions. It cannot write to the log, so it hands its note to the agent of a member.
+ * Lets an additional node submit its signatures for extensions. It has no root key to write to the log, so it passes
+ * its statement to a member's agent.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
@@ -14,7 +15,10 @@ type Init = Pick<RemoteLogInit, 'suite' | 'keys' | 'credentials' | 'timers'> & {
   readonly clock: Clock
 }
 
-/** Signs a note with the key of the node. Tries the own first node, and then the other members. Throws the last failure. */
+/**
+ * Signs a statement with the node's key, and submits it through the organisation's first node or, failing that, through
+ * another member. Throws the last error if all fail.
+ */
 export async function declareThroughMember(note: Content, init: Init): Promise<void> {
   const { agent, clock, ...parts } = init
   const { state, self } = agent

@@ -15,7 +15,7 @@ export interface InboxControl extends Pick<
   Required<AllianceControl>,
   'inbox' | 'decide' | 'signVote' | 'countVotes' | 'proposeExtensions'
 > {
-  /** Signs and sends the extensions that all sealers have approved. Call it regularly. */
+  /** Signs and sends the extensions that all sealers have approved. Call it periodically. */
   readonly advanceExtensions: () => Promise<void>
 }
 
@@ -26,7 +26,7 @@ interface Init
   readonly parts: InboxParts | undefined
 }
 
-/** Connects the inbox of an agent to its sources. */
+/** Builds the inbox methods of an agent's control interface, from the alliance log and the groups' chains. */
 export function inboxControl(init: Init): InboxControl {
   const { agent, control, declare, random, trustees, parts } = init
   const { votes, memory } = parts ?? {}
@@ -58,7 +58,7 @@ export function inboxControl(init: Init): InboxControl {
         const proposal = decodeExtensionProposal(text)
         return proposal === undefined ? [] : [proposal.name, ...(proposal.extensions ?? [])]
       })
-      // These notes came with the same release as `table_owners`.
+      // Also require `table_owners`: proposing extensions through the log came with the same release.
       const unaware = [...proposed, 'table_owners' as const].flatMap((name) =>
         membersUnawareOf(state, name, others ?? []),
       )

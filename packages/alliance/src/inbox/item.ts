@@ -1,9 +1,9 @@
 /**
- * What waits for the decision of a member, and its sentences.
+ * The items of a member's inbox, and the sentences that describe them.
  * @module
  */
 
-/** The pieces of sentences. Words in braces are values. */
+/** The English templates from which an item's sentence is assembled. Words in braces are placeholders. */
 const TEXTS = {
   joinAsBank: '{name} asks to join as a bank, which seals and votes',
   joinAsParticipant: '{name} asks to join as a participant, which writes and has no vote',
@@ -95,10 +95,10 @@ const TEXTS = {
   'GroupMembers.releaseAccount': 'end the retirement and the ownership of the account {account}',
 }
 
-/** The name of a piece of a sentence. */
+/** The name of a sentence template. */
 export type PhraseName = keyof typeof TEXTS
 
-/** A piece of a sentence with its values, for translations. */
+/** One piece of an item's sentence: a template name and its values, so that a client can translate it. */
 export interface Phrase {
   readonly name: PhraseName
   readonly values: Readonly<Record<string, string>>
@@ -106,7 +106,7 @@ export interface Phrase {
 
 /** Something that waits for the decision of this organisation. */
 export interface InboxItem {
-  /** It stays the same while votes are added, and changes with everything that an approval would agree to. */
+  /** Identifies the item. The id stays the same while votes are added, but changes if the proposal itself changes. */
   readonly id: string
   readonly kind:
     | 'request'
@@ -119,35 +119,35 @@ export interface InboxItem {
     | 'extension'
     | 'mandate'
     | 'trustee'
-  /** One English sentence without control characters. */
+  /** The description: one English sentence without control characters. */
   readonly text: string
   readonly phrases: readonly Phrase[]
-  /** The member that has proposed it, or has sent the invitation. */
+  /** The name of the member that made the proposal or sent the invitation. */
   readonly by: string
-  /** The organisation that it is about. The approval of a request needs the words of that organisation. */
+  /** The name of the organisation that the item is about. Approving its request to join needs its verification phrase. */
   readonly name?: string
   readonly group?: string
   /** Names of the members that have agreed. */
   readonly votes: readonly string[]
   readonly votesNeeded: number
-  /** Whether it can only be declined. */
+  /** Whether the candidate's invitation was withdrawn, so that the item can only be declined. */
   readonly isWithdrawn?: boolean
 }
 
-/** Everything that waits for this organisation. */
+/** Everything that waits for this organisation's decision. */
 export interface Inbox {
   readonly items: readonly InboxItem[]
-  /** Members with further proposals, which appear when the listed ones are decided. */
+  /** The names of members that have more proposals than are listed. The rest appear as the listed ones are decided. */
   readonly moreFrom: readonly string[]
-  /** The groups whose votes may be missing, with the reason. */
+  /** The groups whose chains could not be read completely, with the reason. Their votes may be missing from `items`. */
   readonly unread: readonly { readonly group: string; readonly reason: string }[]
 }
 
-/** The answer to an item. */
+/** A user's decision on an inbox item. */
 export interface InboxAnswer {
   readonly id: string
   readonly isApproved: boolean
-  /** For a request: the words or digits that the candidate has read out. */
+  /** For a request to join: the verification phrase (words or digits) that the candidate has read out. */
   readonly words?: string | undefined
 }
 
@@ -157,11 +157,14 @@ export interface VoteCount {
   readonly votesNeeded: number
 }
 
-/** What has become of an item. */
+/** The state of an inbox item after this organisation has answered it. */
 export interface InboxOutcome extends VoteCount {
-  /** `counted`: it needs more votes, or the recovery file for a change of the own trustee. `agreed`: all have approved an extension, and some nodes must still sign it. */
+  /**
+   * `counted`: the item needs more votes or, for a change of this organisation's trustee, a signature of its recovery
+   * file. `agreed`: all sealers have approved an extension, but some nodes have yet to sign it.
+   */
   readonly status: 'counted' | 'agreed' | 'decided' | 'declined'
-  /** Those nodes. */
+  /** With the status `agreed`: the nodes whose signatures are missing. */
   readonly awaited?: readonly string[]
 }
 
@@ -169,11 +172,14 @@ export function phrase(name: PhraseName, values: Phrase['values'] = {}): Phrase 
   return { name, values }
 }
 
-/** How an argument without bytes is shown. Texts stand in quotes, so none looks like this. */
+/** How an empty byte argument is shown. String arguments are shown in quotes, so none can be mistaken for this. */
 export const NO_BYTES = '(none)'
 const DAY_SECONDS = 86_400
 
-/** The phrase of a function, and one for each argument that it does not show. A function needs no phrase of its own. */
+/**
+ * Describes a contract call: the function's template or a generic one, followed by each argument that the template
+ * omits.
+ */
 export function callPhrases(called: string, values: Phrase['values']): readonly Phrase[] {
   const variant = Object.values(values).includes(NO_BYTES) ? `${called} none` : called
   const name = [variant, called].find((one) => isPhraseName(one))
@@ -197,7 +203,10 @@ function isPhraseName(name: string): name is PhraseName {
   return Object.hasOwn(TEXTS, name)
 }
 
-/** Joins phrases to a sentence, by default in English. A value is never read as a template. */
+/**
+ * Joins phrases into a sentence, in English unless `texts` gives other templates. Braces inside a value are not
+ * expanded.
+ */
 export function sentenceOf(
   phrases: readonly Phrase[],
   texts: Readonly<Record<PhraseName, string>> = TEXTS,

@@ -1,5 +1,5 @@
 /**
- * The open decisions in the log of the alliance that this organisation takes part in.
+ * Builds the inbox items for the pending decisions in the alliance log in which this organisation has a say.
  * @module
  */
 import { extensionsOf, trusteeOf } from '@bcos-ts/protocol/internal/groups'
@@ -33,7 +33,7 @@ import { type Phrase, phrase, type PhraseName } from './item.ts'
 import type { Pending } from './ports.ts'
 import { proposedTrusteeItem, type TrusteeAnswers, unchosenTrusteeItem } from './trustee-items.ts'
 
-/** The calls with which the older commands decide the same things. */
+/** The control methods that carry out the decision on an item. The dedicated commands use the same ones. */
 export type LogControl = Pick<
   Required<AllianceControl>,
   'vote' | 'answer' | 'changeRole' | 'remove' | 'revoke' | 'closeGroup'
@@ -65,8 +65,9 @@ const LISTS = [
 const ROLES: readonly FullRole[] = ['sealer', 'writer', 'witness', 'observer', 'none']
 
 /**
- * Also those that it has answered.
- * Requests and a first trustee come first, because groups wait for their candidates, and end the wait for that trustee.
+ * Lists the log's pending decisions for this organisation, including those that it has answered. Order matters:
+ * requests to join and the proposed trustee come before groups, because a group waits for its candidates, and once it
+ * runs, the first mandate no longer waits for the trustee.
  */
 export function logItems(source: Source): readonly Pending[] {
   const { state, self } = source
@@ -84,7 +85,10 @@ export function logItems(source: Source): readonly Pending[] {
   ]
 }
 
-/** In the order of their invitations, which does not depend on who has joined faster. */
+/**
+ * The items for requests to join, in the order of their invitations, so that the order does not depend on who joined
+ * first.
+ */
 function requests({ state, self, control }: Source): readonly Pending[] {
   const invited = Array.from(state.invitations.values(), ({ usedBy }) => usedBy)
   const placeOf = ({ place }: Member): number => invited.lastIndexOf(place.nodeId)
@@ -126,7 +130,10 @@ function consentPhrases({ candidate, signed }: JoinRequest, isTrustee: boolean):
   return [phrase(signed.consent === undefined ? 'lacksConsent' : 'hasConsent')]
 }
 
-/** The trustee decides alone. The banks are asked only after the recovery key has signed. */
+/**
+ * The item for another member's pending change of recovery key or trustee. Its trustee can approve that alone. The
+ * banks are asked only after the member's recovery key has signed.
+ */
 function mandateItem({ state, self, control }: Source, { id, name }: Member): readonly Pending[] {
   const { mandates, waiting } = consentOf(state)
   const next = waiting.get(id)
@@ -193,7 +200,10 @@ function groupItem({ state, self, control }: Source, group: AllianceGroup): read
   ]
 }
 
-/** An expected organisation is named as what it will be, so the sentence stays the same when it joins. */
+/**
+ * Describes who takes part in a group. An organisation that has yet to join is listed in its future role, so the
+ * sentence, and with it the item's id, stays the same when it joins.
+ */
 function partPhrases(state: AllianceState, group: AllianceGroup): readonly Phrase[] {
   const { expected = [], documentDays } = group
   const roles = new Map([...group.roles, ...group.waiting])
@@ -250,9 +260,9 @@ function listPhrase(name: PhraseName, names: readonly string[]): readonly Phrase
 interface Ballot extends Pick<Pending, 'kind' | 'approve' | 'votesNeeded'> {
   readonly phrase: PhraseName
   readonly values: { readonly name?: string; readonly group?: string; readonly node?: string }
-  /** What it is about, where names are not exact. */
+  /** Identifies exactly what the vote is about, for the item's id. The names in the sentence may be ambiguous. */
   readonly subject: string
-  /** Ids, the earliest first. The log keeps the votes of members that have lost their vote. */
+  /** The ids of the members that have voted, earliest first. This may include members that have since lost their vote. */
   readonly cast: Iterable<string> | undefined
   readonly voters: readonly string[]
 }
@@ -275,7 +285,7 @@ function roleItems(source: Source, group: AllianceGroup): readonly Pending[] {
   return [...group.votes].flatMap(([key, cast]) => {
     const [member = '', word] = key.split(' ')
     const role = ROLES.find((one) => one === word) ?? 'observer'
-    // The role of a member that has not answered is decided too.
+    // A role that was offered but not yet accepted also counts as the current one, because the vote on it is over.
     const present = fullRoleOf(group, member, group.waiting.get(member) ?? group.roles.get(member))
     if (!state.members.has(member) || present === role) return []
     return ballotItem(source, {

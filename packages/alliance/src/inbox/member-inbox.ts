@@ -1,5 +1,5 @@
 /**
- * The one list of everything that waits for a member, and the one way to decide an item.
+ * A member's inbox: one list of all its pending decisions, and one method to decide any of them.
  * @module
  */
 import { isBcosError, type RandomSource, toHex, utf8 } from '@bcos-ts/common'
@@ -35,16 +35,22 @@ import { outcomeOfTrusteeAnswer, type TrusteeAnswers } from './trustee-items.ts'
 const ID_BYTES = 6
 const SALT_BYTES = 16
 const DECLINED_MAX = 10_000
-/** Marks the declined items of the log. Their ids can come again, so they are forgotten when their vote has ended. */
+/**
+ * The prefix of the saved ids of declined items that come from the log. The same id can recur in a later vote, so these
+ * are forgotten when their vote ends.
+ */
 const OF_LOG = 'log '
 
 export interface MemberInboxInit {
-  /** Its state is read again at each use. */
+  /** The agent. Its `state` is read anew at each use. */
   readonly agent: OwnState
   readonly control: LogControl & { directory(): Promise<AllianceDirectory> }
   readonly trustees: TrusteeAnswers
   readonly random: RandomSource
-  /** Without these three, the inbox has only the items of the log, and forgets what was declined when it ends. */
+  /**
+   * Without `votes`, `extensions` and `memory`, the inbox lists only the log's items, and forgets declined items at a
+   * restart.
+   */
   readonly votes?: ChainVotes | undefined
   readonly extensions?: ExtensionVotes | undefined
   readonly memory?: InboxParts['memory'] | undefined
@@ -74,7 +80,10 @@ export class MemberInbox {
     }
   }
 
-  /** Finds the item again, so that an approval agrees to exactly what its id was listed with. Throws `ALLIANCE_REFUSED`. */
+  /**
+   * Approves or declines an item. The item is looked up anew by its id, so an approval applies only to exactly what the
+   * user saw. Throws `ALLIANCE_REFUSED`.
+   */
   async decide({ id, isApproved, words = '' }: InboxAnswer): Promise<InboxOutcome> {
     const isNamed = ({ key }: Pending): boolean => this.#idOf(key) === id
     const ofLog = logItems(this.#source()).find((one) => isNamed(one) && one.isAnswered !== true)
@@ -112,7 +121,7 @@ export class MemberInbox {
     const marks = open.map(({ key }) => OF_LOG + this.#idOf(key))
     const [{ declined }, present] = [this.#load(), new Set(marks)]
     const kept = new Set(declined.filter((one) => !one.startsWith(OF_LOG) || present.has(one)))
-    // An agent that has just started has not read its log yet.
+    // Forget the declined items whose vote has ended, but not before a newly started agent has read the log.
     if (kept.size < declined.length && this.#init.agent.state.id !== '') this.#save([...kept])
     const counts = new Map<string, number>()
     const moreFrom = new Set<string>()
@@ -126,7 +135,10 @@ export class MemberInbox {
     return { pending, moreFrom: [...moreFrom], unread: [] }
   }
 
-  /** A group whose node does not answer hides nothing of the others. */
+  /**
+   * Collects the items from the closed groups that this organisation seals. A group that cannot be read is reported as
+   * `unread`, and does not hide the others.
+   */
   #ofChains(): Promise<readonly Found[]> {
     const { state, self } = this.#init.agent
     const sealed = agreedGroups(state).filter(
@@ -232,7 +244,7 @@ export class MemberInbox {
   }
 }
 
-/** Nobody can tell by its digits whether the key of an auditor is that of a regulator. */
+/** Says whether an auditor key in a call's arguments is a regulator's, which a user cannot tell from its digits. */
 function keyPhrases(state: AllianceState, values: OpenVote['values']): readonly Phrase[] {
   const [, key] = /^0x([0-9a-f]{66})/.exec(values['keys'] ?? values['auditor'] ?? '') ?? []
   if (key === undefined) return []

@@ -1,5 +1,6 @@
 /**
- * The questions of an organisation about its own trustee.
+ * The inbox items that ask an organisation to confirm its own trustee, the member that can consent to replacing its
+ * root key.
  * @module
  */
 import type { OwnState } from '../control/find-by-name.ts'
@@ -9,9 +10,12 @@ import { isDismissal, unchosenTrusteeOf } from '../log/trustees.ts'
 import { type InboxOutcome, phrase, type PhraseName } from './item.ts'
 import type { Pending } from './ports.ts'
 
-/** The answers. Each names the root key that the question has shown. */
+/** The actions behind the trustee items. `choose` takes the root key that the item showed to the user. */
 export interface TrusteeAnswers {
-  /** The member with the name that the organisation has asked for, while only a person can tell whether it is the right one. */
+  /**
+   * The id of a member that has the name of the requested trustee, while a person must still confirm that it is the
+   * right one.
+   */
   proposed(): string | undefined
   choose(key: string): Promise<void>
   forgetChoice(): void
@@ -36,7 +40,10 @@ export function proposedTrusteeItem(source: Source): readonly Pending[] {
   ]
 }
 
-/** Asks for a trustee that the organisation has not chosen, until it has, or until a change has its consent. */
+/**
+ * Asks the organisation to confirm or dismiss a trustee that it did not choose. The item stays until the trustee is
+ * confirmed, or a change of trustee has its consent.
+ */
 export function unchosenTrusteeItem(source: Source): readonly Pending[] {
   const { state, self, trustees } = source
   const key = unchosenTrusteeOf(state, self)
@@ -58,7 +65,10 @@ export function unchosenTrusteeItem(source: Source): readonly Pending[] {
   ]
 }
 
-/** `counted` if the answer has started a change that still needs the recovery file. */
+/**
+ * The outcome of answering a trustee item. It is `counted` if the answer started a change that the recovery file must
+ * still sign.
+ */
 export function outcomeOfTrusteeAnswer(
   { state, self }: OwnState,
   isApproved: boolean,

@@ -1,5 +1,5 @@
 /**
- * The running groups as the log describes them, the first one included.
+ * Derives from the alliance log what each running group should look like on its chain, including group 1.
  * @module
  */
 import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
@@ -22,26 +22,34 @@ export interface AgreedGroup extends ClosedGroup {
   readonly number: number
   readonly name: string
   readonly protection: Protection
-  /** Votes to close it with its present members, by member. */
+  /**
+   * The votes to turn on access rules, by member id. Votes that were cast for a different list of members are left out.
+   */
   readonly closingVotes: ReadonlyMap<string, ClosingVote>
-  /** The further nodes of its members. A closed group has one node for each account, so each has an account without a key. */
+  /**
+   * The members' additional nodes. A closed group lists one node for each account, so each gets a placeholder account
+   * that has no key.
+   */
   readonly further?: readonly GroupMember[]
   /** The members that receive every document. */
   readonly regulators?: readonly string[]
-  /** The earlier root keys of its members, each with the present one. */
+  /** Pairs of a member's previous root key and its current one. */
   readonly formerKeys?: readonly (readonly [former: string, member: string])[]
-  /** The root keys that were replaced without their recovery key. Their agents cast no vote. */
+  /** The root keys that were replaced without a signature of their recovery key. Their agents cast no votes. */
   readonly abstaining?: readonly string[]
   readonly consent?: ConsentState | undefined
-  /** The standbys of its sealers. */
+  /** The standby nodes of the group's sealers. */
   readonly standbys?: readonly FurtherNode[]
-  /** Of the members that have chosen a node for it. */
+  /** The choices of the members that have assigned this group to one of their nodes. */
   readonly assignments?: readonly Assignment[]
-  /** Whether its chain should have version 2 of the rules of closed groups. */
+  /** Whether the group's chain should use version 2 of the rules of closed groups. */
   readonly isVersion2?: boolean
 }
 
-/** Every member takes part in the first group. Its observers reach only the log, to answer and to announce addresses. */
+/**
+ * Lists all running groups as the log describes them, starting with group 1. Every member takes part in group 1. Its
+ * observers may call only the log's contract, for example to answer a proposal or announce an address.
+ */
 export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
   const roles = new Map<string, Role>()
   const witnesses = new Set<string>()
@@ -88,13 +96,13 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
 function formerKeysOf({ members, former }: AllianceState, member: string) {
   const keys = new Set<string>()
   let key = members.get(member)?.replaces
-  // A key that has joined again belongs to another member.
+  // Follow the chain of replaced keys. Stop at a key that has since rejoined, because it is now another member.
   for (; key !== undefined && former.has(key) && !keys.has(key); key = former.get(key)?.replaces)
     keys.add(key)
   return Array.from(keys, (one) => [one, member] as const)
 }
 
-/** The nodes of a group beside those that have the roles of its members. */
+/** The group's additional nodes and standbys: all nodes other than those that hold the members' roles. */
 function otherNodesOf(
   state: AllianceState,
   { roles }: GroupRoles,
@@ -119,12 +127,15 @@ export function sealingMembers({ members }: ClosedGroup): readonly GroupMember[]
   return members.filter(({ role }) => role !== 'observer')
 }
 
-/** All nodes that a group should have. */
+/** All nodes that should have a role in a group: one for each member, and the additional nodes. */
 export function nodesOf({ members, further = [] }: AgreedGroup): readonly GroupMember[] {
   return [...members, ...further]
 }
 
-/** Returns the group in which each standby that is listed in `sealing` holds the seat, and its first node observes. */
+/**
+ * Returns `agreed` with each standby that is listed in `sealing` swapped with its member's first node, so that the
+ * standby seals and the first node observes.
+ */
 export function withSeats(agreed: AgreedGroup, sealing: readonly string[]): AgreedGroup {
   const { members, further = [], standbys = [] } = agreed
   const exchanged = new Map<string, string>()
@@ -140,7 +151,10 @@ export function withSeats(agreed: AgreedGroup, sealing: readonly string[]): Agre
   return { ...agreed, members: members.map(seated), further: further.map(seated) }
 }
 
-/** On the chain, a witness has the role of a sealer that leaves: its node seals, and it neither writes nor votes. */
+/**
+ * Converts a group's roles to the entries that its chain should have. A witness gets the chain role `leaving`, because
+ * that role seals but neither writes nor votes.
+ */
 function membersOf(
   { members }: AllianceState,
   group: GroupRoles,

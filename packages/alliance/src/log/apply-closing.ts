@@ -5,8 +5,8 @@ import type { ClosingVoted } from './content.ts'
 import { ALLIANCE_GROUP, type AllianceState, withEntry } from './state.ts'
 
 /**
- * All sealers must vote, because each of their nodes must know the new rules. A vote holds for the members that the group
- * has at that time.
+ * Applies a vote to turn on access rules in a running group. All sealers must vote, because each of their nodes must
+ * support the new rules. A vote is valid only while the group's members stay the same.
  */
 export function applyClosing(state: AllianceState, content: ClosingVoted, { by }: Stated): Change {
   const { group: number, protection, signature } = content

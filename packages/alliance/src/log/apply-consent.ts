@@ -1,5 +1,6 @@
 /**
- * The statements with which members name and change their recovery keys and trustees, and with which these consent.
+ * Applies the statements about mandates, in which a member names the recovery key and the trustee that can consent to
+ * replacing its root key (protocol/consent).
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
@@ -54,7 +55,10 @@ function applyMandate(
   return propose(state, signed)
 }
 
-/** A member takes its proposal back by proposing what it has. After a consent, that is a change like any other. */
+/**
+ * Makes a mandate pending. Proposing the mandate in force withdraws a pending one instead, unless that one had a
+ * consent already. Then it is a change like any other.
+ */
 function propose(state: AllianceState, signed: SignedMandate): Change {
   const before = consentOf(state)
   const { member, recoveryKey, trustee } = signed.mandate
@@ -69,7 +73,10 @@ function propose(state: AllianceState, signed: SignedMandate): Change {
   )
 }
 
-/** Anybody can hand a consent in, because neither a recovery key nor a former member writes to the log. */
+/**
+ * Applies a consent to a pending mandate or to a new root key. Anyone may submit it, because neither a recovery key nor
+ * a trustee that has left can write to the log.
+ */
 function applyConsent(
   state: AllianceState,
   { text, signature }: SignedText,
@@ -96,7 +103,10 @@ function applyVote(state: AllianceState, text: string, by: string): Change {
   return settle(state, { ...waiting, votes: [...new Set([...waiting.votes, by])] })
 }
 
-/** It gives nobody more power, so it needs neither the banks nor the trustee. */
+/**
+ * Puts a trustee's dismissal into force once it is due. It gives nobody more power, so neither the banks nor the
+ * trustee must approve.
+ */
 function applyDismissal(state: AllianceState, text: string, { by, timeMs }: Stated): Change {
   const waiting = consentOf(state).waiting.get(by)
   if (waiting?.text !== text) return NOT_WAITING
@@ -109,7 +119,11 @@ function waitingWith(state: AllianceState, text: string): WaitingMandate | undef
   return [...consentOf(state).waiting.values()].find((one) => one.text === text)
 }
 
-/** The recovery key needs the banks beside it, because its thief also finds the root key in the backups. */
+/**
+ * Puts a pending mandate into force if it is sufficiently approved, and otherwise stores it. The trustee's consent is
+ * enough. The recovery key's consent also needs the banks' votes, because a thief of the recovery file finds the root
+ * key in the backups too.
+ */
 function settle(state: AllianceState, next: WaitingMandate): Change {
   const before = consentOf(state)
   const { member } = next.mandate

@@ -1,6 +1,6 @@
 /**
- * The notes in which members propose extensions and collect the signatures of all nodes. They leave `Notes.lastAt` alone,
- * so releases that ignore them accept the same later notes.
+ * Applies the statements in which members propose extensions and collect the signatures of all nodes. They do not
+ * update `Notes.lastAt`, so that releases which ignore them still accept the same later statements.
  * @module
  */
 import { fromHex, toHex } from '@bcos-ts/common'
@@ -12,7 +12,7 @@ import type { ExtensionsProposed, ExtensionsSigned } from './content.ts'
 import { furtherNodes, notesOf } from './notes.ts'
 import { type AllianceState, type ProposedExtensions, withEntry } from './state.ts'
 
-/** A member has one proposal in each group, and a new one replaces it. */
+/** Applies a sealer's proposal of extensions. A member has one proposal in each group, and a new one replaces the old. */
 export function applyExtensionsProposed(
   state: AllianceState,
   { group, genesis, proposals: texts, signatures }: ExtensionsProposed,
@@ -52,7 +52,10 @@ export function proposedExtensions(state: AllianceState): readonly ProposedExten
   return [...(notesOf(state).extensions?.values() ?? [])]
 }
 
-/** A member states the signatures of its first node, which is its approval. A further node states its own. */
+/**
+ * Verifies and records one node's signatures for a proposal. A member submits those of its first node, which counts as
+ * its approval. An additional node submits its own.
+ */
 function withSignatures(
   state: AllianceState,
   { proposed, signatures }: { proposed: ProposedExtensions; signatures: readonly string[] },

@@ -25,7 +25,7 @@ import {
 type Groups = AllianceState['groups']
 type Change = AllianceState | string
 
-/** The first group contains the log of the alliance. */
+/** The number of the first group that members create. Group 1 holds the alliance log. */
 const FIRST_NUMBER = 2
 const OBSERVER_AS_SEALER =
   'an observer of the alliance cannot be a sealer; it can seal without a vote, with --witness'
@@ -78,8 +78,8 @@ export function applyGroupProposed(
 }
 
 /**
- * Gives a new member its part in the first group, if the founder has named it with this kind. A bank must still accept.
- * The others have accepted by joining, because they put nothing at stake.
+ * Adds a new member to the founder's first business group, if the founder has listed it with this kind. A bank must
+ * still accept the group. Other kinds accept it by joining, because they put nothing at stake.
  */
 export function joinFirstGroup(
   state: AllianceState,
@@ -112,7 +112,7 @@ export function joinFirstGroup(
   }
 }
 
-/** An ended group gives up its name, but keeps its number. */
+/** Frees `name` for a new group by moving an ended group of that name to another key. The ended group keeps its number. */
 function freeName({ groups, version }: AllianceState, name: string): Groups {
   const ended = groups.get(name)
   return ended === undefined
@@ -128,7 +128,7 @@ export function applyGroupsAnswered(
   if (proposalCount !== undefined && proposalCount !== proposalsNamed(state, groups))
     return 'another group has taken the name since; look at it before you answer'
   return eachGroup(state, groups, (current, group) => {
-    // The founder can give up the first group, for example when an organisation never joins.
+    // The founder can cancel its first business group, for example when an expected organisation never joins.
     const isGivenUp =
       !isYes && group.status === 'proposed' && group.expected && group.proposedBy === by
     const role = isGivenUp ? 'none' : group.waiting.get(by)
@@ -144,7 +144,10 @@ export function applyGroupsAnswered(
   })
 }
 
-/** A member changes its own role downwards alone. Other changes need votes of the other sealers. */
+/**
+ * Applies a vote on a member's role in groups. A member can lower its own role alone. Any other change needs the votes
+ * of the other sealers.
+ */
 export function applyRoleVoted(state: AllianceState, content: RoleVoted, { by }: Signed): Change {
   const { groups, member } = content
   const role = roleOfVote(content)
@@ -184,8 +187,8 @@ function withVote(
 }
 
 /**
- * Gives the roles of a member to its new root key. In each group, the approvals count as the votes of its own sealers.
- * Otherwise members outside of a group could vote themselves into it.
+ * Passes a member's group roles from its old root key to the new one. In each group, only the approvals of that group's
+ * own sealers count as votes. Otherwise members outside a group could vote a key of their own into it.
  */
 export function passMembership(
   { groups, approvals }: AllianceState,
@@ -259,7 +262,7 @@ function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number
   }
 }
 
-/** Changes all named groups, or none. */
+/** Applies `change` to each named group atomically: if one fails, returns its reason and changes none. */
 function eachGroup(
   state: AllianceState,
   names: readonly string[],
@@ -278,13 +281,13 @@ function eachGroup(
   return { ...state, groups }
 }
 
-/** The number of groups, also ended ones, that have one of these names. */
+/** Counts the groups, including ended ones, that have ever had one of these names. */
 export function proposalsNamed({ groups }: AllianceState, names: readonly string[]): number {
   return [...groups.values()].filter((group) => names.some((name) => sameName(group.name, name)))
     .length
 }
 
-/** The group of this name that has not ended. */
+/** Finds the proposed or running group with this name. */
 export function findGroup({ groups }: AllianceState, name: string): AllianceGroup | undefined {
   return [...groups.values()].find(
     (group) => group.status !== 'ended' && sameName(group.name, name),

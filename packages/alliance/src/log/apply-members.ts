@@ -29,10 +29,10 @@ import {
 } from './state.ts'
 import { idOf, proofDigest, type Statement } from './statement.ts'
 
-/** The next state, or one sentence that says why the statement changes nothing. */
+/** The result of applying a statement: the next state, or one sentence that says why it was rejected. */
 export type Change = AllianceState | string
 
-/** A statement and its place in the log. */
+/** A statement with the time at which it entered the log. */
 export interface Stated extends Statement {
   /** Time of its block, milliseconds since 1970. */
   readonly timeMs: number
@@ -138,7 +138,8 @@ function mandateOfRequest(
   suite: CryptoSuite,
 ): Pick<JoinRequest, 'signed'> | string {
   const { mandates } = consentOf(state)
-  // Under another name, it would give up the reserved one, and still be the trustee of others.
+  // A root key that has a mandate cannot rejoin. Under another name it would give up its reserved name, and would still
+  // be the trustee of others.
   if (isPrepared(mandates.get(id))) return 'this root key has been a member; join with a new one'
   if (replaces === undefined || !isProtectedMember(state, replaces)) return {}
   const signed = mandate && readMandate(state, mandate, id, suite)
@@ -189,7 +190,10 @@ export function applyVoted(state: AllianceState, content: Voted, { by, timeMs }:
   return settleRequest(state, { ...request, votesFor, votesAgainst }, timeMs)
 }
 
-/** Decides a request that has its votes, and the consent if it needs one. Any other request keeps waiting. */
+/**
+ * Admits a candidate whose request has enough votes, and the consent if it needs one. Otherwise stores the request as
+ * pending.
+ */
 export function settleRequest(state: AllianceState, request: JoinRequest, timeMs: number): Change {
   const { voters, needed } = admissionRule(state, request.candidate)
   const hasVotes = voters.filter((id) => request.votesFor.has(id)).length >= needed
@@ -198,7 +202,10 @@ export function settleRequest(state: AllianceState, request: JoinRequest, timeMs
   return { ...state, requests: withEntry(state.requests, request.id, request) }
 }
 
-/** The member may have named or changed its recovery key or trustee since the request. */
+/**
+ * Checks the consent to a new root key again at admission, and puts its mandate into force. The replaced member may
+ * have named or changed its recovery key or trustee since the request.
+ */
 function withConsentTo(state: AllianceState, { candidate, signed }: JoinRequest): Change {
   if (signed !== undefined) return withAccepted(state, signed)
   const { replaces } = candidate
@@ -208,7 +215,7 @@ function withConsentTo(state: AllianceState, { candidate, signed }: JoinRequest)
 function admit(state: AllianceState, asked: JoinRequest, timeMs: number): Change {
   const { id: request, candidate, votesFor } = asked
   const consented = withConsentTo(state, asked)
-  // Another candidate may have been admitted in the meantime.
+  // Check the name again, because another candidate may have taken it since the request.
   const problem = nameProblem(state, candidate)
   if (
     typeof consented === 'string' ||
@@ -307,8 +314,9 @@ function nameProblem(
 }
 
 /**
- * The authority must have the key of the organisation and exactly its name. Two authorities with the same name would make
- * nodes look up the wrong one and refuse an honest member.
+ * Returns why an organisation's CA certificate is invalid, if it is. The certificate must have the organisation's root
+ * key and exactly its name. With two CAs of the same name, nodes could look up the wrong one and reject an honest
+ * member.
  */
 function problemOf({ name, authority }: Organisation, publicKey: Uint8Array): string | undefined {
   const certificate = readCertificate(authority)
@@ -321,7 +329,7 @@ function problemOf({ name, authority }: Organisation, publicKey: Uint8Array): st
   return isOwn ? undefined : 'the certificate of the authority does not belong to the organisation'
 }
 
-/** Subject of the authority of an organisation. */
+/** The X.509 subject of an organisation's CA certificate. */
 function authorityName(commonName: string) {
   return { commonName, organization: 'fisco-bcos', organizationalUnit: 'chain' }
 }

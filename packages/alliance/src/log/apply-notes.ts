@@ -1,6 +1,6 @@
 /**
- * Notes: statements that change only `AllianceState.notes`. They are counted apart from the others, so a member with an
- * earlier release, which ignores them, accepts and refuses exactly the same other statements.
+ * Applies notes: statements that change only `AllianceState.notes`. Earlier releases ignore them. Notes therefore have
+ * their own replay counter, so that all releases accept and reject exactly the same other statements.
  * @module
  */
 import { fromHex, toHex, unreachable } from '@bcos-ts/common'
@@ -121,10 +121,11 @@ function report(state: AllianceState, note: Upgraded, by: string): Changed {
     trustees,
     guards: versions = new Map<string, GuardsVersion>(),
   } = notesOf(state)
-  // A member could otherwise veto the new root key of another one.
+  // Reject a downgrade below this revision, with which a member could veto another member's new root key.
   if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
     return 'this organisation has reported a newer release'
-  // An old number and an unknown key are ignored and not refused, because earlier releases accept the note.
+  // Ignore an outdated policy version or an unknown trustee key instead of rejecting the note, because earlier releases
+  // accept it.
   const isNewer = guards !== undefined && guards.number > (versions.get(by)?.number ?? 0)
   const isKnown = state.members.has(trustee) || state.former.has(trustee)
   return {
@@ -178,7 +179,7 @@ function assign(state: AllianceState, { group, node, isOnly }: GroupAssigned, by
   }
 }
 
-/** Why a member may not show this text. */
+/** Returns a rejection if a display name or label could be mistaken for another member's name. */
 function posing(state: AllianceState, by: string, text: string): string | undefined {
   if (text === '') return undefined
   const { displayNames } = notesOf(state)
@@ -188,7 +189,10 @@ function posing(state: AllianceState, by: string, text: string): string | undefi
   return other && `"${text}" can be mistaken for the name of ${other.name}`
 }
 
-/** A claim is final. It counts only before its group is closed, and so before any registration on that chain. */
+/**
+ * Applies a member's claim or label for accounts. A claim is permanent. It is accepted only while the group is not
+ * closed, so it always precedes the registrations on that chain.
+ */
 function noteAccounts(
   state: AllianceState,
   { accounts, groups, label }: AccountsNoted,
@@ -222,7 +226,8 @@ function withLabel(
   const [labels, removedLabels] = [new Map(notes.labels), new Map(notes.removedLabels)]
   for (const key of keys) {
     const before = labels.get(key)
-    // Without a label of its own, a root key removes that of a former one.
+    // Record the removal even if this root key set no label itself, because it then removes the label of a previous
+    // root key.
     if (label === '' && before !== '') removedLabels.set(key, { label: before ?? '', timeMs })
     labels.set(key, label)
   }
@@ -252,7 +257,8 @@ function addNode(
   suite: CryptoSuite,
 ): Changed {
   const { nodes, revisions } = notesOf(state)
-  // Their agents would refuse the node, and vote to remove it. `readingOf` has checked that for a standby.
+  // Older agents would reject the node and vote to remove it, so all members must have upgraded. For a standby,
+  // `readingOf` has checked that already.
   const behind = [...state.members.values()].filter(
     ({ id }) => (revisions.get(id) ?? 0) < SINCE.furtherNodes,
   )

@@ -9,7 +9,10 @@ import {
   without,
 } from './state.ts'
 
-/** The member stays. Its agent announces a new node with the statement `move`. */
+/**
+ * Applies a vote to revoke a node's certificate. The node's member stays in the alliance, and its agent announces a new
+ * node with a `move` statement.
+ */
 export function applyRevocation(
   state: AllianceState,
   { nodeId }: Revocation,
@@ -37,7 +40,10 @@ export function applyRevocation(
   }
 }
 
-/** Old and new node never run at the same time, so another sealer must remain to count the new one in. */
+/**
+ * Returns why a member's node cannot be revoked, if so. The old and the new node never run at the same time, so another
+ * sealer must remain to add the new one.
+ */
 function problemWithout(state: AllianceState, owner: string): string | undefined {
   if (votersOf(state).join() === owner) return 'the last member cannot replace its node'
   const alone = [...state.groups.values()].find(

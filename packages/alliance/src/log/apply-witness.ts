@@ -2,7 +2,10 @@ import type { Change, Stated } from './apply-members.ts'
 import type { WitnessVoted } from './content.ts'
 import { type AllianceState, removalVotesNeeded, votersOf, withEntry, without } from './state.ts'
 
-/** More than half of the banks decide whether a member seals group 1 as a witness. A witness steps down alone. */
+/**
+ * Applies a vote on whether a member without a vote seals group 1 as a witness. More than half of the banks must agree,
+ * but a witness can step down alone.
+ */
 export function applyWitnessVoted(
   state: AllianceState,
   { member: id, isWitness }: WitnessVoted,

@@ -25,15 +25,15 @@ import { type LogEntry, readStatement, type Statement } from './statement.ts'
 /** The result of applying one entry of the log. */
 export interface Outcome {
   readonly state: AllianceState
-  /** Why the entry changed nothing. */
+  /** Why the entry was rejected. The state is then unchanged. */
   readonly refusal?: string
   /** The statement, if it was accepted. */
   readonly statement?: Statement
 }
 
 /**
- * Applies one entry of the log. Every member computes the same result, because it depends on nothing else. An invalid
- * statement changes nothing.
+ * Applies one entry of the log. This is a pure function, so every member computes the same result. An invalid statement
+ * changes nothing.
  */
 export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoSuite): Outcome {
   let stated: Stated
@@ -56,7 +56,7 @@ export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoS
   return { state: { ...next, lastAt, version: state.version + 1 }, statement: stated }
 }
 
-/** The state after these entries. Refused ones change nothing. */
+/** Applies entries in order, and returns the resulting state. Rejected entries change nothing. */
 export function applyAll(
   entries: readonly LogEntry[],
   suite: CryptoSuite,
@@ -65,7 +65,10 @@ export function applyAll(
   return entries.reduce((state, entry) => applyEntry(state, entry, suite).state, start)
 }
 
-/** Rules for all statements except notes. */
+/**
+ * The checks that all statements except notes must pass: right alliance, no replay, and an author that may make it.
+ * Returns the reason for a rejection.
+ */
 function refusalOf(
   state: AllianceState,
   { alliance, at, by, content }: Stated,

@@ -1,8 +1,8 @@
 /**
- * Which nodes of a member execute a group, once the member has assigned it, and the steps that get its chain there.
+ * Decides which of a member's nodes execute a group that it has assigned to one of them, and how the chain gets there.
  *
- * On the chain, a member has one node. Each other node of it observes under an account without a key, called a *slot*.
- * Every agent derives the next entries from the log and from the same chain, so all vote alike.
+ * On the chain, a member has one node. Each of its other nodes observes under a placeholder account without a key,
+ * called a *slot*. All agents derive the next entries from the same log and chain, so they all vote alike.
  * @module
  */
 import { toHex, utf8 } from '@bcos-ts/common'
@@ -14,14 +14,14 @@ import type { AllianceState } from './state.ts'
 
 const ADDRESS_DIGITS = 40
 
-/** What a member has chosen for one group. All values but `member` are node ids. */
+/** Which of a member's nodes execute one group. All values except `member` are node ids. */
 export interface Assignment {
   readonly member: string
-  /** The node that has the role of the member. */
+  /** The node that holds the member's role in the group. */
   readonly node: string
-  /** Its other nodes that execute the group. A standby always does, so that it can take over. */
+  /** The member's other nodes that execute the group. A standby always does, so that it can take over. */
   readonly followers: readonly string[]
-  /** All its nodes that are not revoked. */
+  /** All of the member's nodes that are not revoked. */
   readonly own: readonly string[]
 }
 
@@ -31,7 +31,10 @@ interface GroupNodes {
   readonly assignments?: readonly Assignment[]
 }
 
-/** `undefined` while the member has never assigned the group. All nodes take over from one that is removed. */
+/**
+ * A member's assignment of a group, or `undefined` if it has never made one. If the chosen node was removed, the first
+ * node gets the role and all nodes execute the group.
+ */
 export function assignmentOf(
   state: AllianceState,
   member: string,
@@ -54,15 +57,18 @@ export function assignmentOf(
   }
 }
 
-/** The entry of a node in its own slot. */
+/**
+ * The chain entry that lists an additional node as an observer, under a placeholder account derived from its id. Each
+ * `attempt` gives a different account.
+ */
 export function slotOf(nodeId: string, attempt = 0): GroupMember {
   const text = `further node ${nodeId}${attempt === 0 ? '' : ` ${attempt}`}`
   return { member: toHex(sha256(utf8(text))).slice(0, ADDRESS_DIGITS), role: 'observer', nodeId }
 }
 
 /**
- * The entries that the chain should have next. `goal` has the nodes that should hold the seats in the end. A sealer keeps
- * its node until the next one has the blocks, and then exchanges the two. Other members just change their node.
+ * Returns the next intermediate entries on the way from the chain's current state to `goal`. A sealer keeps its current
+ * node until the assigned one has the blocks, and then swaps the two. Other members simply change their node.
  */
 export function towardsAssignments<T extends GroupNodes>(goal: T, actual: ActualRoles): T {
   const { assignments = [], further = [] } = goal
@@ -95,12 +101,14 @@ function nextEntries(
   if (holder === next) return { entry: wanted, slots }
   const slot = presentSlot(present, next)
   const kept = { ...wanted, nodeId: holder }
-  // Only sealers can exchange. Any other member must free the next node first.
+  // Only a sealer can swap two nodes in one step. Any other member must first remove the next node from its placeholder
+  // account.
   if (seat?.role !== 'sealer' || wanted.role !== 'sealer')
     return { entry: slot === undefined ? wanted : kept, slots }
   if (slot !== undefined && near.has(next))
     return { entry: wanted, slots: [...slots, { ...slot, nodeId: holder }] }
-  // A revoked or removed node must not wait for the next one, which may start only after it has gone.
+  // Replace a revoked or removed node at once. Its replacement may start only after it is gone, so waiting would
+  // deadlock.
   if (!own.includes(holder)) return { entry: wanted, slots }
   return { entry: kept, slots: [...slots, slot ?? freeSlot(present, next)] }
 }
@@ -110,7 +118,7 @@ function presentSlot(present: readonly GroupMember[], nodeId: string): GroupMemb
   return found && { member: found.member, role: 'observer', nodeId }
 }
 
-/** After an exchange, the own slot of a node can hold another one. */
+/** Finds an unused placeholder account for a node. After a swap, its usual one may hold another node. */
 function freeSlot(present: readonly GroupMember[], nodeId: string, attempt = 0): GroupMember {
   const slot = slotOf(nodeId, attempt)
   const isTaken = present.some(({ member }) => member === slot.member)

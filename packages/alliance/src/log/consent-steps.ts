@@ -1,5 +1,6 @@
 /**
- * The transactions that tell a chain the mandates and the lists of nodes in the log.
+ * Plans the transactions that copy the members' mandates (recovery key and trustee) and node lists from the alliance
+ * log to a group's chain.
  * @module
  */
 import {
@@ -13,17 +14,20 @@ import type { SignedText } from './content.ts'
 import type { ActualRoles } from './plan.ts'
 import type { ConsentState, SignedMandate } from './state.ts'
 
-/** Hands a signed text of a member to a chain. */
+/** A transaction that submits a member's signed mandate or node list to a chain. */
 export interface ConsentStep extends SignedText {
   readonly kind: 'mandate' | 'nodes'
   readonly member: string
   /** The signature of a recovery key or a trustee. */
   readonly consent?: string | undefined
-  /** Whether it needs most sealers. Otherwise one member sends it for all. */
+  /** Whether a majority of the sealers must send the transaction. Otherwise any one member sends it for all. */
   readonly isVote: boolean
 }
 
-/** A sealer takes all steps, and a writer those for itself that need no vote. */
+/**
+ * The transactions that `self` should send to bring a chain's mandates and node lists up to date. A sealer sends all of
+ * them. A writer sends only its own, and only those that need no vote.
+ */
 export function consentSteps(
   state: ConsentState | undefined,
   actual: ActualRoles,
@@ -40,8 +44,8 @@ export function consentSteps(
 }
 
 /**
- * A chain begins with the latest mandate of each key, and gets later ones in the order of the log. It also learns of
- * replaced keys outside the group, because they may be trustees.
+ * The next mandates to send to a chain. It first gets the latest mandate of each key that it does not know, and then
+ * later changes in log order. It also gets those of replaced keys outside the group, because they may be trustees.
  */
 function mandateSteps(
   { accepted, mandates }: ConsentState,

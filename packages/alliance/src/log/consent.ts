@@ -1,5 +1,6 @@
 /**
- * Reads the mandates of a state: who can consent to the replacement of each member (protocol/consent).
+ * Queries about mandates, which name the recovery key and the trustee that can consent to replacing a member's root key
+ * (protocol/consent).
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
@@ -36,7 +37,7 @@ export function consentOf({ consent = NO_CONSENT }: AllianceState): ConsentState
   return consent
 }
 
-/** Whether a vote alone gets nothing of this member. */
+/** Whether replacing this member's root key needs the consent of its recovery key or trustee, and not just a vote. */
 export function isProtectedMember({ consent, approvals }: AllianceState, id: string): boolean {
   return consent !== undefined && needsConsent(consent.mandates, id, approvals)
 }
@@ -46,14 +47,14 @@ export function isReplaced(state: AllianceState, id: string): boolean {
   return !state.members.has(id) && everyMember(state).some(({ replaces }) => replaces === id)
 }
 
-/** Whether the recovery key of a member has signed for its next root key. */
+/** Whether the root key `id` was replaced with the consent of its own recovery key, rather than of its trustee. */
 export function hasReplacedItself(state: AllianceState, id: string): boolean {
   const { mandates, accepted } = consentOf(state)
   const consent = accepted.find(({ mandate }) => mandate.former === id)?.consent
   return consent !== undefined && consent.by === mandates.get(id)?.recoveryKey
 }
 
-/** The present members, and the former ones whose names are reserved. */
+/** The organisations whose names are taken: current members, and protected past members, whose names stay reserved. */
 export function holdersOfNames(state: AllianceState): readonly Member[] {
   const reserved = [...state.former.values()].filter(
     ({ id }) =>
@@ -62,13 +63,16 @@ export function holdersOfNames(state: AllianceState): readonly Member[] {
   return [...state.members.values(), ...reserved]
 }
 
-/** The id of the trustee whose consent would complete a request. */
+/** The id of the trustee that could give the consent which a request for a new root key still lacks. */
 export function awaitedTrustee(state: AllianceState, { signed }: JoinRequest): string | undefined {
   if (signed?.mandate.former === undefined || signed.consent !== undefined) return undefined
   return trusteeOf(consentOf(state).mandates, signed.mandate.former)
 }
 
-/** Who approves the next mandate of a member after its recovery key has signed, and how many must. */
+/**
+ * The banks that vote on a member's change of mandate after its recovery key has signed, and the number of votes
+ * needed.
+ */
 export function mandateRule(
   state: AllianceState,
   member: string,
@@ -77,7 +81,10 @@ export function mandateRule(
   return { voters, needed: Math.min(voters.length, Math.floor(voters.length / 2) + 1) }
 }
 
-/** The mandate with which a new root key asks. `undefined` if nobody could consent to it. */
+/**
+ * The mandate that a new root key includes in its request to replace `former`. Returns `undefined` if `former` has no
+ * recovery key or trustee that could consent.
+ */
 export function mandateOfNewKey(
   state: AllianceState,
   { member, former, recoveryKey }: Pick<Mandate, 'member' | 'former' | 'recoveryKey'>,
@@ -88,7 +95,10 @@ export function mandateOfNewKey(
   return { ...before, member, former, number, recoveryKey: recoveryKey ?? before.recoveryKey }
 }
 
-/** `undefined` unless `member` has signed this as its own mandate in this alliance. */
+/**
+ * Parses and verifies a signed mandate. Returns `undefined` unless `member` has signed it for itself and for this
+ * alliance.
+ */
 export function readMandate(
   state: AllianceState,
   { text, signature }: SignedText,
@@ -101,7 +111,7 @@ export function readMandate(
   return isSigned ? { text, signature, mandate } : undefined
 }
 
-/** The state in which a mandate is in force, or why it cannot be. */
+/** Puts a mandate into force. Returns the new state, or the reason why the mandate is not acceptable. */
 export function withAccepted(state: AllianceState, signed: SignedMandate): AllianceState | string {
   const before = consentOf(state)
   const mandates = withMandate(before.mandates, signed.mandate, signed.consent?.by)

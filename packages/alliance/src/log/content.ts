@@ -1,5 +1,6 @@
 /**
- * What organisations state in the log of their alliance.
+ * The types of the statements that organisations write to the alliance log. Their field names are part of the signed
+ * format.
  * @module
  */
 import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
@@ -7,11 +8,11 @@ import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
 /** How many members must agree: more than half, all, or a number. */
 export type Approvals = 'majority' | 'all' | number
 
-/** Where the node and the agent of an organisation are. */
+/** The identity and network address of an organisation's node and agent. */
 export interface Place {
-  /** 128 lower-case hexadecimal digits. */
+  /** The node's public key, as 128 lower-case hexadecimal digits. */
   readonly nodeId: string
-  /** Address at which the other members reach both. */
+  /** The host name or IP address at which the other members reach the node and the agent. */
   readonly host: string
   /** P2P port of the node. */
   readonly port: number
@@ -19,68 +20,74 @@ export interface Place {
   readonly reception: number
 }
 
-/** A member or candidate: its name, its authority and its node. */
+/** A member or candidate: its name, its certificate authority and its node. */
 export interface Organisation {
   readonly name: string
-  /** Certificate of its authority, DER as hexadecimal digits. Its key signs the statements of the organisation. */
+  /**
+   * The organisation's CA certificate, as DER in hexadecimal digits. Its key is the root key, which also signs
+   * statements.
+   */
   readonly authority: string
   readonly place: Place
 }
 
-/** Role in a group. `none` ends it. */
+/** A member's role in a group. `none` means that it does not take part. */
 export type Role = 'sealer' | 'observer' | 'none'
 
 /**
- * What the chain of a group enforces. `closed`: only registered accounts write, and the sealers decide by vote. `committee`:
- * the permissions of 2.x, for groups with C++ nodes. `open`: nothing.
+ * The access rules that a group's chain enforces. `closed`: only registered accounts write, and the sealers decide by
+ * vote. `committee`: the permissions of FISCO BCOS 2.x, for groups with C++ nodes. `open`: none.
  */
 export type Protection = 'closed' | 'committee' | 'open'
 
 /**
- * What a member does that is no bank, and so has no vote. A `participant` writes. A `regulator` receives every document,
- * and audits hidden assets. A `witness` only seals.
+ * The kind of a member that is not a bank, and so has no vote. A `participant` writes. A `regulator` receives every
+ * document, and audits hidden assets. A `witness` only seals.
  */
 export type MemberKind = 'participant' | 'regulator' | 'witness'
 
-/** What an organisation is in the alliance. A bank has neither field. */
+/** An organisation's kind of membership. A bank has neither field. */
 export interface MemberStanding {
   readonly memberKind?: MemberKind
-  /** Whether it seals group 1 without a vote. A member of any kind can. */
+  /** Whether the member seals group 1 without having a vote. A member of any kind can. */
   readonly isWitness?: boolean
 }
 
 /** @deprecated Use {@link MemberStanding}. */
 export type Standing = MemberStanding
 
-/** An organisation that takes part in the first group once it is a member. */
+/** An organisation that will take part in the founder's first business group once it has joined the alliance. */
 export interface Expected extends MemberStanding {
   readonly name: string
 }
 
-/** The first statement. Its id is the id of the alliance. */
+/** The statement that founds an alliance. It is the first in the log, and its hash is the alliance's id. */
 export interface Founded {
   readonly kind: 'found'
   readonly title: string
   readonly approvals: Approvals
-  /** Hash of the genesis file of the ledger with this log. */
+  /** The hash of the genesis file of group 1, which holds this log. */
   readonly genesis: string
-  /** Address of the contract with this log. */
+  /** The address of the contract that stores this log. */
   readonly log: string
-  /** Of the first group and of new ones. @default 'open' */
+  /**
+   * The access rules of group 1, and of groups that are created later.
+   * @default 'open'
+   */
   readonly protection?: Protection
   readonly organisation: Organisation
 }
 
 export interface Invited extends MemberStanding {
   readonly kind: 'invite'
-  /** Address of the key that the secret of the invitation stands for. */
+  /** The id of the invitation: the address of the key that is derived from its secret. */
   readonly invitation: string
-  /** The organisation for which it is. */
+  /** The name of the invited organisation. */
   readonly name: string
   readonly untilMs: number
-  /** See `Member.isObserver`. */
+  /** Whether the invited organisation will be a member without a vote. */
   readonly isObserver?: boolean
-  /** The id of the member of this name whose place the candidate takes, with a new root key. */
+  /** For an invitation to replace a member's root key: the id of that member. */
   readonly replaces?: string
 }
 
@@ -88,44 +95,50 @@ export interface Invited extends MemberStanding {
 export interface Asked {
   readonly kind: 'ask'
   readonly invitation: string
-  /** Signature with the key of the invitation over {@link proofDigest}. */
+  /** The signature of {@link proofDigest} by the invitation's key, which proves that the candidate knows the secret. */
   readonly proof: string
   readonly organisation: Organisation
-  /** See {@link Upgraded}. */
+  /** The revision of the log's rules that the candidate's agent understands. */
   readonly revision?: number
-  /** See {@link ViewingKeyNoted}. */
+  /** For a regulator: its public viewing key, as 66 hexadecimal digits. */
   readonly viewingKey?: string
-  /** The mandate of a new root key that needs the consent of its member. */
+  /**
+   * For a new root key that needs consent: its mandate, which the replaced member's recovery key or trustee must also
+   * sign.
+   */
   readonly mandate?: SignedText
 }
 
-/** A text that chains check too (protocol/consent), with a signature as hexadecimal digits. */
+/**
+ * A mandate or node list in the text form that chains verify too (protocol/consent), with its signature as hexadecimal
+ * digits.
+ */
 export interface SignedText {
   readonly text: string
   readonly signature: string
 }
 
 /**
- * `mandate`: a member names its recovery key and its trustee. `consent`: one of these has signed a mandate that waits.
- * `nodes`: a member lists the nodes that may receive its documents.
+ * A statement that carries a signed text. `mandate`: a member names its recovery key and its trustee. `consent`: one of
+ * these two has signed a pending mandate. `nodes`: a member lists the nodes that may receive its documents.
  */
 export interface TextSigned<TKind extends 'mandate' | 'consent' | 'nodes'> extends SignedText {
   readonly kind: TKind
 }
 
-/** A bank approves the next mandate of another member. */
+/** A bank approves another member's pending change of recovery key or trustee. */
 export interface MandateVoted {
   readonly kind: 'mandateVote'
   readonly text: string
 }
 
-/** A member puts its waiting mandate into force, which only takes its trustee away. */
+/** A member puts into force its own pending mandate that only removes its trustee. */
 export interface Dismissed {
   readonly kind: 'dismiss'
   readonly text: string
 }
 
-/** The statements about the consent of members. */
+/** The statements about members' recovery keys, trustees and node lists. */
 export type AboutConsent =
   | TextSigned<'mandate'>
   | TextSigned<'consent'>
@@ -133,7 +146,7 @@ export type AboutConsent =
   | MandateVoted
   | Dismissed
 
-/** A member approves or declines a request. */
+/** A member approves or declines a request to join. */
 export interface Voted {
   readonly kind: 'vote'
   /** Id of the request's statement. */
@@ -141,7 +154,7 @@ export interface Voted {
   readonly isFor: boolean
 }
 
-/** New address or new node of the organisation. */
+/** An organisation announces a new address or a replacement node. */
 export interface Moved {
   readonly kind: 'move'
   readonly place: Place
@@ -153,10 +166,10 @@ export interface Removal {
   readonly member: string
 }
 
-/** Revokes the certificate of a member's node. The member does it alone, others vote. */
+/** Revokes the certificate of a member's node. The node's own member can do that alone. From any other, it is a vote. */
 export interface Revocation {
   readonly kind: 'revoke'
-  /** The node. Its key and its certificate are never accepted again. */
+  /** The id of the revoked node. Its key and certificate are never accepted again. */
   readonly nodeId: string
 }
 
@@ -164,13 +177,16 @@ export interface Left {
   readonly kind: 'leave'
 }
 
-/** The extensions with which a group starts, as statements name them. `extensionsOf` turns them into one set. */
+/** The fields in which statements name a group's initial extensions. `extensionsOf` merges them into one set. */
 export interface GroupExtensionFields {
-  /** Set when the group starts with the extension `ethereum`. Earlier releases ignore it. */
+  /** The Ethereum chain id, if the group starts with the extension `ethereum`. Earlier releases ignore it. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
   readonly privateExtensions?: readonly PrivateExtension[]
-  /** The extensions that have no field of their own. Each counts only if all members of the group know it. */
+  /**
+   * The extensions that the fields above do not cover. Each takes effect only if the agents of all the group's members
+   * know it.
+   */
   readonly extensions?: readonly ExtensionName[]
 }
 
@@ -184,9 +200,12 @@ export interface GroupProposed extends GroupExtensionFields {
   readonly writers?: readonly string[]
   /** The observers whose nodes seal. */
   readonly witnesses?: readonly string[]
-  /** Only the first group can name organisations that are not members yet. */
+  /** Organisations that will take part once they have joined the alliance. Only a founder's first group may have them. */
   readonly expected?: readonly Expected[]
-  /** The days for which the group keeps documents. If they are set, its first regulator audits every hidden asset. */
+  /**
+   * The retention period of documents in days. If it is set, the group's first regulator also audits every hidden
+   * asset.
+   */
   readonly documentDays?: number
 }
 
@@ -195,7 +214,10 @@ export interface GroupsAnswered {
   readonly kind: 'answer'
   readonly groups: readonly string[]
   readonly isYes: boolean
-  /** How many groups have had these names. With it, the answer does not count for a group that takes the name later. */
+  /**
+   * How many groups had ever had these names when the member answered. It keeps the answer from applying to a later
+   * group of the same name.
+   */
   readonly proposalCount?: number
 }
 
@@ -205,39 +227,46 @@ export interface RoleVoted {
   readonly groups: readonly string[]
   readonly member: string
   readonly role: Role
-  /** With the role `observer`: its accounts write. */
+  /** With the role `observer`: whether the member's accounts may write. */
   readonly isWriter?: boolean
-  /** With the role `observer`: its node seals. */
+  /** With the role `observer`: whether the member's node seals, without a vote. */
   readonly isWitness?: boolean
 }
 
-/** A vote on whether a member without a vote seals group 1. */
+/** A vote on whether a non-voting member seals group 1 as a witness. */
 export interface WitnessVoted {
   readonly kind: 'witness'
   readonly member: string
   readonly isWitness: boolean
 }
 
-/** A vote to protect a running group. */
+/** A vote to turn on access rules in a running group. */
 export interface ClosingVoted {
   readonly kind: 'close'
-  /** Its number. */
+  /** The number of the group. */
   readonly group: number
   readonly protection: Exclude<Protection, 'open'>
-  /** For `closed`: the signature of the member's node that the chain asks for, as hexadecimal digits. Otherwise empty. */
+  /**
+   * For `closed`: the signature of the member's node, as hexadecimal digits, which the chain needs to close the group.
+   * Otherwise empty.
+   */
   readonly signature: string
 }
 
-/** Says which users, API tokens and approval rules a member has now. Only that member can tell what the `tag` stands for. */
+/**
+ * A version of a member's access policy: its users, API tokens and approval rules. The `tag` identifies the content,
+ * but reveals nothing to other members.
+ */
 export interface GuardsVersion {
   readonly number: number
-  /** 32 digits. */
+  /** An opaque digest of the policy, as 32 hexadecimal digits. */
   readonly tag: string
 }
 
 /**
- * The organisation knows the notes up to this revision. Its agent says so once, and again with each of the optional members.
- * Those are no notes of their own, because an unknown statement would stop the organisation's agents of earlier releases.
+ * Reports the revision of the log's rules that the organisation's agent understands. The agent sends it once, and again
+ * whenever it has a new value for an optional field. Those fields are not separate kinds of statement, because an
+ * unknown kind would stop the organisation's agents that run an earlier release.
  */
 export interface Upgraded {
   readonly kind: 'revision'
@@ -247,13 +276,13 @@ export interface Upgraded {
   readonly trustee?: string
 }
 
-/** The display name of the organisation. Empty: it has none. */
+/** Sets the organisation's display name. An empty string removes it. */
 export interface Renamed {
   readonly kind: 'name'
   readonly displayName: string
 }
 
-/** Takes back an own invitation. */
+/** Withdraws an invitation that the same member has sent. */
 export interface Withdrawn {
   readonly kind: 'withdraw'
   readonly invitation: string
@@ -263,18 +292,18 @@ export interface Withdrawn {
 export interface AccountsNoted {
   readonly kind: 'accounts'
   readonly accounts: readonly string[]
-  /** Numbers. */
+  /** The numbers of the groups in which the accounts are claimed. */
   readonly groups: readonly number[]
-  /** Empty: removes the label. */
+  /** The accounts' new label. An empty string removes the label. */
   readonly label?: string
 }
 
-/** A further node of the organisation. */
+/** Adds an additional node of the organisation. */
 export interface NodeAdded extends Omit<Place, 'reception'> {
   readonly kind: 'addNode'
-  /** Signature of the node over `nodeDigest`. */
+  /** The node's signature of `nodeDigest`, which proves that it agrees to belong to the organisation. */
   readonly proof: string
-  /** Whether it seals when the first node fails. */
+  /** Whether the node takes over sealing when the first node fails. */
   readonly isStandby?: boolean
 }
 
@@ -283,59 +312,61 @@ export interface NodeRemoved {
   readonly nodeId: string
 }
 
-/** Chooses which node of the organisation seals while both run. */
+/** Chooses whether the organisation's standby or its first node seals while both are running. */
 export interface HandedOver {
   readonly kind: 'handOver'
   readonly isToStandby: boolean
 }
 
-/** The key of the organisation's node, encrypted for its root key. */
+/** Stores the private key of the organisation's node, encrypted to its root key, for a later recovery. */
 export interface KeyCopied {
   readonly kind: 'keyCopy'
   readonly nodeId: string
-  /** Hexadecimal digits. */
+  /** The encrypted key, as hexadecimal digits. */
   readonly copy: string
 }
 
 /** The public viewing key of a regulator, which new groups require as the auditor of their assets. */
 export interface ViewingKeyNoted {
   readonly kind: 'viewingKey'
-  /** 66 hexadecimal digits. */
+  /** The public key, as 66 hexadecimal digits. */
   readonly viewingKey: string
 }
 
 /** Chooses which node of the organisation executes a group. */
 export interface GroupAssigned {
   readonly kind: 'assign'
-  /** Its number. */
+  /** The number of the group. */
   readonly group: number
-  /** The id of a further node, or `first`. It gets the role of the organisation. */
+  /** The node that gets the organisation's role in the group: the id of an additional node, or `first`. */
   readonly node: string
   /** Whether the other nodes stop executing the group, except a standby. */
   readonly isOnly: boolean
 }
 
-/** A sealer proposes to switch extensions of its group on, in this order, and approves that. */
+/** A sealer proposes to switch on extensions in its group, in the given order. Proposing counts as its approval. */
 export interface ExtensionsProposed {
   readonly kind: 'extensions'
-  /** Its number. */
+  /** The number of the group. */
   readonly group: number
-  /** Hash of its block 0, 64 digits. */
+  /** The hash of the group's block 0, as 64 hexadecimal digits. */
   readonly genesis: string
-  /** As `encodeExtensionProposal` writes them. */
+  /** The proposals, each encoded with `encodeExtensionProposal`. */
   readonly proposals: readonly string[]
-  /** One of the member's node for each proposal, as hexadecimal digits. */
+  /** The signatures of the member's node, one for each proposal, as hexadecimal digits. */
   readonly signatures: readonly string[]
 }
 
-/** The signatures of one more node. A further node signs this statement with its own key. */
+/** Adds one node's signatures to a proposal of extensions. An additional node signs this statement with its own key. */
 export interface ExtensionsSigned extends Pick<ExtensionsProposed, 'signatures'> {
   readonly kind: 'extensionsSigned'
-  /** Id of the statement that has proposed them. */
+  /** The id of the statement that proposed the extensions. */
   readonly proposal: string
 }
 
-/** Statements that earlier releases ignore. They never change members, requests, votes or groups. */
+/**
+ * The statements that earlier releases can safely ignore, because they never change members, requests, votes or groups.
+ */
 export type Note =
   | Upgraded
   | Renamed
@@ -350,7 +381,7 @@ export type Note =
   | ExtensionsProposed
   | ExtensionsSigned
 
-/** What a statement says. */
+/** The content of any statement, distinguished by `kind`. */
 export type Content =
   | Note
   | Founded

@@ -1,6 +1,9 @@
 import { InvalidStatementError } from '../errors.ts'
 
-/** Reads the members of a JSON object from outside. Every method throws `ALLIANCE_STATEMENT`. */
+/**
+ * Reads and validates the fields of an untrusted JSON object. A missing or invalid field throws `ALLIANCE_STATEMENT`,
+ * except in the methods that say otherwise.
+ */
 export class Fields {
   readonly #values: Readonly<Record<string, unknown>>
 
@@ -30,7 +33,7 @@ export class Fields {
     return typeof value === 'boolean' ? value : this.#fail(name)
   }
 
-  /** A boolean that is `false` when it is missing or `null`. */
+  /** Reads an optional boolean, which is `false` if it is missing or `null`. */
   flag(name: string): boolean {
     return this.has(name) && this.#values[name] !== null && this.boolean(name)
   }
@@ -39,7 +42,7 @@ export class Fields {
     return new Fields(this.#values[name])
   }
 
-  /** A list of different texts. */
+  /** Reads a list of distinct, valid strings. */
   texts(name: string, isValid: (text: string) => boolean): readonly string[] {
     const value = this.#values[name]
     if (!Array.isArray(value) || value.length > TEXTS_MAX) this.#fail(name)
@@ -52,7 +55,7 @@ export class Fields {
     return this.#values[name] !== undefined
   }
 
-  /** A list of different whole numbers. */
+  /** Reads a list of integers, and removes duplicates. */
   numbers(name: string): readonly number[] {
     const value = this.#values[name]
     if (!Array.isArray(value) || value.length > TEXTS_MAX) this.#fail(name)
@@ -63,12 +66,18 @@ export class Fields {
     return choices.find((choice) => choice === this.#values[name]) ?? this.#fail(name)
   }
 
-  /** Whether the value is exactly this one. Never throws, because earlier releases ignore new members of a statement. */
+  /**
+   * Whether a field has exactly this value. Never throws: earlier releases ignore newer fields, so an invalid one must
+   * not invalidate a statement.
+   */
   is(name: string, value: string | boolean): boolean {
     return this.#values[name] === value
   }
 
-  /** `undefined` for anything but a whole number from 1 to `max`. Never throws, for the same reason. */
+  /**
+   * Reads an integer from 1 to `max`, and returns `undefined` for anything else. For newer fields, which must never
+   * invalidate a statement.
+   */
   countIfValid(name: string, max: number): number | undefined {
     const value = this.#values[name]
     return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= max
@@ -76,7 +85,10 @@ export class Fields {
       : undefined
   }
 
-  /** The valid texts among a value or a list of values. Never throws, for the same reason. */
+  /**
+   * Reads a string or a list of strings, and drops invalid ones. For newer fields, which must never invalidate a
+   * statement.
+   */
   textsIfValid(name: string, isValid: (text: string) => boolean): readonly string[] {
     return [this.#values[name]]
       .flat()
@@ -84,7 +96,10 @@ export class Fields {
       .filter(isValid)
   }
 
-  /** The objects of a list. Never throws, for the same reason. */
+  /**
+   * Reads an object or a list of objects, and drops other values. For newer fields, which must never invalidate a
+   * statement.
+   */
   innersIfValid(name: string): readonly Fields[] {
     return [this.#values[name]]
       .flat()

@@ -7,12 +7,15 @@ import { extensionListsOf } from '@bcos-ts/protocol/internal/groups'
 import type { GroupExtensionFields } from './content.ts'
 import type { Fields } from './fields.ts'
 
-/** Leaves out invalid values and unknown names, because earlier releases accept a statement that has them. */
+/**
+ * Reads a statement's extension fields. Invalid values and unknown names are dropped instead of rejected, because
+ * earlier releases accept such a statement.
+ */
 export function readGroupExtensions(fields: Fields): GroupExtensionFields {
   const ethereumChainId = fields.countIfValid('ethereumChainId', ETHEREUM_CHAIN_ID_MAX)
   const hasHiddenTransfers = fields.is('hasHiddenTransfers', true)
   const hasBase = (name: string): boolean => hasHiddenTransfers || name !== 'hidden_settlement'
-  // A name counts only in its own list, which is where earlier releases look for it.
+  // Accept each extension only in the list to which it belongs, because earlier releases look for it only there.
   const { privateExtensions } = extensionListsOf(
     new Set(fields.textsIfValid('privateExtensions', hasBase)),
   )

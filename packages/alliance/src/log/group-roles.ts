@@ -1,6 +1,6 @@
 /**
- * The roles in a group, and what follows from them. Statements and views name a writer or a witness as an observer with a
- * flag, which is what earlier releases read.
+ * The roles of members in a group. Statements and views represent a writer or a witness as an observer with a flag, so
+ * that earlier releases can still read them.
  * @module
  */
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
@@ -8,20 +8,26 @@ import type { Role, RoleVoted } from './content.ts'
 import { viewingKeyOf } from './notes.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis } from './state.ts'
 
-/** A `writer` is an observer whose accounts write. A `witness` is one whose node seals. */
+/**
+ * A role, with the two special kinds of observer: a `writer`, whose accounts may write, and a `witness`, whose node
+ * seals.
+ */
 export type FullRole = Role | 'writer' | 'witness'
 
-/** What a group says about its roles. */
+/** The fields of a group that determine its members' roles. */
 export type GroupRoles = Pick<AllianceGroup, 'roles' | 'writers' | 'witnesses' | 'formerWriters'>
 
 const RANKS = { none: 0, observer: 1, writer: 2, witness: 2, sealer: 3 } as const
 
-/** Whether a role has only rights that the present one has too, so that a member can take it without a vote. */
+/** Whether `next` only gives up rights compared with `present`, so that a member can make the change without a vote. */
 export function isStepDown(present: FullRole, next: FullRole): boolean {
   return RANKS[next] < RANKS[present]
 }
 
-/** `role` is that in `roles`, unless the member has not answered yet. */
+/**
+ * A member's role in a group, including `writer` and `witness`. Pass `role` for a member that has not accepted its role
+ * yet.
+ */
 export function fullRoleOf(
   group: GroupRoles,
   member: string,
@@ -44,7 +50,7 @@ export function roleOfNode(role: FullRole): Role {
   return role === 'writer' || role === 'witness' ? 'observer' : role
 }
 
-/** A role in the form of statements and views. */
+/** Converts a role to its form in statements and views: a basic role, and flags. */
 export function fieldsOfRole(role: FullRole): Pick<RoleVoted, 'role' | 'isWriter' | 'isWitness'> {
   return {
     role: roleOfNode(role),
@@ -53,7 +59,7 @@ export function fieldsOfRole(role: FullRole): Pick<RoleVoted, 'role' | 'isWriter
   }
 }
 
-/** The sets of a group that change when a member gets a role. */
+/** The updates to a group's sets of writers, past writers and witnesses when `member` gets `role`. */
 export function setsAfter(
   { writers, witnesses, formerWriters }: GroupRoles,
   member: string,
@@ -74,8 +80,9 @@ export function setsAfter(
 }
 
 /**
- * The members that receive every document: regulators, and observers of the alliance that have no kind. A sealer or a
- * writer can step down alone, and must gain nothing by it.
+ * The ids of the members that receive every document of a group: its observers that joined as regulators, or as
+ * non-voting members without a kind. Current and past writers are excluded, so that nobody gains access by lowering its
+ * own role.
  */
 export function regulatorsOf(
   { members }: AllianceState,
@@ -88,7 +95,10 @@ export function regulatorsOf(
   })
 }
 
-/** The terms with which a group starts now. Only those that its extensions allow count, or no node could start it. */
+/**
+ * The document retention and auditor for a starting group's genesis. Terms that its extensions do not support are left
+ * out, or no node could start the group.
+ */
 export function termsOf(state: AllianceState, group: AllianceGroup): Pick<GroupGenesis, 'terms'> {
   const { documentDays } = group
   const extensions = extensionsOf(group)

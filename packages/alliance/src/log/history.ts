@@ -1,5 +1,5 @@
 /**
- * The log in words: who did what, and what was decided by it.
+ * Turns the alliance log into a readable history: who did what, and what was decided as a result.
  * @module
  */
 import { decodeMandate, isPrepared } from '@bcos-ts/protocol/internal/groups'
@@ -50,7 +50,7 @@ const TEXTS = {
   removedNode: '{by} removed its node {subject}',
 }
 
-/** Special cases of actions. */
+/** More specific sentences, which replace that of the action for an event with a `detail`. */
 const DETAILS = {
   invitedNewKey: '{by} invited {subject} to replace its root key',
   replacedRootKey: 'the root key of {subject} was replaced',
@@ -73,28 +73,31 @@ const DETAILS = {
   handedOver: '{by} chose its node {subject} to seal',
 }
 
-/** What a member did, or what was decided. */
+/** The kind of a history event: something that a member did, or a decision that resulted. */
 export type HistoryAction = keyof typeof TEXTS
 
-/** One line in the history of an alliance. A statement that decides something makes several. */
+/** One line in the history of an alliance. A statement that completes a decision produces several events. */
 export interface HistoryEvent {
   readonly action: HistoryAction
   /** A special case of the action, which has a text of its own. */
   readonly detail?: keyof typeof DETAILS | undefined
   /** Name of the organisation that signed the statement. */
   readonly by: string
-  /** The organisation, node, account or name that it is about. */
+  /** The organisation, node, account or name that the event is about. */
   readonly subject?: string
   readonly group?: string
   /** Position of the statement in the log, from 0. */
   readonly entry: number
-  /** Time of its block, milliseconds since 1970. */
+  /** The time of the statement's block, in milliseconds since 1970. */
   readonly timeMs: number
-  /** Number of that block in group 1, if the node has it. */
+  /** The number of the statement's block in group 1, if the node has that block. */
   readonly block?: number | undefined
 }
 
-/** An event as a sentence, by default in English. In other `texts`, words in braces are members of the event. */
+/**
+ * Formats an event as a sentence, in English unless `texts` gives other templates. Their placeholders are `{by}`,
+ * `{subject}` and `{group}`.
+ */
 export function historyText(
   { action, detail, by, subject = '', group = '' }: HistoryEvent,
   texts: Readonly<Record<HistoryAction, string> & Partial<typeof DETAILS>> = TEXTS,
@@ -304,7 +307,9 @@ function groupOf(state: AllianceState, number: number) {
   return group ?? { name: 'group 1', protection: state.protection }
 }
 
-/** The first mandate of a root key is part of its joining. */
+/**
+ * The event for a changed recovery key or trustee. A root key's first mandate gets none, because it is part of joining.
+ */
 function changesOfMandates(before: AllianceState, after: AllianceState): readonly Deed[] {
   const { accepted, mandates } = consentOf(before)
   const { mandate } = consentOf(after).accepted[accepted.length] ?? {}

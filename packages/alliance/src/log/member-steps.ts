@@ -1,18 +1,19 @@
 /**
- * The votes that bring the members of a closed group to what the log says, in an order that keeps it running.
+ * Plans the votes that bring a closed group's members in line with the alliance log, in an order that keeps the group
+ * making blocks.
  * @module
  */
 import type { GroupMember, GroupRole } from '@bcos-ts/protocol'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { type ActualRoles, nextToRemove } from './plan.ts'
 
-/** A vote in a closed group. */
+/** A vote to set one member's role and node in a closed group. */
 export interface MemberStep {
   readonly kind: 'member'
   readonly member: string
   readonly role: GroupRole | 'none'
   readonly nodeId: string
-  /** With the role `observer`: its accounts write. */
+  /** With the role `observer`: whether the member's accounts may write. */
   readonly isWriter?: boolean
 }
 
@@ -22,13 +23,15 @@ interface Comparison {
   readonly wanted: readonly GroupMember[]
   readonly present: readonly GroupMember[]
   readonly actual: ActualRoles
-  /** Whether the chain has writers and exchanges. */
+  /**
+   * Whether the chain uses version 2 of the rules of closed groups, which adds writers and lets a sealer swap its node.
+   */
   readonly isVersion2: boolean
 }
 
 export function memberSteps(comparison: Comparison): readonly MemberStep[] {
   const { wanted, present, actual } = comparison
-  // Light clients can follow only one change of the sealers in a block.
+  // Swap at most one sealing node at a time, because light clients can follow only one change of sealers per block.
   const exchange = present.find((one) => canExchange(comparison, one))
   if (exchange !== undefined)
     return [exchanged(comparison, exchange), ...lostRights(comparison)].map(stepTo)
@@ -67,7 +70,7 @@ function isFree({ present }: Comparison, { member, nodeId }: GroupMember): boole
   return !present.some((one) => one.nodeId === nodeId && one.member !== member)
 }
 
-/** Whether the node of a member should seal, for a sealer or for a witness. */
+/** Whether a member's current node should keep sealing or start to, as a sealer or a witness. */
 function stays(comparison: Comparison, one: GroupMember): boolean {
   const goal = goalOf(comparison, one)
   return goal?.nodeId === one.nodeId && goal.role !== 'observer'
@@ -83,7 +86,7 @@ function isReady({ role, nodeId, isWriter }: GroupMember, actual: ActualRoles): 
   return role !== 'observer' || ready.has(nodeId)
 }
 
-/** The next entry of a sealer that only changes its node, and keeps its rights meanwhile. */
+/** The target entry of a sealer that only changes its node and keeps its rights meanwhile. Otherwise `undefined`. */
 function renewalOf(comparison: Comparison, one: GroupMember): GroupMember | undefined {
   const goal = goalOf(comparison, one)
   const isRenewed = one.role === 'sealer' && goal?.role === 'sealer' && goal.nodeId !== one.nodeId
@@ -91,8 +94,8 @@ function renewalOf(comparison: Comparison, one: GroupMember): GroupMember | unde
 }
 
 /**
- * Whether the next node of a sealer takes its place at once: when that node observes already, or when the only other
- * sealer would decide alone in between.
+ * Whether a sealer's node can be swapped for its new one right now. That is so if the new node already observes and has
+ * the blocks. It is also done in a group of two sealers, where the other one would otherwise decide alone in between.
  */
 function canExchange(comparison: Comparison, one: GroupMember): boolean {
   const { present, actual } = comparison
@@ -104,8 +107,9 @@ function canExchange(comparison: Comparison, one: GroupMember): boolean {
 }
 
 /**
- * Evidence follows a change when more than half of the former sealers sign the next block. Of four, only two need to, so
- * the seat stays empty for a block, which the other three must all sign.
+ * Whether a node swap must take two blocks, which is so with exactly four sealing nodes. Evidence can cross a change of
+ * sealers only if more than half of the old ones sign the next block, and after a direct swap just two of the four
+ * might. So the seat stays empty for one block, which the other three must all sign.
  */
 function needsTwoSteps({ present }: Comparison): boolean {
   return present.filter(({ role }) => role !== 'observer').length === 4
@@ -116,7 +120,10 @@ function exchanged(comparison: Comparison, one: GroupMember): Entry {
   return needsTwoSteps(comparison) ? observing(comparison, goal) : goal
 }
 
-/** These change no sealing node, and must not wait: an exchange may need the vote of a member that is to go. */
+/**
+ * The changes that take away a member's right to write or vote. They alter no sealing node, and must not wait for a
+ * node swap, which could otherwise depend on the vote of a member that is being removed.
+ */
 function lostRights(comparison: Comparison): readonly Entry[] {
   return comparison.present.flatMap((one) => {
     if (!mayWrite(one) || goalOf(comparison, one)?.role === 'sealer') return []
@@ -125,7 +132,7 @@ function lostRights(comparison: Comparison): readonly Entry[] {
   })
 }
 
-/** Whether its node stops sealing as soon as the group can do without it. */
+/** Whether a member's current node should stop sealing as soon as the group can do without it. */
 function isGoing(comparison: Comparison, one: GroupMember): boolean {
   const goal = renewalOf(comparison, one)
   return goal === undefined
@@ -134,8 +141,9 @@ function isGoing(comparison: Comparison, one: GroupMember): boolean {
 }
 
 /**
- * A sealer that goes is `leaving` first: it loses its rights at once, and its node follows when the group can do without
- * it. A new node is an observer until it has all blocks.
+ * The next entry for a member on the way to its agreed role. A departing sealer first becomes `leaving`: it loses its
+ * rights at once, and its node stops sealing when the group can do without it. A new node is an observer until it has
+ * all blocks.
  */
 function targetOf(comparison: Comparison, one: GroupMember): Entry {
   const { present, actual } = comparison
@@ -159,8 +167,8 @@ function observing({ isVersion2 }: Comparison, goal: GroupMember): Entry {
 }
 
 /**
- * Anybody can still change nodes in the block that closes a group. Every decision on a member repairs that, also one that
- * changes nothing else.
+ * Returns a no-op vote if the chain's node lists differ from its member list. They can, because anyone may still change
+ * nodes in the block that closes a group. Any decided vote on a member resynchronises them.
  */
 function repairs(
   present: readonly GroupMember[],

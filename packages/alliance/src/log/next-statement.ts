@@ -4,7 +4,10 @@ import { notesOf } from './notes.ts'
 import type { AllianceState } from './state.ts'
 import { idOf, signStatement } from './statement.ts'
 
-/** Signs a statement that follows all earlier ones of its organisation. */
+/**
+ * Signs an organisation's next statement. Its `at` is higher than in all earlier ones, so the log does not reject it as
+ * a replay.
+ */
 export function nextStatement(
   state: AllianceState,
   content: Content,

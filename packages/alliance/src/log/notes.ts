@@ -1,5 +1,6 @@
 /**
- * Reads the notes of a state.
+ * Queries on the alliance state, mostly on its notes: revisions, display names, additional nodes and withdrawn
+ * invitations.
  * @module
  */
 import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
@@ -7,7 +8,9 @@ import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'
 import type { AllianceState, FurtherNode, Member, Notes, OpenInvitation } from './state.ts'
 
-/** The revision from which agents know a feature. The table of extensions has the revision of each extension. */
+/**
+ * The first revision of the log's rules that has each feature. Extensions have their revisions in `EXTENSIONS` instead.
+ */
 export const SINCE = {
   furtherNodes: 1,
   recovery: 3,
@@ -16,7 +19,7 @@ export const SINCE = {
   consent: 8,
   dismissal: 9,
 } as const
-/** That of this release. */
+/** The revision of the log's rules that this release implements. */
 export const REVISION: number = /* @__PURE__ */ latestRevision()
 
 function latestRevision(): number {
@@ -38,7 +41,7 @@ export function notesOf({ notes = NO_NOTES }: AllianceState): Notes {
   return notes
 }
 
-/** Former members, then present ones. */
+/** All members that the alliance has ever had: past ones first, then current ones. */
 export function everyMember({ members, former }: AllianceState): readonly Member[] {
   return [...former.values(), ...members.values()]
 }
@@ -49,13 +52,19 @@ export function nameOf(state: AllianceState, id: string): string {
   return (state.members.get(id) ?? state.former.get(id) ?? candidate)?.name ?? id.slice(0, 8)
 }
 
-/** The other members, also former ones. An organisation that has joined again under its name is not another one. */
+/**
+ * All current and past members except `id`. Other root keys with the same name are the same organisation, and are left
+ * out too.
+ */
 export function othersThan(state: AllianceState, id: string): readonly Member[] {
   const own = nameOf(state, id)
   return everyMember(state).filter(({ name }) => !sameName(name, own))
 }
 
-/** A display name gives way to the name of a member that joins later, because the members have voted on that. */
+/**
+ * The name to show for a member. Its display name is ignored if it resembles the name of a member that joined later,
+ * because the members voted on that name.
+ */
 export function displayNameOf(state: AllianceState, id: string): string {
   const chosen = notesOf(state).displayNames.get(id) ?? ''
   const isUsable =
@@ -63,7 +72,7 @@ export function displayNameOf(state: AllianceState, id: string): string {
   return isUsable ? chosen : nameOf(state, id)
 }
 
-/** The further nodes that take part at present. */
+/** The additional nodes of current members, without removed and revoked ones. */
 export function furtherNodes(state: AllianceState): readonly FurtherNode[] {
   const first = new Set(Array.from(state.members.values(), ({ place }) => place.nodeId))
   return [...notesOf(state).nodes.values()].filter(
@@ -98,7 +107,10 @@ export function openInvitations(
   )
 }
 
-/** Whether a candidate has used a withdrawn invitation, which the agent of an earlier release lets pass. */
+/**
+ * Whether a candidate joined with a withdrawn invitation. The log accepts that, because earlier releases ignore
+ * withdrawals.
+ */
 export function isUninvited(state: AllianceState, { place }: Member): boolean {
   return [...notesOf(state).withdrawn].some(
     (id) => state.invitations.get(id)?.usedBy === place.nodeId,

@@ -1,5 +1,6 @@
 /**
- * What the list of members means for the node of one organisation.
+ * Derives from the alliance state what one organisation's node must do: whom to connect to, which groups to run, and
+ * which roles to change.
  * @module
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
@@ -10,29 +11,29 @@ import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state
 
 /** Whom the node must trust, admit and connect to. */
 export interface NetworkPlan {
-  /** Certificates of the authorities, DER as hexadecimal digits. */
+  /** The CA certificates to trust, as DER in hexadecimal digits. */
   readonly authorities: readonly string[]
   /** Nodes that may connect. */
   readonly nodeIds: readonly string[]
   /** Nodes whose certificates are revoked. */
   readonly revokedIds: readonly string[]
-  /** P2P addresses. */
+  /** The P2P addresses to connect to. */
   readonly peers: readonly Pick<Place, 'host' | 'port'>[]
-  /** Absent when the node forwards as it did before. */
+  /** How to forward requests between the organisation's nodes. If absent, the current setting stays. */
   readonly forwarding?: ForwardingPlan
 }
 
-/** How the nodes of one organisation answer for each other. */
+/** How the nodes of one organisation forward RPC requests to each other. */
 export interface ForwardingPlan {
-  /** The nodes that this one asks for a group, in their order. */
+  /** For each group number, the ids of the nodes to which this node forwards requests, in order of preference. */
   readonly groups: ReadonlyMap<number, readonly string[]>
-  /** The node whose requests this one answers. */
+  /** The id of the node whose forwarded requests this node accepts, if any. */
   readonly from: string | undefined
 }
 
 /**
- * Members, and `leaving` nodes that were removed or revoked but still vote in a group. Without them the group could not
- * agree on their removal.
+ * Plans a node's connections: all members' nodes, and the `leaving` ones, which were removed or revoked but still vote
+ * in a group. Without them, that group might be unable to agree on their removal.
  */
 export function networkPlan(state: AllianceState, leaving: ReadonlySet<string>): NetworkPlan {
   const revoked = [...state.revoked.keys()]
@@ -64,7 +65,7 @@ export interface GroupPlan {
   readonly roles: ReadonlyMap<string, Role>
 }
 
-/** The groups in which an organisation takes part, without the first one. */
+/** The groups in which the organisation `self` takes part, except group 1. */
 export function groupPlans(state: AllianceState, self: string): readonly GroupPlan[] {
   return [...state.groups.values()].flatMap((group) => {
     const { number, name, genesis, roles } = group
@@ -85,37 +86,37 @@ function nodeRoles(
   )
 }
 
-/** Roles in a group according to its chain. */
+/** The roles in a group according to its chain, and the connectivity that this node sees. */
 export interface ActualRoles {
   readonly sealers: readonly string[]
   readonly observers: readonly string[]
   /** Connected nodes that have all blocks. */
   readonly current: ReadonlySet<string>
-  /** Connected nodes, and the own one. */
+  /** The ids of the connected nodes, including this node. */
   readonly connected: ReadonlySet<string>
-  /** Sealers without a connection, whose votes other sealers forward. */
+  /** The sealers that are not connected to this node, but whose votes other sealers forward. */
   readonly forwarded?: ReadonlySet<string>
   /** Connected nodes that lack at most the last few blocks. */
   readonly near?: ReadonlySet<string>
-  /** Sealers whose votes have arrived in the last seconds, and the own one. */
+  /** The sealers whose votes have arrived in the last few seconds, including this node. */
   readonly heard?: ReadonlySet<string>
   /** The members, if the group is closed. */
   readonly closed?: ClosedGroup
-  /** Of a closed group: the consents to version 2 of its rules, as its chain stores them. */
+  /** For a closed group: the raw chain value that says which members have agreed to version 2 of its rules. */
   readonly consents?: string
-  /** Of a closed group with `ownership`: the root keys that have been replaced, as its chain stores them. */
+  /** For a closed group with `ownership`: the raw chain value that lists the replaced root keys. */
   readonly replacedMembers?: string | undefined
-  /** Of a group with `consent`: the mandates of members, as its chain stores them. */
+  /** For a group with `consent`: the raw chain value with the members' mandates (recovery keys and trustees). */
   readonly mandates?: string | undefined
-  /** Of a group with `consent` and documents: the nodes that members have listed, as its chain stores them. */
+  /** For a group with `consent` and documents: the raw chain value with the members' signed node lists. */
   readonly nodeLists?: string | undefined
-  /** Of a group with documents: its regulators, as its chain stores them. */
+  /** For a group with documents: the raw chain value that lists its regulators. */
   readonly regulators?: string | undefined
-  /** Of a group that is not closed: the accounts of its committee, and whether it has operators. */
+  /** For a group that is not closed: the accounts of its FISCO BCOS 2.x committee. */
   readonly committee?: readonly string[]
   readonly hasOperators?: boolean
   readonly height?: number
-  /** Number of transactions that wait. */
+  /** The number of pending transactions. */
   readonly pending?: number
 }
 
@@ -129,9 +130,7 @@ export function hasQuorum({ sealers, connected }: ActualRoles): boolean {
   return online > 0 && online >= quorumOf(sealers.length)
 }
 
-/**
- * Which of these sealers the group can lose now without stopping. Only one goes at a time, and offline ones go first.
- */
+/** Picks the one of `nodeIds` that the group can remove next without losing its quorum. Offline sealers go first. */
 export function nextToRemove(nodeIds: readonly string[], actual: ActualRoles): string | undefined {
   const { sealers, connected } = actual
   return (
@@ -167,7 +166,7 @@ export function roleSteps(
     }
   }
   const leaving = sealers.filter((nodeId) => wanted.get(nodeId) !== 'sealer')
-  // The last sealer cannot be removed. Another one comes first.
+  // The last sealer cannot be removed, so add the new ones before removing any.
   if (leaving.length === sealers.length) return steps
   const surplus = [
     nextToRemove(leaving, actual) ?? [],

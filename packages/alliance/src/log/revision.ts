@@ -1,6 +1,7 @@
 /**
- * Parts of statements that earlier releases ignore: writers, witnesses, standbys, new root keys and extensions. They
- * count only when all members know them, so that all compute the same state.
+ * Keeps members with different releases in agreement. Newer parts of statements (writers, witnesses, standbys, new root
+ * keys and extensions) are ignored by earlier releases. So they take effect only once all members have reported a
+ * revision that knows them.
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
@@ -12,7 +13,7 @@ import type { AllianceState, Member } from './state.ts'
 export const NEEDS_CLOSED_ALLIANCE =
   'this needs a closed alliance; all members run "bcos-ts group close 1" first'
 
-/** A statement as releases before `SINCE.recovery` read it. Returns the same object when they read all of it. */
+/** Strips the fields that releases before `SINCE.recovery` ignore. Returns the same object if it has none of them. */
 function earlierReading(content: Content): Content {
   switch (content.kind) {
     case 'invite': {
@@ -32,7 +33,7 @@ function earlierReading(content: Content): Content {
   }
 }
 
-/** The fields and statements that came with `SINCE.memberKinds`. */
+/** The fields that revision `SINCE.memberKinds` added to existing statements. Its new statements follow below. */
 const KIND_FIELDS: ReadonlySet<string> = new Set([
   'memberKind',
   'isWitness',
@@ -43,7 +44,7 @@ const KIND_FIELDS: ReadonlySet<string> = new Set([
 ])
 const KIND_STATEMENTS: ReadonlySet<Content['kind']> = new Set(['witness', 'assign'])
 
-/** Whether a statement came with `SINCE.consent`, or adds to those. */
+/** Whether a statement is about members' recovery keys, trustees or node lists. */
 export function isAboutConsent(content: Content): content is AboutConsent {
   return ['mandate', 'consent', 'nodes', 'mandateVote', 'dismiss'].includes(content.kind)
 }
@@ -58,13 +59,16 @@ function needsMemberKinds(content: Content): boolean {
   )
 }
 
-/** Why a statement of a kind that earlier releases do not know is refused, as they refuse it. */
+/**
+ * Returns why a statement of a newer kind cannot be accepted yet. Earlier releases reject such a statement entirely, so
+ * this one must too.
+ */
 export function obstacleToKind(state: AllianceState, content: Content): string | undefined {
   const isNew = KIND_STATEMENTS.has(content.kind) || isAboutConsent(content)
   return isNew ? obstacleTo(state, content) : undefined
 }
 
-/** Why the newer parts of a statement would not count. */
+/** Returns why the newer parts of a statement would have no effect yet, or `undefined` if they would work. */
 export function obstacleTo(state: AllianceState, content: Content): string | undefined {
   if (isAboutConsent(content)) return obstacleIn(state, revisionNeededBy(content))
   if (needsMemberKinds(content)) return obstacleIn(state, SINCE.memberKinds)
@@ -73,7 +77,10 @@ export function obstacleTo(state: AllianceState, content: Content): string | und
   return earlierReading(content) === content ? undefined : obstacleIn(state, SINCE.recovery)
 }
 
-/** Why the log cannot use what came with a revision. */
+/**
+ * Returns why the features of `revision` cannot be used yet: the alliance is not closed, or some members have not
+ * upgraded.
+ */
 export function obstacleIn(state: AllianceState, revision: number): string | undefined {
   if (state.protection !== 'closed') return NEEDS_CLOSED_ALLIANCE
   const behind = [...state.members.values()].filter(
@@ -84,8 +91,9 @@ export function obstacleIn(state: AllianceState, revision: number): string | und
 }
 
 /**
- * The latest that a member has named, when it joined or since. Once the log needs `SINCE.memberKinds`, no member can
- * switch a feature off by reporting an earlier release.
+ * The highest revision that a member has named, in its request to join or its latest report. Once the log requires
+ * `SINCE.memberKinds`, the result is at least the log's minimum, so no member can switch a feature off by reporting an
+ * older revision.
  */
 function revisionOf(
   state: AllianceState,
@@ -96,7 +104,7 @@ function revisionOf(
   return Math.max(least, revision, notesOf(state).revisions.get(id) ?? 0)
 }
 
-/** Whether a member has joined with a release that reports its revision, and has not done so yet. */
+/** Whether some member has joined with a release that reports its revision, and has not sent that report yet. */
 export function isReportExpected(state: AllianceState): boolean {
   const { revisions } = notesOf(state)
   return [...state.members.values()].some(
@@ -104,13 +112,14 @@ export function isReportExpected(state: AllianceState): boolean {
   )
 }
 
-/** Those of the members whose agents have not reported a release that knows the extension. */
+/** The ids among `members` whose agents have not reported a revision that knows the extension `name`. */
 export function membersUnawareOf(
   state: AllianceState,
   name: ExtensionName,
   members: readonly string[],
 ): readonly string[] {
-  // Such a chain replaces no root key without a mandate, and the log takes mandates only when all members know them.
+  // With `approvals=1` and `consent`, a chain replaces no root key without a mandate. The log accepts mandates only
+  // once all members support them, so check the whole alliance.
   const needsAll = name === 'consent' && state.approvals === 1
   return [...new Set([...members, ...(needsAll ? state.members.keys() : [])])].filter(
     (id) => revisionOf(state, state.members.get(id) ?? { id }) < EXTENSIONS[name].allianceRevision,
@@ -118,16 +127,16 @@ export function membersUnawareOf(
 }
 
 /**
- * An earlier agent ignores a name in `extensions`, and would write another genesis. So the name counts only if all members
- * of the group know it, and if the group has the extension that it needs. Agents outside of the group may ignore it,
- * because it does not decide which later statements are valid.
+ * Drops from a group proposal the extensions that cannot take effect: those that a member of the group does not know,
+ * since it would write a different genesis, and those whose prerequisite is missing. Agents outside the group need not
+ * know them, because extensions do not affect which later statements are valid.
  */
 function withKnownExtensions(
   state: AllianceState,
   { extensions = [], ...content }: GroupProposed,
   proposer: string,
 ): GroupProposed {
-  // The proposer knows what it names, even if its agent has not reported its release yet.
+  // Skip the proposer: it evidently knows these extensions, even if it has not reported its revision yet.
   const members = [...content.sealers, ...content.observers].filter((id) => id !== proposer)
   const names = new Set(extensionsOf(content))
   if (state.protection === 'closed') names.add('closed_group')
@@ -139,7 +148,11 @@ function withKnownExtensions(
   return { ...content, ...extensionListsOf(names) }
 }
 
-/** How a statement counts, and the state to which it is applied. A revocation makes its member a writer for a moment. */
+/**
+ * Returns the state to which a statement is applied, and the statement without the parts that some members do not
+ * understand yet. Using a newer feature raises the state's `revisionMin`. So does a revocation, because it makes its
+ * member a writer while the node is replaced.
+ */
 export function readingOf(
   state: AllianceState,
   content: Content,
@@ -149,7 +162,10 @@ export function readingOf(
   return [before, read.kind === 'group' ? withKnownExtensions(state, read, by) : read]
 }
 
-/** Leaves out the parts that count only when all members of the alliance know them. */
+/**
+ * Strips the parts of a statement that not all members of the alliance understand yet, and raises `revisionMin` for
+ * those that stay.
+ */
 function readingByAll(state: AllianceState, content: Content): readonly [AllianceState, Content] {
   const needing = (revision: number): AllianceState => ({
     ...state,
@@ -159,7 +175,8 @@ function readingByAll(state: AllianceState, content: Content): readonly [Allianc
   if (needsMemberKinds(content)) {
     if (obstacleTo(state, content) === undefined) return [needing(SINCE.memberKinds), content]
     const kept = Object.entries(content).filter(([key]) => !KIND_FIELDS.has(key))
-    // The fields are optional in all statements that get here, because `obstacleToKind` has refused the others.
+    // The cast is safe: the removed fields are optional in every statement that gets here, because `obstacleToKind` has
+    // rejected the others.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return readingByAll(state, Object.fromEntries(kept) as Content)
   }

@@ -1,5 +1,6 @@
 /**
- * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
+ * The state that results from the alliance log: members, invitations, requests and groups. All members compute the same
+ * state.
  * @module
  */
 import type { ExtensionProposal } from '@bcos-ts/protocol'
@@ -19,19 +20,19 @@ import type {
   SignedText,
 } from './content.ts'
 
-/** The ledger with the log of the alliance. */
+/** The number of the group that holds the alliance log. */
 export const ALLIANCE_GROUP = 1
 
 export interface Member extends Organisation, MemberStanding {
-  /** Address of its key, 40 digits. */
+  /** The address of the member's root key, as 40 hexadecimal digits. */
   readonly id: string
-  /** A member that is no bank. It never invites or votes, and seals only as a witness. */
+  /** Whether the member is not a bank. Such a member never invites or votes, and seals only as a witness. */
   readonly isObserver?: boolean
-  /** The revision that it knew when it asked to join. */
+  /** The revision of the log's rules that the member's agent understood when it asked to join. */
   readonly revision?: number
-  /** The id that it had with its previous root key. */
+  /** The member's previous id, if it has replaced its root key. */
   readonly replaces?: string
-  /** The public viewing key that it named when it asked to join. */
+  /** The public viewing key that the member gave in its request to join. */
   readonly viewingKey?: string
 }
 
@@ -39,7 +40,7 @@ export interface OpenInvitation extends MemberStanding {
   readonly by: string
   readonly name: string
   readonly untilMs: number
-  /** The node of the candidate that used it. */
+  /** The node id of the candidate that used the invitation, or `undefined` while it is unused. */
   readonly usedBy: string | undefined
   readonly replaces?: string
   readonly isObserver?: boolean
@@ -51,80 +52,89 @@ export interface JoinRequest {
   readonly invitedBy: string
   readonly votesFor: ReadonlySet<string>
   readonly votesAgainst: ReadonlySet<string>
-  /** Of a new root key that needs the consent of its member. */
+  /** For a new root key that needs the consent of the replaced member's recovery key or trustee: its mandate. */
   readonly signed?: SignedMandate
 }
 
-/** A mandate with the signature of its member, and that of a recovery key or trustee once it is there. */
+/**
+ * A mandate (a member's recovery key and trustee) with the member's signature, and with the consenting signature once
+ * it has one.
+ */
 export interface SignedMandate extends SignedText {
   readonly mandate: Mandate
   readonly consent?: { readonly by: string; readonly signature: string }
 }
 
-/** The next mandate of a member, with the banks that have approved it. */
+/** A member's pending change of recovery key or trustee, with the ids of the banks that have approved it. */
 export interface WaitingMandate extends SignedMandate {
   readonly votes: readonly string[]
-  /** An earlier text with this number has a consent, which every chain accepts until another mandate has used the number. */
+  /**
+   * Whether an earlier mandate with the same number got a consent. Chains accept that one until another mandate has
+   * used the number, so this one cannot simply be withdrawn.
+   */
   readonly followsConsent?: boolean
-  /** When the log has got its consent. */
+  /** The block time at which the consent entered the log. */
   readonly consentMs?: number
 }
 
-/** Who can consent for each member (protocol/consent). */
+/** The members' mandates, which say who can consent to replacing each root key (protocol/consent). */
 export interface ConsentState {
   readonly mandates: Mandates
-  /** All that have come into force, in that order. */
+  /** All mandates that have come into force, oldest first. */
   readonly accepted: readonly SignedMandate[]
-  /** By member. */
+  /** The pending mandates, by member id. */
   readonly waiting: ReadonlyMap<string, WaitingMandate>
-  /** By member. */
+  /** The latest signed list of the nodes that may receive a member's documents, by member id. */
   readonly nodeLists: ReadonlyMap<string, NodeList & SignedText>
 }
 
-/** The first block of a group, equal on all of its nodes. */
+/** The content of a group's genesis, which is the same on all its nodes. */
 export interface GroupGenesis extends GroupExtensionFields {
   readonly sealers: readonly string[]
   readonly timeMs: number
-  /** For a closed group: its rule, and the member of each sealer. */
+  /** For a closed group: how many approvals a decision needs, and the member id for each entry of `sealers`. */
   readonly closed?: { readonly approvals: Approvals; readonly members: readonly string[] }
   readonly terms?: GroupTerms
 }
 
 export interface ClosingVote {
   readonly protection: Protection
-  /** The members of the group at the time of the vote, in the form of the chain. */
+  /** The group's members at the time of the vote, encoded as the chain stores them. */
   readonly members: string
   readonly signature: string
 }
 
 export interface AllianceGroup extends GroupExtensionFields {
   readonly name: string
-  /** Number on the chain; `undefined` until it starts. */
+  /** The group's number, or `undefined` until it starts. */
   readonly number: number | undefined
   readonly genesis: GroupGenesis | undefined
   readonly status: 'proposed' | 'running' | 'ended'
   readonly proposedBy: string
-  /** Members that take part. */
+  /** The roles of the members that take part, by member id. */
   readonly roles: ReadonlyMap<string, Role>
   /** Members that were asked to take part and have not answered. */
   readonly waiting: ReadonlyMap<string, Role>
-  /** The observers whose accounts write, also those that have not answered. */
+  /** The observers whose accounts may write, including those in `waiting`. */
   readonly writers?: ReadonlySet<string>
-  /** The observers whose nodes seal, also those that have not answered. */
+  /** The observers whose nodes seal, including those in `waiting`. */
   readonly witnesses?: ReadonlySet<string>
-  /** The organisations of the first group that are not members yet. Other groups lack this list. */
+  /** Only for a founder's first group: the organisations that will take part, but have not joined the alliance yet. */
   readonly expected?: readonly Expected[]
-  /** See `GroupProposed.documentDays`. */
+  /** The initial retention period of documents in days, if the proposal set one. */
   readonly documentDays?: number
-  /** Members that were writers once. They never become regulators. */
+  /** The members that have been writers in this group. They never become its regulators. */
   readonly formerWriters?: ReadonlySet<string>
-  /** Votes for changes that are not decided, by member and role. */
+  /** The ids of the voters for each pending role change, under the key `MEMBER ROLE`. */
   readonly votes: ReadonlyMap<string, ReadonlySet<string>>
-  /** @default 'open' */
+  /**
+   * The access rules that the members have agreed on for this group.
+   * @default 'open'
+   */
   readonly protection?: Protection
 }
 
-/** What the log says: members, invitations, requests and groups. */
+/** The state that results from applying the alliance log: members, invitations, requests and groups. */
 export interface AllianceState {
   /** Id of the alliance, 64 digits; empty before its first statement. */
   readonly id: string
@@ -132,93 +142,102 @@ export interface AllianceState {
   readonly approvals: Approvals
   readonly genesis: string
   readonly log: string
-  /** Number of accepted statements: the version of the list of members. */
+  /** The number of accepted statements, not counting notes. */
   readonly version: number
-  /** In the order in which they joined. */
+  /** The current members by id, in the order in which they joined. */
   readonly members: ReadonlyMap<string, Member>
   /** Members that left or were removed. */
   readonly former: ReadonlyMap<string, Member>
   readonly invitations: ReadonlyMap<string, OpenInvitation>
   readonly requests: ReadonlyMap<string, JoinRequest>
-  /** Requests that were decided: whether the candidate was admitted. */
+  /** For each decided request to join, by its id: whether the candidate was admitted. */
   readonly decided: ReadonlyMap<string, boolean>
-  /** Votes to remove a member, by member. */
+  /** The ids of the voters for each pending removal, by the id of the member to remove. */
   readonly removals: ReadonlyMap<string, ReadonlySet<string>>
   /** Nodes whose certificates are revoked, with the time in milliseconds since 1970. */
   readonly revoked: ReadonlyMap<string, number>
-  /** Votes to revoke a certificate, by node. */
+  /** The ids of the voters for each pending revocation, by node id. */
   readonly revocations: ReadonlyMap<string, ReadonlySet<string>>
   readonly groups: ReadonlyMap<string, AllianceGroup>
-  /** The last `at` of each organisation. */
+  /** The `at` of each organisation's latest statement, to reject replays. */
   readonly lastAt: ReadonlyMap<string, number>
-  /** Of the first group and of new ones. @default 'open' */
+  /**
+   * The access rules of group 1, and of groups that are created later.
+   * @default 'open'
+   */
   readonly protection?: Protection
-  /** Votes to protect a running group, by its number and the member. */
+  /** The votes to turn on access rules in a running group, by group number and member id. */
   readonly closings?: ReadonlyMap<number, ReadonlyMap<string, ClosingVote>>
   /** Votes to make a member a witness of group 1, or to end that, by member. */
   readonly witnessVotes?: ReadonlyMap<string, ReadonlySet<string>>
   readonly notes?: Notes
-  /** The log has the rules of consent from its first mandate on. */
+  /**
+   * The members' recovery keys and trustees. Absent until the first mandate, and the rules of consent apply only from
+   * then on.
+   */
   readonly consent?: ConsentState
   /** The revision that a release must know to follow this log and its groups. */
   readonly revisionMin?: number
 }
 
-/** A node beside the first one of a member. It observes the groups of that member. */
+/** An additional node of a member, beside its first one. It observes that member's groups. */
 export interface FurtherNode extends Omit<Place, 'reception'> {
   readonly member: string
   readonly isRemoved: boolean
-  /** Whether it seals when the first node fails. */
+  /** Whether the node takes over sealing when the first node fails. */
   readonly isStandby?: boolean
-  /** Whether the standby holds the seat even when the first node is healthy. */
+  /** Whether the member wants this standby to seal even while the first node is healthy. */
   readonly isPreferred?: boolean
 }
 
 /** Extensions that a sealer has proposed for a group, with the signatures so far. */
 export interface ProposedExtensions {
-  /** Those of its statement. */
+  /** The id of the proposing statement, which also supplies `by` and `at`. */
   readonly id: string
   readonly by: string
   readonly at: number
   readonly group: number
   readonly genesis: string
   readonly proposals: readonly ExtensionProposal[]
-  /** The members that have stated a signature. */
+  /** The ids of the members that have approved, by submitting their first node's signatures. */
   readonly approvals: readonly string[]
-  /** One for each proposal, by node id. */
+  /** Each node's signatures, one for each proposal, by node id. */
   readonly signatures: ReadonlyMap<string, readonly string[]>
 }
 
-/** What the notes in the log say. Other rules read them only when all members know them. */
+/**
+ * The state built from notes, the statements that earlier releases ignore. Other rules may depend on it only once all
+ * members understand those notes.
+ */
 export interface Notes {
-  /** The last `at` of a note, by member. */
+  /** The `at` of each member's latest note, to reject replays. */
   readonly lastAt: ReadonlyMap<string, number>
   readonly revisions: ReadonlyMap<string, number>
   readonly displayNames: ReadonlyMap<string, string>
-  /** Invitations. */
+  /** The ids of the withdrawn invitations. */
   readonly withdrawn: ReadonlySet<string>
   /** By account: the member that claimed it first, and in which groups. */
   readonly claims: ReadonlyMap<
     string,
     { readonly member: string; readonly groups: readonly number[] }
   >
-  /** By `member account`. */
+  /** The labels of accounts, under the key `MEMBER ACCOUNT`. */
   readonly labels: ReadonlyMap<string, string>
-  /** With the same keys: the label that was removed last, and when. */
+  /** The last removed label of each account and its time of removal, under the key `MEMBER ACCOUNT`. */
   readonly removedLabels?: ReadonlyMap<string, { readonly label: string; readonly timeMs: number }>
-  /** By node id. */
+  /** All additional nodes that were ever added, by node id. */
   readonly nodes: ReadonlyMap<string, FurtherNode>
-  /** The latest one of each member. */
+  /** The latest encrypted copy of each member's node key, by member id. */
   readonly keyCopies?: ReadonlyMap<string, Omit<KeyCopied, 'kind'>>
-  /** The latest one of each member. */
+  /** The latest public viewing key of each member, by member id. */
   readonly viewingKeys?: ReadonlyMap<string, string>
-  /** The version with the highest number, for each root key. */
+  /** The highest recorded version of each member's access policy (users, API tokens and approval rules), by root key. */
   readonly guards?: ReadonlyMap<string, GuardsVersion>
   /** By member: the root keys that it has ever chosen as its trustee. */
   readonly trustees?: ReadonlyMap<string, ReadonlySet<string>>
-  /** The node that executes a group for a member, by `member group`. */
+  /** The node that a member has chosen to execute a group, under the key `MEMBER GROUP`. */
   readonly assignments?: ReadonlyMap<string, Pick<GroupAssigned, 'node' | 'isOnly'>>
-  /** By `member group`. */
+  /** Each member's latest proposal of extensions for a group, under the key `MEMBER GROUP`. */
   readonly extensions?: ReadonlyMap<string, ProposedExtensions>
 }
 
@@ -248,17 +267,23 @@ function votesNeeded(approvals: Approvals, voters: number): number {
   return Math.min(approvals === 'majority' ? majority : approvals, voters)
 }
 
-/** The members that vote in the alliance. */
+/** The ids of the members that have a vote in the alliance, which are the banks. */
 export function votersOf({ members }: AllianceState): readonly string[] {
   return [...members.values()].flatMap(({ id, isObserver }) => (isObserver === true ? [] : [id]))
 }
 
-/** Alliances and groups that are not protected keep the rules with which their logs were written. */
+/**
+ * Whether an alliance or group has access rules. Open ones keep the original, weaker voting rules, so that their
+ * existing logs still replay the same way.
+ */
 export function isProtected({ protection = 'open' }: Pick<AllianceGroup, 'protection'>): boolean {
   return protection !== 'open'
 }
 
-/** Votes to remove a member or to revoke its certificate: always more than half of the others. */
+/**
+ * The number of votes needed to remove a member or to revoke its certificate: always more than half of the other
+ * voters.
+ */
 export function removalVotesNeeded(state: AllianceState, member: string): number {
   const voters = votersOf(state)
   const isVoter = voters.includes(member)
@@ -279,7 +304,7 @@ export function admissionRule(
   return { voters, needed }
 }
 
-/** Votes of the other sealers that a change of the role of a member needs. */
+/** The number of other sealers that must vote for a change of a member's role in a group. */
 export function roleVotesNeeded(
   approvals: Approvals,
   group: AllianceGroup,
@@ -291,7 +316,7 @@ export function roleVotesNeeded(
   return Math.max(least, atLeastMajority(approvals, others))
 }
 
-/** Of two members, neither can exclude the other. */
+/** The fewest votes that can remove a voter, so that in an alliance or group of two, neither can exclude the other. */
 const AGAINST_VOTER_MIN = 2
 
 function atLeastMajority(approvals: Approvals, voters: number): number {
@@ -307,7 +332,7 @@ export function votersAbout(group: AllianceGroup, member: string): readonly stri
   return sealersOf(group).filter((id) => id !== member)
 }
 
-/** Copies the fields that say what a member is. */
+/** Copies only the fields that give a member's kind and whether it is a witness. */
 export function standingOf({ memberKind, isWitness }: MemberStanding): MemberStanding {
   return { ...(memberKind && { memberKind }), ...(isWitness === true && { isWitness }) }
 }

@@ -1,5 +1,6 @@
 /**
- * Signed statements: a signature, then JSON. The signature covers the JSON as it was written.
+ * Signs and parses statements. A statement is a signature followed by JSON, and the signature covers those exact JSON
+ * bytes.
  * @module
  */
 import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
@@ -24,21 +25,23 @@ import { readGroupExtensions } from './group-extensions.ts'
 
 /** An entry of the log. */
 export interface LogEntry {
-  /** Time of its block, milliseconds since 1970. */
+  /** The time of the entry's block, in milliseconds since 1970. */
   readonly timeMs: number
   readonly bytes: Uint8Array
 }
 
 /** A statement with a valid signature. */
 export interface Statement {
-  /** Hash of the bytes, 64 digits. */
+  /** The hash of the signed statement, as 64 hexadecimal digits. */
   readonly id: string
   /** Address of the key that signed it, 40 digits: the id of the organisation. */
   readonly by: string
   readonly publicKey: Uint8Array
   /** Id of the alliance; empty in its first statement. */
   readonly alliance: string
-  /** Increases with each statement of an organisation, so that old ones cannot be repeated. Usually the time. */
+  /**
+   * A number that must increase with each statement of an organisation, which prevents replays. It is usually the time.
+   */
   readonly at: number
   readonly content: Content
 }
@@ -63,7 +66,7 @@ export function idOf(publicKey: Uint8Array, suite: CryptoSuite): string {
   return toHex(suite.address(publicKey))
 }
 
-/** The bytes of a statement for the log: its signature, then its JSON. */
+/** Signs a statement, and returns its bytes for the log: the signature, followed by the JSON. */
 export function signStatement(
   { alliance, at, content }: Pick<Statement, 'alliance' | 'at' | 'content'>,
   keys: KeyPair,
@@ -78,17 +81,17 @@ export function statementId(bytes: Uint8Array, suite: CryptoSuite): string {
   return toHex(suite.hash(bytes))
 }
 
-/** What the key of an invitation signs for a candidate. */
+/** The digest that a candidate signs with its invitation's key, to prove that it knows the invitation's secret. */
 export function proofDigest(alliance: string, candidate: string, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(`candidate ${candidate} of alliance ${alliance}`))
 }
 
-/** What a further node signs for its organisation, given by its id. */
+/** The digest that an additional node signs to agree that it belongs to the organisation with the id `member`. */
 export function nodeDigest(member: string, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(`further node of the organisation ${member}`))
 }
 
-/** Throws `ALLIANCE_STATEMENT`. */
+/** Verifies the signature of a statement, and parses it. Throws `ALLIANCE_STATEMENT`. */
 export function readStatement(bytes: Uint8Array, suite: CryptoSuite): Statement {
   const { fields, ...signed } = readSigned(bytes, suite)
   return { ...signed, content: readContent(fields) }
@@ -290,26 +293,32 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }
 
-/** Throws `ALLIANCE_STATEMENT`. */
+/** Reads the fields `text` and `signature`. Throws `ALLIANCE_STATEMENT`. */
 export function readSignedText(fields: Fields): SignedText {
   return { text: fields.text('text', /./), signature: fields.text('signature', isSignature) }
 }
 
-/** Never throws, because earlier releases ignore this field. */
+/**
+ * Reads a signed text, or nothing if it is invalid. It must not throw, because earlier releases ignore the field and
+ * accept the statement.
+ */
 function signedTextIfValid(fields: Fields): readonly SignedText[] {
   const [text] = fields.textsIfValid('text', () => true)
   const [signature] = fields.textsIfValid('signature', isSignature)
   return text === undefined || signature === undefined ? [] : [{ text, signature }]
 }
 
-/** Never throws, for the same reason. */
+/**
+ * Reads a version of an access policy, or nothing if it is invalid. It must not throw, because earlier releases ignore
+ * the field and accept the statement.
+ */
 function guardsIfValid(fields: Fields): readonly GuardsVersion[] {
   const number = fields.countIfValid('number', TIME.max)
   const [tag] = fields.textsIfValid('tag', (text) => GUARDS_TAG.test(text))
   return number === undefined || tag === undefined ? [] : [{ number, tag }]
 }
 
-/** Throws `ALLIANCE_STATEMENT`. */
+/** Reads a version of an access policy from a request. Throws `ALLIANCE_STATEMENT`. */
 export function readGuardsVersion(fields: Fields): GuardsVersion {
   const number = fields.number('number', { min: 1, max: TIME.max })
   return { number, tag: fields.text('tag', GUARDS_TAG) }
@@ -325,7 +334,10 @@ function readContent(fields: Fields): Content {
   return READERS[kind](fields)
 }
 
-/** Never throws, because earlier releases ignore these fields. */
+/**
+ * Reads a member's kind and witness flag. It must not throw, because earlier releases ignore these fields and accept
+ * the statement.
+ */
 function readStanding(fields: Fields): MemberStanding {
   const memberKind = MEMBER_KINDS.find((kind) => fields.is('memberKind', kind))
   if (memberKind === undefined) return {}
@@ -333,7 +345,10 @@ function readStanding(fields: Fields): MemberStanding {
   return { memberKind, ...(isWitness && { isWitness }) }
 }
 
-/** Leaves out the entries without a valid name, for the same reason. */
+/**
+ * Reads the organisations that a group expects. Invalid entries are dropped, because earlier releases ignore the field
+ * and accept the statement.
+ */
 export function readExpected(fields: Fields): readonly Expected[] {
   return fields.innersIfValid('expected').flatMap((one) => {
     const [name] = one.textsIfValid('name', isName)

@@ -1,5 +1,6 @@
 /**
- * The transactions that bring a group to what the log says, in an order that keeps it running.
+ * Plans the transactions that bring a group's chain in line with the alliance log, in an order that keeps the group
+ * making blocks.
  * @module
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
@@ -15,27 +16,32 @@ import type { Role } from './content.ts'
 import { type MemberStep, memberSteps } from './member-steps.ts'
 import { type ActualRoles, roleSteps } from './plan.ts'
 
-/** A transaction of the organisation, other than a change of a role in an open group. */
+/**
+ * A transaction to a group's governance contracts. Role changes in a group that is not closed are a separate kind of
+ * step.
+ */
 export type RuleStep =
   | MemberStep
   | ConsentStep
   | { readonly kind: 'regulators'; readonly members: string }
-  /** The chain learns that a member has a new root key. */
+  /** Tells the chain that a member has a new root key. */
   | { readonly kind: 'newKey'; readonly former: string; readonly member: string }
   | { readonly kind: 'observerContract'; readonly address: string }
   | { readonly kind: 'close'; readonly group: ClosedGroup; readonly signatures: readonly string[] }
-  /** A vote in the committee of 2.x. */
+  /** Votes to add a member to the FISCO BCOS 2.x committee, or to remove it. */
   | { readonly kind: 'committee'; readonly member: string; readonly isGranted: boolean }
-  /** An operator without a key, because everybody may deploy while there is none. */
+  /**
+   * Appoints a placeholder operator that has no key, because anyone may deploy contracts while a group has no operator.
+   */
   | { readonly kind: 'firstOperator' }
 
 export type Step =
   | RuleStep
-  /** The consent to version 2 of the rules of closed groups. */
+  /** Agrees to version 2 of the rules of closed groups. */
   | { readonly kind: 'consent' }
   | { readonly kind: 'role'; readonly nodeId: string; readonly role: Role }
 
-/** The next steps of the organisation `self`. */
+/** The transactions that the organisation `self` should send next in a group. */
 export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string): readonly Step[] {
   if (agreed.abstaining?.includes(self) === true) return []
   return [...seatSteps(agreed, actual, self), ...consentSteps(agreed.consent, actual, self)]
@@ -80,7 +86,10 @@ function regulatorSteps({ regulators = [] }: AgreedGroup, actual: ActualRoles): 
   return (actual.regulators ?? members) === members ? [] : [{ kind: 'regulators', members }]
 }
 
-/** The vote follows when the former key has left the group, the new one is in it, and the chain has the consent. */
+/**
+ * The votes that tell a chain about replaced root keys. Each is due once the old key has left the group, the new one
+ * has joined it, and the chain has any consent that is needed.
+ */
 function newKeySteps(
   { formerKeys = [], approvals }: AgreedGroup,
   { closed, replacedMembers, mandates }: ActualRoles,
@@ -107,7 +116,10 @@ function closingSteps(agreed: AgreedGroup): readonly Step[] {
   return [{ kind: 'close', group: { approvals, observerContract, members }, signatures }]
 }
 
-/** A member joins the committee when its node seals, because it cannot vote before. */
+/**
+ * The votes that make a group's FISCO BCOS 2.x committee match its sealers. A member is added only once its node seals,
+ * because it could not vote before.
+ */
 function committeeSteps(agreed: AgreedGroup, actual: ActualRoles, self: string): readonly Step[] {
   const { committee, sealers, hasOperators } = actual
   if (agreed.protection !== 'committee' || committee === undefined) return []
