@@ -7,14 +7,17 @@ import { UnknownContractError } from './errors.ts'
 
 const FOLDER = join(import.meta.dirname, '..', 'artifacts')
 
-/** A file in `artifacts`, with hexadecimal code for each suite. */
+/**
+ * The content of a JSON file in the folder `artifacts`: a compiled contract, with hexadecimal bytecode for each
+ * cryptographic suite.
+ */
 export interface Artifact extends Pick<CompiledContract, 'name' | 'abi'> {
   readonly code: Readonly<Record<SuiteName, string>>
 }
 
 /**
- * A contract of this package, such as `BridgedToken`, for chains of a suite. Ethereum runs the standard code. Throws
- * `RELAY_UNKNOWN_CONTRACT`.
+ * Loads a precompiled Solidity contract of this package, such as `BridgedToken`, for chains that use `suite`. Use the
+ * standard suite for Ethereum. Throws `RELAY_UNKNOWN_CONTRACT`.
  */
 export async function compiledContract(
   name: string,

@@ -1,5 +1,5 @@
 /**
- * Divides a backlog that one transaction cannot prove (protocol/light-client §7).
+ * Splits a backlog of messages or answers that is too long to prove in one transaction (protocol/light-client §7).
  * @module
  */
 import { concatBytes, fromHex } from '@bcos-ts/common'
@@ -12,14 +12,15 @@ export function hashesOf(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.map(sha256))
 }
 
-/** The head of a stream after further contents. */
+/** Appends `contents` (messages or answers) to the hash chain that ends in `head`, and returns the new head. */
 export function extendHead(head: Uint8Array, contents: readonly Uint8Array[]): Uint8Array {
   return contents.reduce((last, one) => sha256(concatBytes(last, sha256(one))), head)
 }
 
 /**
- * Calls that prove a head after every `limits.backlog` contents, backwards from the head of the last content. Each needs a
- * transaction. There are none for a short backlog, or for a messenger that was deployed without `proveEarlier`.
+ * Builds the calls that split a long backlog into sections of `limits.backlog` messages or answers. Each call proves
+ * the hash-chain head at one boundary from the head after it, so the calls are ordered from last to first. Each needs
+ * its own transaction. Returns no calls for a short backlog, or for a messenger contract without `proveEarlier`.
  */
 export async function divideCalls(
   { port, channel }: ChannelEnd,

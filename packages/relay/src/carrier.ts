@@ -1,5 +1,6 @@
 /**
- * The work of a relay for one end of a channel: it compares the two chains, and brings messages, answers and headers.
+ * The relay's loop for one end of a channel. It checks that the two chains agree, and delivers messages, answers and
+ * block headers to that end.
  * @module
  */
 import {
@@ -34,11 +35,11 @@ export interface RelayParts {
   readonly clock: Clock
 }
 
-/** Pause after an error, and between looks at the channels. */
+/** The pause after an error, and the interval at which channels are read and checked again. */
 export const REST_MS = 5000
-/** The pause doubles with each round that is refused, up to this. */
+/** The longest pause between rounds. The pause doubles after each round in which the chain refuses a call. */
 const REFUSED_MS_MAX = 30_000
-/** Time between two looks at the age of the headers in a light client. */
+/** How often to check whether the light client needs newer headers. */
 const LOOK_MS = 60_000
 
 const LOG_TEXTS: Readonly<Record<string, string>> = {
@@ -51,22 +52,28 @@ const clientsOf = ({ end, other }: Link): string => `${end.client} ${other?.clie
 
 export class Carrier {
   readonly #end: ChannelEnd
-  /** The relay keeps it up to date. */
+  /** The channels of all chains. `Relay` updates this shared array whenever it polls a chain. */
   readonly #chains: readonly ChainChannels[]
   readonly #parts: RelayParts
   readonly #record: Readonly<Record<'stopped' | 'expiry' | 'expiring', (value: number) => void>>
-  /** `bank/0 → shop/0`, once the other end is known. */
+  /**
+   * The direction as shown in the log, such as `bank/0 → shop/0`. Only this end's name until the other end is found.
+   */
   #way: string
   #route: Route | undefined
-  /** The light clients with which the contents of both ends were found to agree. An error may hide a restore, and clears it. */
+  /**
+   * The addresses of both light clients at the last successful comparison of the two ends' messages. While they are
+   * unchanged, that expensive comparison is skipped. Any error clears this field, because a chain may have been
+   * restored from a backup during the outage.
+   */
   #agreedWith: string | undefined
-  /** The latest texts in the log, so that each change is logged once. */
+  /** The state and the problems that were last logged, so that each change is logged once. */
   readonly #logged = { state: '', problems: '' }
   #checkAt = 0
   #lookAt = 0
   #refusedRounds = 0
 
-  /** An end that is not watched has no gauges. */
+  /** With `isWatched` false, the end is still served, but its health is not recorded in the metrics. */
   constructor(
     end: ChannelEnd & { readonly isWatched: boolean },
     chains: readonly ChainChannels[],
@@ -100,7 +107,7 @@ export class Carrier {
         } else {
           logger.warn('Tries again later', { way: this.#way, reason: messageOf(error) })
         }
-        // Another try would repeat the effects of the delivery.
+        // Stop serving this end: retrying an undone delivery would repeat its effects.
         if (isBcosError(error, 'RELAY_DELIVERY_UNDONE')) return
       }
       if (pauseMs >= 0) await sleep(timers, pauseMs, signal)
@@ -113,7 +120,7 @@ export class Carrier {
     this.#parts.logger.error('Stops carrying', { way: this.#way, reason: message, code })
   }
 
-  /** Returns the pause before the next round, or -1 for none. */
+  /** Relays one batch. Returns the pause before the next round in milliseconds, or -1 to continue at once. */
   async #round(): Promise<number> {
     const { clock, pollMs } = this.#parts
     if (this.#route === undefined || clock.nowMs() >= this.#checkAt) {
@@ -132,7 +139,10 @@ export class Carrier {
     return Math.max(pollMs, refusals.length > 0 ? longerMs : 0)
   }
 
-  /** `undefined` when nothing can be carried to this end now. Throws `RELAY_CONTRADICTION`. */
+  /**
+   * Checks the channel's health, and returns the route on which to deliver to this end. Returns `undefined` if nothing
+   * can be delivered now. Throws `RELAY_CONTRADICTION`, and `RELAY_CHAIN_AWAY` if this end cannot be read.
+   */
   async #checkedRoute(): Promise<Route | undefined> {
     const { port, channel } = this.#end
     const ends = this.#chains.find((one) => one.port === port)?.ends
@@ -149,13 +159,14 @@ export class Carrier {
     const { link, problems } = verdict
     if (link !== undefined) this.#way = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
     this.#report(verdict)
-    // `Relay` reports a whole chain that is away.
+    // Throw only for a contradiction or a problem of this end. `Relay` itself reports a chain that is unreachable.
     const obstacle = problems.find(
       ({ code, details }) => code === 'RELAY_CONTRADICTION' || details['name'] === nameOf(end),
     )
     if (obstacle !== undefined) throw obstacle
     if (link === undefined) return undefined
-    // What a stopped light client has verified before can still be delivered.
+    // A stopped light client does not end the route, because messages that it has already verified can still be
+    // delivered. But the next check then repeats the full comparison.
     if (problems.every(({ code }) => code !== 'RELAY_CLIENT_STOPPED'))
       this.#agreedWith = clientsOf(link)
     const route = (await tipOf(end)) && routeOf(link)
@@ -168,7 +179,7 @@ export class Carrier {
   #report({ faults, problems, trust }: Verdict): void {
     const { clock, logger } = this.#parts
     const states = faults.map(({ state }) => state)
-    // A chain that does not answer ends no alert.
+    // While a chain is unreachable, its health is unknown. So do not reset a gauge that has raised an alert.
     const isUnknown = states.includes('unreachable')
     if (states.some(isBroken)) this.#record.stopped(1)
     else if (!isUnknown) this.#record.stopped(0)
@@ -183,7 +194,10 @@ export class Carrier {
     }
   }
 
-  /** A failure must not hold up the messages, so the next look is set first. */
+  /**
+   * Sends newer headers to the light client if it needs them. The next poll is scheduled first, so that a failure here
+   * is not repeated in every round and does not hold up messages.
+   */
   async #refresh(route: Route): Promise<void> {
     const nowMs = this.#parts.clock.nowMs()
     this.#lookAt = nowMs + LOOK_MS
@@ -218,13 +232,19 @@ export class Carrier {
   }
 }
 
-/** The next step is on the chain of a partner, whose own relay takes it. */
+/**
+ * Turns `RELAY_READ_ONLY` into a pause, and rethrows other errors. That error means that the next step needs a
+ * transaction on a partner's chain, which the partner's own relay will send.
+ */
 function restIfReadOnly(error: unknown): number {
   if (isBcosError(error, 'RELAY_READ_ONLY')) return REST_MS
   throw error
 }
 
-/** Metrics without labels get them in the key, as Prometheus writes them. */
+/**
+ * Returns a function that sets a gauge with labels. For a `Metrics` without label support, the labels become part of
+ * the key in Prometheus syntax: `name{label="value"}`.
+ */
 export function gaugeOf(
   metrics: Metrics,
   name: string,

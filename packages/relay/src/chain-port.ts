@@ -28,35 +28,45 @@ import {
 
 /** A chain with the contracts that `connectChains` has deployed. */
 export interface RelayChain {
-  /** Chosen by the operator, for messages and addresses. */
+  /** The operator's name for the chain. It appears in logs and in the names of channel ends, such as `bank/0`. */
   readonly name: string
   readonly client: Client
-  /** Receivers of messages run with its permissions. So a relay needs an account without any, which has deployed nothing. */
+  /**
+   * Signs the relay's transactions. Contracts that receive messages run with this account's permissions. So use an
+   * account that has no permissions and has deployed no contract.
+   */
   readonly account: SigningAccount
   readonly messenger: Address
   readonly courier: Address
   /**
-   * The numbers of the ends whose problems a relay reports in its metrics. It serves all others too.
+   * The numbers of the channels whose health the relay reports in its metrics. The relay also serves all other
+   * channels.
    * @default all
    */
   readonly channels?: readonly number[] | undefined
 }
 
-/** The latest heads in a block, and their receipt. */
+/**
+ * A `heads` event of the messenger contract, and the transaction that emitted it. The event gives the number and the
+ * hash-chain head of the messages sent, and of the answers given, on one channel.
+ */
 export interface HeadsPlace {
   readonly sent: number
   readonly answered: number
-  /** `0x` text. */
+  /** The head of the hash chain of sent messages, in hexadecimal with `0x`. */
   readonly sentHead: string
   readonly answeredHead: string
   readonly block: number
   readonly transactionHash: string
 }
 
-/** Arguments of `isReceipt`: block, position, receipt, proof. */
+/**
+ * A receipt with its Merkle proof, as the arguments of the light client's `isReceipt`: block number, transaction index,
+ * encoded receipt and proof.
+ */
 export type ProvenReceipt = readonly [number, number, Uint8Array, Uint8Array]
 
-/** A message of the other chain, as it was delivered. */
+/** A message that this chain has received from the other chain, and whether its receiver handled it successfully. */
 export interface Arrival {
   readonly message: Uint8Array
   readonly isHandled: boolean
@@ -70,7 +80,7 @@ export interface ContentRange {
 
 const WORD = 32
 const BLOCKS_PER_CALL = 1000
-/** In an encoded message, the payload follows its length. */
+/** The byte offset of the payload in an encoded message. The 32 bytes before it hold the payload's length. */
 const PAYLOAD_AT = 192
 const topicOf = (word: string): string => toHex(utf8(word)).padEnd(2 * WORD, '0')
 const HEADS = topicOf('heads')
@@ -79,7 +89,7 @@ export const ANSWER: string = topicOf('answer')
 
 /** Reads the contracts of one chain, and sends transactions to them. */
 export class ChainPort extends TargetPort {
-  /** The gas is half of the default limit of a chain. */
+  /** What fits into one transaction. The gas is half of a chain's default gas limit for a transaction. */
   readonly limits: Limits = {
     headers: 300,
     backlog: 10_000,
@@ -111,7 +121,7 @@ export class ChainPort extends TargetPort {
 
   async isOld(): Promise<boolean> {
     if (this.#isOld === undefined) {
-      // This throws for a frozen messenger, which does not show its version.
+      // Let this call throw if the messenger is frozen. A frozen one hides its version, and a guess must not be cached.
       await this.messenger.call('channelCount')
       this.#isOld = await isOldMessenger(this.client, this.messenger.address)
     }
@@ -141,7 +151,10 @@ export class ChainPort extends TargetPort {
     return blocks
   }
 
-  /** Messages that were sent, or answers that were given, in order. Throws `RELAY_MISSING_EVENT`. */
+  /**
+   * Reads a range of the messages that this chain has sent, or of the answers that it has given, in order. Throws
+   * `RELAY_MISSING_EVENT`.
+   */
   async contents(channel: number, range: ContentRange): Promise<readonly Uint8Array[]> {
     if (range.count === 0) return []
     if (!range.isAnswers && !(await this.isOld())) return this.#storedMessages(channel, range)
@@ -158,7 +171,10 @@ export class ChainPort extends TargetPort {
     return this.#inOrder(found, channel, range)
   }
 
-  /** A messenger stores no received message, so they come from the transactions that delivered them. Not for version 1. */
+  /**
+   * Reads a range of the messages that this chain has received. The messenger contract does not store them, so they are
+   * decoded from the transactions that delivered them. Does not work with a messenger of version 1.
+   */
   async arrivals(
     channel: number,
     range: Omit<ContentRange, 'isAnswers'>,
@@ -174,7 +190,10 @@ export class ChainPort extends TargetPort {
     return this.#inOrder(found, channel, range)
   }
 
-  /** A delivery answers its messages in order, from the first one on. */
+  /**
+   * Returns the messages that one transaction delivered, by sequence number. The n-th answer event of the receipt
+   * belongs to the n-th message in the transaction's input.
+   */
   async #arrivalsIn(
     { logs, status, transactionHash }: ReceiptSummary,
     channel: number,
@@ -208,7 +227,10 @@ export class ChainPort extends TargetPort {
     })
   }
 
-  /** The last heads of a block, or of one of its transactions. Throws `RELAY_MISSING_EVENT`. */
+  /**
+   * Finds the channel's last `heads` event in `block`, or only in the transaction `hash` if that is given. Throws
+   * `RELAY_MISSING_EVENT`.
+   */
   async headsIn(block: number, channel: number, hash?: string): Promise<HeadsPlace> {
     const { receipts } = await this.client.getBatchReceiptsByBlockNumberAndRange(block)
     for (const { logs, transactionHash } of receipts.toReversed()) {
@@ -239,7 +261,10 @@ export class ChainPort extends TargetPort {
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
-  /** Makes calls in as few transactions as possible, up to the first one in which some fail. Returns their reasons. */
+  /**
+   * Sends `calls` in as few transactions as possible, and stops after the first transaction in which a call fails.
+   * Returns the reasons for those failures, or an empty list.
+   */
   async run(calls: readonly ContractCall[], options?: TransactOptions): Promise<readonly string[]> {
     if (calls.length === 0) return []
     const at = calls.findIndex(({ isDirect }) => isDirect === true)
@@ -252,7 +277,10 @@ export class ChainPort extends TargetPort {
     return refusal === undefined ? this.run(calls.slice(at + 1), options) : [refusal]
   }
 
-  /** Lets the group make a block, which proves the one before. */
+  /**
+   * Sends an empty transaction so that the group makes a block. A block's receipts can be proven only once the next
+   * block exists.
+   */
   async makeBlock(): Promise<void> {
     await this.#runTogether([])
   }
@@ -266,7 +294,10 @@ export class ChainPort extends TargetPort {
     return status === 0 ? undefined : (decodeErrorText(output, this.suite) ?? `status ${status}`)
   }
 
-  /** The event of a message can be missing or false, so version 2 stores it. */
+  /**
+   * Reads sent messages from the messenger's storage. Since version 2 the messenger stores them, because their events
+   * can be missing or false.
+   */
   async #storedMessages(channel: number, { first, count }: ContentRange): Promise<Uint8Array[]> {
     const reader = this.reader(this.messenger.address, CONTROL_ABI)
     const messages: Uint8Array[] = []
@@ -312,7 +343,7 @@ export class ChainPort extends TargetPort {
   }
 }
 
-/** The message or answer in the data of an event `Content`. */
+/** Extracts the encoded message or answer from the data of a `Content` event. */
 export function contentOf(data: Uint8Array): Uint8Array {
   const length = Number(bytesToBigInt(data.subarray(WORD, 2 * WORD)))
   return data.subarray(2 * WORD, 2 * WORD + length)

@@ -1,5 +1,5 @@
 /**
- * What guardians do with their end of a channel (protocol/light-client §9).
+ * The calls with which guardians pause, limit, repair and close their end of a channel (protocol/light-client §9).
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -17,15 +17,17 @@ import { isOldMessenger } from './old-contracts.ts'
 import { outcomeOf } from './reconcile.ts'
 import { endAt, findRoutes, linkOf, readChannels } from './routes.ts'
 
-/** What `decideAnswer` can decide: handled or failed, with an empty result. */
+/**
+ * The two encoded answers that guardians can set with `decideAnswer`: handled and failed, each with an empty result.
+ */
 const DECIDED_ANSWERS = [0, 1].map((status) =>
   encodeAbi(['uint256', 'bytes'], [status, new Uint8Array()]),
 )
 
 /**
- * One end of a channel, for the account of a guardian. Methods that return a boolean are votes: they return whether more
- * than half of the guardians have now made the same call. All throw `RELAY_OLD_CONTRACTS`, and `SDK_TRANSACTION_FAILED`
- * with the reason of the messenger.
+ * Administers one end of a channel with a guardian's account. Methods that return a boolean are votes: they return
+ * whether more than half of the guardians have now made the same call. All methods throw `RELAY_OLD_CONTRACTS`, and
+ * `SDK_TRANSACTION_FAILED` with the messenger contract's reason.
  */
 export class ChannelControl {
   readonly #chain: RelayChain
@@ -36,7 +38,7 @@ export class ChannelControl {
     this.#channel = channel
   }
 
-  /** Stops sending and receiving. One guardian is enough. */
+  /** Pauses sending and receiving at this end. It needs no vote: one guardian is enough. */
   async pause(): Promise<void> {
     await this.#send('pause')
   }
@@ -45,17 +47,23 @@ export class ChannelControl {
     return this.#send('resume')
   }
 
-  /** At most so many messages take effect in each period. A period of 0 is no limit. */
+  /**
+   * Votes for a rate limit: at most `messages` incoming messages take effect in each period. A period of 0 removes the
+   * limit.
+   */
   setLimit(messages: number, periodMs: number): Promise<boolean> {
     return this.#send('setLimit', messages, periodMs)
   }
 
-  /** Without guardians, the channel can never be changed or repaired. */
+  /** Votes for a new list of guardians. With an empty list, this end can never be changed or repaired again. */
   setGuardians(accounts: readonly Address[]): Promise<boolean> {
     return this.#send('setGuardians', listOf(accounts))
   }
 
-  /** Names the accounts, besides the guardians, with which a failed delivery is final at once. */
+  /**
+   * Votes for the list of trusted relay accounts. When one of them, or a guardian, delivers a message and it fails, the
+   * failure is final at once.
+   */
   setRelays(accounts: readonly Address[]): Promise<boolean> {
     return this.#send('setRelays', listOf(accounts))
   }
@@ -68,8 +76,9 @@ export class ChannelControl {
   }
 
   /**
-   * The channel then pauses for a day at least. Throws `RELAY_NOT_REPAIRABLE` if the client does not follow `source`, and
-   * `RELAY_CONTRADICTION` if one end has taken messages or answers that the other has lost.
+   * Votes to replace this end's light client with `client`. The end then pauses for at least a day. Throws
+   * `RELAY_NOT_REPAIRABLE` if the client does not follow `source`, and `RELAY_CONTRADICTION` if one end has received
+   * messages or answers that the other has lost.
    */
   async replaceClient(client: Address, source: RelayChain): Promise<boolean> {
     const [here, there] = [new ChainPort(this.#chain), new ChainPort(source)]
@@ -85,19 +94,23 @@ export class ChannelControl {
     return this.#send('replaceClient', client)
   }
 
-  /** Stops this end for ever. After a day, tokens can go on with the channel `successor`. */
+  /** Votes to close this end permanently. A day later, token contracts can switch to the channel `successor`. */
   close(successor: number = this.#channel): Promise<boolean> {
     return this.#send('close', successor)
   }
 
-  /** Decides the missing answer to a message, a day after {@link close}. {@link settle} passes it to the sender. */
+  /**
+   * Votes on the outcome of a sent message whose answer never arrived. This is possible a day after {@link close}.
+   * {@link settle} then passes the outcome to the sender.
+   */
   decideAnswer(sequence: number, isHandled: boolean): Promise<boolean> {
     return this.#send('decideAnswer', sequence, isHandled)
   }
 
   /**
-   * Revokes the answer "handled" to a message that the other chain has lost, a day after {@link close}. After a further day,
-   * {@link settle} tells the sender. Until then, `isRevoked` false takes it back. Throws `RELAY_NOT_REPAIRABLE` before version 4.
+   * Votes to revoke the answer "handled" to a message that the other chain has lost. This is possible a day after
+   * {@link close}. After another day, {@link settle} tells the sender. Until then, a vote with `isRevoked` false
+   * cancels the revocation. Throws `RELAY_NOT_REPAIRABLE` for a messenger before version 4.
    */
   async revokeAnswer(sequence: number, isRevoked = true): Promise<boolean> {
     if ((await this.#outcomeOf(sequence)) === undefined) {
@@ -111,8 +124,10 @@ export class ChannelControl {
   }
 
   /**
-   * Passes an answer to a sender that has not accepted it, or its revocation. Any account can do this, also with contracts of version 1. The
-   * sender runs with its permissions. `others` must contain the chain that has answered. Throws `RELAY_NOT_REPAIRABLE`.
+   * Passes the answer to message `sequence` to its sending contract, if that contract has not accepted it yet. Also
+   * passes on a revocation of the answer. Any account may call this, also with contracts of version 1, and the sending
+   * contract runs with that account's permissions. `others` must include the chain that gave the answer. Throws
+   * `RELAY_NOT_REPAIRABLE`.
    */
   async settle(sequence: number, others: readonly RelayChain[] = []): Promise<void> {
     const [channel, messenger] = [this.#channel, messengerOf(this.#chain)]
@@ -134,7 +149,10 @@ export class ChannelControl {
     throw new NotRepairableError(this.#name, `no known chain has the answer to message ${sequence}`)
   }
 
-  /** The messenger keeps only the hash of an answer. The other chain is asked last, because it may have stopped. */
+  /**
+   * Yields the candidates for the answer to a message, because the messenger stores only the answer's hash. The answers
+   * that guardians can set come first, since the other chain may no longer be running.
+   */
   async *#answers(
     port: ChainPort,
     sequence: number,
@@ -166,7 +184,7 @@ export class ChannelControl {
   }
 }
 
-/** Guardians vote for the same list, however they write it. */
+/** Normalises and sorts the addresses, so that guardians' votes match however each one wrote the list. */
 function listOf(accounts: readonly Address[]): readonly Address[] {
   return [...new Set(accounts.map(bareHex))].toSorted()
 }

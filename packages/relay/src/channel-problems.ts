@@ -1,5 +1,6 @@
 /**
- * The one verdict on the health of a channel. `send`, `status`, `why`, `repair`, the doctor and the metrics all take it from {@link verdictOf}.
+ * Decides whether a channel is healthy. The commands `send`, `status`, `why` and `repair`, the doctor and the metrics
+ * all use {@link verdictOf}, so they agree.
  * @module
  */
 import { type Clock, messageOf, systemClock, utf8 } from '@bcos-ts/common'
@@ -31,38 +32,49 @@ import {
 import { refusedBlockOf } from './sealer-changes.ts'
 import type { TargetPort } from './target-port.ts'
 
-/** Why a channel carries nothing, the worst first. `incomplete`: a chain does not have its end. */
+/**
+ * The reasons why a channel cannot deliver, the most serious first. `incomplete` means that one chain lacks its end of
+ * the channel.
+ */
 const STATES = ['incomplete', 'closed', 'stopped', 'expired', 'unreachable', 'paused'] as const
 
 export interface Fault {
   readonly state: (typeof STATES)[number]
   readonly reason: string
-  /** An end that its own guardians have closed is no problem. */
+  /** The error to report. Absent if this end's own guardians closed it, because that is intended. */
   readonly problem?: RelayError
 }
 
 /** The health of a channel, as seen from one of its ends. */
 export interface Verdict {
-  /** Of both ends, the worst first. An open channel has none. */
+  /** The faults of both ends, the most serious first. Empty for a working channel. */
   readonly faults: readonly Fault[]
-  /** Those of the faults, and the warning that the light client of this end expires soon. */
+  /** The errors of `faults`, plus a warning if this end's light client expires soon. */
   readonly problems: readonly RelayError[]
   readonly link?: Link | undefined
-  /** Of the light client of this end. */
+  /** The trust level and expiry of this end's light client. */
   readonly trust?: Trust | undefined
 }
 
-/** Whether only guardians can end this state, and have not closed the end for it. */
+/**
+ * Whether a channel in this state needs a repair by its guardians. An end that they have already closed does not count.
+ */
 export function isBroken(state: Fault['state']): boolean {
   return state === 'incomplete' || state === 'stopped' || state === 'expired'
 }
 
-/** Guardians pause on purpose, and look for problems before they resume. */
+/**
+ * A filter that drops the problem "end is paused". Guardians pause on purpose, and want to see only real problems
+ * before they resume.
+ */
 export function isNoPause({ code }: RelayError): boolean {
   return code !== 'RELAY_END_PAUSED'
 }
 
-/** Never throws. `wasCompared` lets a caller that asks often leave out the comparisons that read many messages or headers. */
+/**
+ * Checks both ends of a channel, and returns its faults. Never throws. If `wasCompared` returns true, the expensive
+ * comparisons of messages and headers are skipped, which suits a caller that polls.
+ */
 export async function verdictOf(
   end: KnownChannel,
   chains: readonly ChainChannels[],
@@ -113,7 +125,10 @@ async function phaseOf({ port, channel }: ChannelEnd): Promise<string | undefine
   return (await port.stateOf(channel))?.phase
 }
 
-/** The light clients that cannot follow. Throws `RELAY_CONTRADICTION`. */
+/**
+ * Compares the two chains of a channel, and returns an error for each light client that cannot follow the other chain's
+ * change of sealers. Throws `RELAY_CONTRADICTION` if the chains disagree.
+ */
 async function compareChains(link: Link, readsAll: boolean): Promise<readonly RelayError[]> {
   await requireSameBlocks(link)
   if (readsAll) await requireSameContents(link)
@@ -129,7 +144,10 @@ async function compareChains(link: Link, readsAll: boolean): Promise<readonly Re
   return stopped
 }
 
-/** The fault of an end that a chain does not show. */
+/**
+ * The fault to report when `channel` is not among a chain's ends: either the chain is unreachable, or it lacks that
+ * end.
+ */
 export function faultOf({ port, ends, error }: ChainChannels, channel: number): Fault {
   return ends === undefined
     ? { state: 'unreachable', reason: asProblem(port, error).message }
@@ -137,8 +155,9 @@ export function faultOf({ port, ends, error }: ChainChannels, channel: number): 
 }
 
 /**
- * The errors `RELAY_CONTRADICTION`, `RELAY_CLIENT_STOPPED`, `RELAY_CLIENT_EXPIRES`, `RELAY_CLIENT_EXPIRED`, `RELAY_END_ALONE`,
- * `RELAY_NO_MESSENGER` and `RELAY_CHAIN_AWAY` of these chains and their channels. Closed ends have none. It needs no account.
+ * Checks these chains and all their channels, except closed ends. Needs no account. Returns the problems as errors with
+ * the codes `RELAY_CONTRADICTION`, `RELAY_CLIENT_STOPPED`, `RELAY_CLIENT_EXPIRES`, `RELAY_CLIENT_EXPIRED`,
+ * `RELAY_END_ALONE`, `RELAY_NO_MESSENGER` and `RELAY_CHAIN_AWAY`.
  */
 export async function findChannelProblems(
   chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
@@ -147,7 +166,7 @@ export async function findChannelProblems(
   return (await findProblemsAndPauses(chains, clock)).filter(isNoPause)
 }
 
-/** The same, with `RELAY_END_PAUSED`. */
+/** Like {@link findChannelProblems}, but also reports paused ends, as `RELAY_END_PAUSED`. */
 export async function findProblemsAndPauses(
   chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
   clock: Clock,
@@ -165,11 +184,11 @@ export async function findProblemsAndPauses(
     if (error !== undefined) problems.push(asProblem(port, error))
     for (const end of ends) problems.push(...(await verdictOf(end, all, clock.nowMs())).problems)
   }
-  // Both ends of a channel name the same problem.
+  // Remove duplicates, because both ends of a channel report the same problem.
   return [...new Map(problems.map((one) => [one.message, one])).values()]
 }
 
-/** Its key signs nothing. */
+/** Creates a port that only reads the chain. A port needs a key, so it gets a dummy key that never signs. */
 async function readingPort(chain: DeployedMessenger | MessengerOnEthereum): Promise<TargetPort> {
   if ('transport' in chain) {
     const secretKey = standardSuite.hash(utf8('reads only'))
@@ -187,7 +206,7 @@ async function readingPort(chain: DeployedMessenger | MessengerOnEthereum): Prom
   })
 }
 
-/** The reason for which the channels of a chain cannot be read. */
+/** Converts a failure to read a chain's channels into a `RelayError`, by default `RELAY_CHAIN_AWAY`. */
 export function asProblem({ name }: { readonly name: string }, error: unknown): RelayError {
   return error instanceof RelayError ? error : new ChainAwayError(name, messageOf(error))
 }

@@ -15,10 +15,10 @@ import {
 } from './end-steps.ts'
 import { UnsupportedSuiteError } from './errors.ts'
 
-/** Minor version of 2.x that added the native contract for cryptography. */
+/** The minor version of FISCO BCOS 2.x that added the native contract for cryptography (0x5006). */
 const CRYPTO_SINCE = 8
 
-/** A chain that may have the contracts already. */
+/** A chain to connect. Give `messenger` and `courier` if these contracts are already deployed on it. */
 export interface ChainToConnect {
   readonly name: string
   readonly client: Client
@@ -26,22 +26,25 @@ export interface ChainToConnect {
   readonly messenger?: Address | undefined
   readonly courier?: Address | undefined
   /**
-   * Deploys the contracts, and is the first guardian of the channel.
+   * The account that deploys the contracts, and becomes the channel's first guardian.
    * @default account
    */
   readonly deployer?: SigningAccount | undefined
   /**
-   * Accounts of relays with which a failed delivery on this chain is final at once. Guardians need not be named.
+   * The trusted relay accounts on this chain: when one of them delivers a message and it fails, the failure is final at
+   * once. Guardians are trusted without being listed.
    * @default the account if there is a deployer, otherwise none
    */
   readonly relays?: readonly Address[] | undefined
 }
 
-/** A new light client and the block that it trusts. Other members compare the block with their own nodes. */
+/**
+ * A new light client and the block that it starts from. Other members should compare that block with their own nodes.
+ */
 export interface LightClientStart {
   readonly address: Address
   readonly height: number
-  /** `0x` text. */
+  /** The hash of the trusted block, in hexadecimal with `0x`. */
   readonly hash: string
 }
 
@@ -50,7 +53,7 @@ export interface ConnectedChain extends RelayChain {
   /** Number of the new channel on this chain. */
   readonly channel: number
   readonly deployer?: SigningAccount | undefined
-  /** The contract on this chain that follows the other one. */
+  /** The light client contract on this chain, which verifies the other chain's blocks. */
   readonly lightClient?: LightClientStart
 }
 
@@ -77,12 +80,18 @@ export async function connectChains(
   return [here, there]
 }
 
-/** Only the genesis block names the consensus. */
+/**
+ * Throws `LIGHT_INVALID_TRUST` for a chain with Raft, whose blocks a light client cannot verify. Reads the genesis
+ * block, because no other header names the consensus.
+ */
 export async function checkConsensus({ client }: Pick<RelayChain, 'client'>): Promise<void> {
   requireSignedBlocks(chainHeaderOf(await client.getBlockHeaderByNumber(0)))
 }
 
-/** The native contract 0x5006 computes what the EVM of a chain cannot. */
+/**
+ * Throws `RELAY_UNSUPPORTED_SUITE` if any chain uses national cryptography and a chain is older than 2.8.0. Verifying
+ * across suites needs the native contract 0x5006, which older chains lack.
+ */
 export async function checkSuites(...chains: readonly ChainToConnect[]): Promise<void> {
   const suites = await Promise.all(chains.map(({ client }) => client.suite()))
   if (suites.every(({ name }) => name === 'standard')) return
@@ -95,7 +104,7 @@ export async function checkSuites(...chains: readonly ChainToConnect[]): Promise
 
 type PreparedChain = RelayChain & Pick<ChainToConnect, 'deployer' | 'relays'>
 
-/** Deploys the contracts that a chain lacks. */
+/** Deploys the contracts `Messenger` and `Courier` unless the chain already has them. */
 export async function prepare(chain: ChainToConnect): Promise<PreparedChain> {
   const deployer = asDeployer(chain)
   const deploy = async (name: string) =>
@@ -104,7 +113,7 @@ export async function prepare(chain: ChainToConnect): Promise<PreparedChain> {
   return { ...chain, messenger, courier: chain.courier ?? (await deploy('Courier')) }
 }
 
-/** The chain with the account that deploys. */
+/** Returns a copy of `chain` that signs with its deployer's account, if it has one. */
 export function asDeployer<TChain extends ChainToConnect>(chain: TChain): TChain {
   return { ...chain, account: chain.deployer ?? chain.account }
 }

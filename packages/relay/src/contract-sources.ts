@@ -1,10 +1,13 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
-/** Folder of the Solidity sources, next to the code. */
+/** The absolute path of the folder with this package's Solidity sources. */
 export const CONTRACT_FOLDER: string = join(import.meta.dirname, '..', 'contracts')
 
-/** Source texts by file name, such as `Messenger.sol`. They compile with Solidity 0.4.25 to 0.8. */
+/**
+ * Reads this package's Solidity sources, by file name such as `Messenger.sol`. They compile with Solidity 0.4.25 to
+ * 0.8.
+ */
 export async function contractSources(): Promise<ReadonlyMap<string, string>> {
   const names = await readdir(CONTRACT_FOLDER)
   const texts = await Promise.all(

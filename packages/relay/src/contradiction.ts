@@ -1,6 +1,8 @@
 /**
- * Compares what each end of a channel has taken from the other chain with what that chain has now (protocol/light-client §10).
- * The taker is always read first. Both only grow, so relays that work meanwhile cannot make them seem to differ.
+ * Detects that a chain has lost history, for example in a restore. It compares what each end of a channel has received
+ * with what the sending chain has now (protocol/light-client §10).
+ * The receiving end is always read first. Both sides only grow, so a relay that delivers between the two reads cannot
+ * cause a false alarm.
  * @module
  */
 import { fromHex, to0x } from '@bcos-ts/common'
@@ -11,18 +13,22 @@ import { hasBlock, readTogether, tipOf, unlessRefused } from './light-client-tip
 import { endAt, isPair, type ChannelEnd, type Link, nameOf, type Route, routeOf } from './routes.ts'
 import type { Progress } from './target-port.ts'
 
-/** Returns the reason, if the end of a link contradicts its peer. */
+/** Checks one direction of a channel. Returns a description of the contradiction, or `undefined` if there is none. */
 type Comparison = (link: Link) => Promise<string | undefined>
 
 /**
- * Throws `RELAY_CONTRADICTION` unless both light clients follow their chains, and no end has taken more than the other has
- * given. This finds each restore that matters, as long as the light clients stay the same.
+ * Throws `RELAY_CONTRADICTION` if a light client has verified a block that the other chain lacks, or if an end has
+ * received more than the other end has sent. This cheap check detects every harmful restore, as long as no light client
+ * has been replaced.
  */
 export function requireSameBlocks(link: Link): Promise<void> {
   return compare(link, [compareBlocks, compareCounts])
 }
 
-/** Throws `RELAY_CONTRADICTION` unless each end has taken the very messages and answers of the other. It reads all that wait. */
+/**
+ * Throws `RELAY_CONTRADICTION` unless each end has received exactly the messages and answers that the other end sent.
+ * This check is expensive, because it reads all undelivered messages and answers.
+ */
 export function requireSameContents(link: Link): Promise<void> {
   return compare(link, [compareCounts, compareHeads])
 }
@@ -54,7 +60,10 @@ async function compareCounts({ end, peer, other }: Link): Promise<string | undef
   return `${nameOf(end)} has ${taken.answered} answers, and ${peer.name} has given ${given.received}`
 }
 
-/** The other end may have been connected since the channels were read. One that is still missing has given nothing. */
+/**
+ * Counts the messages that the other end has sent and received, or returns zeros if that end does not exist. A missing
+ * end is looked up again, because it may have been connected since the channels were read.
+ */
 async function givenBy({ end, peer, other }: Link): Promise<Pick<Progress, 'sent' | 'received'>> {
   const found = other ?? (await unlessRefused(endAt({ port: peer, channel: end.remoteChannel })))
   const isOther = found !== undefined && isPair(found, end)
@@ -71,7 +80,10 @@ async function compareHeads(link: Link): Promise<string | undefined> {
   return undefined
 }
 
-/** Whether the contents that wait lead from the head of the target to the latest head that the source has published. */
+/**
+ * Whether what the target has received is a prefix of what the source has sent. If so, appending the undelivered
+ * messages (or answers) to the target's hash chain gives the head that the source last published.
+ */
 async function isPrefix({ source, target }: Route, isAnswers: boolean): Promise<boolean> {
   const [first = 0, head = ''] = (await inboxOf(target, isAnswers)) ?? []
   if (first === 0) return true
@@ -86,7 +98,10 @@ async function isPrefix({ source, target }: Route, isAnswers: boolean): Promise<
   )
 }
 
-/** Count and head. The first messengers of version 1 do not show their heads. */
+/**
+ * Reads how many messages (or answers) an end has received, and the head of their hash chain. Returns `undefined` for
+ * early messengers of version 1, which do not expose the head.
+ */
 function inboxOf({ port, channel }: ChannelEnd, isAnswers: boolean) {
   return unlessRefused(
     readTogether(

@@ -1,5 +1,6 @@
 /**
- * Delivers proven messages or answers, also when a receiver spoils the transaction (protocol/light-client §8).
+ * Delivers proven messages or answers, even if a receiving contract makes the whole transaction fail or be dropped
+ * (protocol/light-client §8).
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -9,13 +10,19 @@ import { encodeContents } from './encode.ts'
 import type { ChannelEnd } from './routes.ts'
 import type { ChannelState, ContractCall } from './target-port.ts'
 
-/** The transaction has no receipt. Nodes drop one that needs too much work. */
+/**
+ * The failure reason for a transaction that got no receipt. Nodes drop a transaction that takes too much work to
+ * execute.
+ */
 const DROPPED = 'dropped'
 
-/** By default the client waits 30 s in each, and a pause lasts up to 80 s. */
+/**
+ * How often to retry while the node has paused the relay's account. By default the client waits 30 s in each attempt,
+ * and a pause lasts up to 80 s.
+ */
 const PAUSED_ATTEMPTS_MAX = 20
 
-/** Reasons for which a transaction with fewer contents may succeed. */
+/** Failure reasons after which a transaction with fewer messages or answers may succeed. */
 const TOO_MUCH: ReadonlySet<string> = new Set([
   DROPPED,
   'CALL_UNDONE',
@@ -23,18 +30,20 @@ const TOO_MUCH: ReadonlySet<string> = new Set([
   `status ${TransactionStatus.outOfGas}`,
 ])
 
-/** Makes calls on the target, and returns the reasons of those that failed. */
+/** Sends calls to the target chain, and returns the failure reasons of those that failed. */
 type Run = (calls: readonly ContractCall[]) => Promise<readonly string[]>
 
-/** Contents that lead to a proven head. */
+/**
+ * A batch of consecutive messages or answers. The target chain has a proof of the hash-chain head after the last one.
+ */
 export interface Part {
   readonly isAnswers: boolean
   readonly contents: readonly Uint8Array[]
 }
 
 /**
- * Tries all contents, then half of them, and so on. If even the first one alone is too much, it asks the messenger to skip
- * it. Returns the reasons of refusals.
+ * Delivers a batch. If the transaction is too expensive, retries with half of the batch, and so on. If even the first
+ * item alone fails, asks the messenger contract to skip it. Returns the reasons of refused calls.
  */
 export async function deliverPart(
   { port, channel }: ChannelEnd,
@@ -54,8 +63,9 @@ export async function deliverPart(
 }
 
 /**
- * Each drop pauses the account, soon for longer than the client waits. A new round would begin with all contents again, and
- * never get as far as skipping one.
+ * Runs `call`, and retries while the node has paused the relay's account. Each dropped transaction pauses the account,
+ * soon for longer than the client waits. Giving up would restart the next round with the full batch, so the relay would
+ * never get as far as skipping the bad message.
  */
 async function runAfterPause(run: Run, call: ContractCall): Promise<readonly string[]> {
   for (let attempt = 1; ; attempt++) {

@@ -12,8 +12,8 @@ import type { ChannelState } from './target-port.ts'
 const BEFORE_4 = 'they still send after they have expired, and only relays notice a restore'
 
 /**
- * Describes each end of each channel: its state, its light client, who guards it, and its problems. One fact per line. A chain
- * that cannot be read has one line.
+ * Returns the lines that `relay status` prints. For each end of each channel they give the state, the light client, the
+ * guardians and the problems. An unreachable chain gets a single line.
  */
 export async function describeChannels(
   chains: readonly RelayChain[],

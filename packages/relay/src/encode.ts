@@ -1,5 +1,5 @@
 /**
- * Arguments of the contracts (protocol/light-client).
+ * Encodes headers, signatures, proofs and messages as the relay's contracts expect them (protocol/light-client).
  * @module
  */
 import { bytesToBigInt, concatBytes, fromHex, toHex } from '@bcos-ts/common'
@@ -19,7 +19,7 @@ const HASH_BYTES = 32
 const ID_HEAD = Uint8Array.of(0xb8, 0x40)
 const RECOVERY_ID = 27
 
-/** The last `size` bytes of an integer. */
+/** Encodes `value` as a big-endian integer of `size` bytes, dropping any higher bytes. */
 export function integerBytes(value: number, size: number): Uint8Array {
   return Uint8Array.from(
     { length: size },
@@ -27,7 +27,7 @@ export function integerBytes(value: number, size: number): Uint8Array {
   )
 }
 
-/** Messages or answers, each after its length. */
+/** Concatenates messages or answers, each prefixed with its length in four bytes. */
 export function encodeContents(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
 }
@@ -43,7 +43,7 @@ export function decodeContents(bytes: Uint8Array): readonly Uint8Array[] {
   return contents
 }
 
-/** The sealers as in a header: for each, the head of an RLP string and 64 bytes. */
+/** Encodes a list of sealers as it appears in a block header: each node id as an RLP string of 64 bytes. */
 export function encodeSealers(sealers: readonly NodeId[]): Uint8Array {
   return concatBytes(
     ...sealers.map((id) => concatBytes(ID_HEAD, bytesArgument(fromHex(id), 'each sealer', 64))),
@@ -56,8 +56,9 @@ export function encodeHeaders(headers: readonly BlockHeader[]): Uint8Array {
 }
 
 /**
- * One valid signature for each sealer of the header, in the order of its list. Nodes may return them with other
- * indices, twice, or invalid ones.
+ * Encodes a header's signatures for the light client contract, at most one for each sealer and in the order of the
+ * sealer list. Each signer is recovered from its signature, because nodes may return wrong indices, duplicates or
+ * invalid signatures.
  */
 export function encodeSigners(
   { header, signatures }: SignedHeader,
@@ -84,7 +85,10 @@ export function encodeSigners(
   )
 }
 
-/** The nodes of each level. The last one is always empty and omitted. */
+/**
+ * Encodes a Merkle proof for the light client contract: the nodes of each level, prefixed with their length. The top
+ * level is always empty, and is omitted.
+ */
 export function encodeProof(index: number, proof: readonly MerkleLevel[]): Uint8Array {
   const own = merkleLeaf(index, new Uint8Array(HASH_BYTES))
   const top = proof.at(-1)

@@ -1,6 +1,6 @@
 /**
- * The transactions that create one end of a channel. `relay connect` sends them for both ends at once. With `relay link`, each
- * partner sends its own, and records them so that it can continue.
+ * The transactions that create one end of a channel. `relay connect` sends them for both ends. With `relay link`, each
+ * partner sends those of its own end, and records them so that an interrupted command can resume.
  * @module
  */
 import { bareHex, bytesToBigInt, concatBytes } from '@bcos-ts/common'
@@ -24,28 +24,31 @@ const WORD = 32
 /** How much a light client trusts the sealers that it knows. */
 export interface TrustOptions {
   /**
-   * How many of them must sign a header that lists other sealers.
+   * How many of the known sealers must sign a header that lists other sealers: more than a third, or a quorum.
    * @default 'third'
    */
   readonly trustLevel?: TrustLevel | undefined
   /**
-   * The light client expires when its newest header is older. A relay sends one each day.
+   * The light client expires when its newest header is older than this many days. A relay sends a header each day.
    * @default 30
    */
   readonly trustDays?: number | undefined
 }
 
-/** A committed transaction. */
+/** The outcome of a setup step whose transaction is committed. */
 export interface DoneStep {
   readonly hash: string
   readonly block: number
-  /** Of the contract that it has created, 40 digits. */
+  /** The address of the contract that the transaction created, as 40 hexadecimal digits. Zeros for a call. */
   readonly address: string
-  /** The number that it has returned, such as that of a channel or a message. */
+  /** The number that the call returned, such as that of a new channel or message. 0 for a deployment. */
   readonly result: number
 }
 
-/** Commits a transaction, unless it has done this step before. */
+/**
+ * Sends the transaction that `contentOf` builds, and waits for its commit. An implementation may remember `step`, and
+ * return the earlier outcome instead of sending again.
+ */
 export type TakeStep = (
   step: string,
   contentOf: () => OutgoingTransaction | Promise<OutgoingTransaction>,
@@ -53,12 +56,15 @@ export type TakeStep = (
 
 type Sender = Pick<RelayChain, 'client' | 'account'>
 
-/** Remembers nothing. */
+/** A {@link TakeStep} that always sends the transaction, and keeps no record of earlier steps. */
 export function directly({ client, account }: Sender): TakeStep {
   return async (_, contentOf) => doneStepOf(await client.send(account, await contentOf()))
 }
 
-/** Deploys a `LightClient` with the arguments of {@link trustIn}. */
+/**
+ * Deploys a `LightClient` contract, and configures its trust unless that is the default. `startOf` supplies the block
+ * to start from.
+ */
 export async function deployLightClient(
   here: Sender,
   startOf: () => ReturnType<typeof trustIn>,
@@ -74,7 +80,10 @@ export async function deployLightClient(
   return client
 }
 
-/** Opens an end that leads to the messenger `remote`, and names its relays. The result of the step is the number of the end. */
+/**
+ * Opens a channel end that leads to the messenger contract `remote`, and sets its trusted relays. `result` of the
+ * returned step is the new channel's number.
+ */
 export async function openEnd(
   here: RelayChain,
   {
@@ -98,7 +107,10 @@ export function connectEnd(
   return take('connect', () => messengerCallOf(here, 'connect', channels))
 }
 
-/** Arguments for a `LightClient` that starts with a block of a chain, by default the newest. Throws `RELAY_NOT_REPAIRABLE`. */
+/**
+ * Returns the constructor arguments of a `LightClient` that follows the chain `there` from block `height`, by default
+ * the newest. Throws `RELAY_NOT_REPAIRABLE` if the newest block has just replaced all sealers.
+ */
 export async function trustIn(
   there: RelayChain,
   height?: number,
@@ -115,7 +127,7 @@ export async function trustIn(
   return [number, hash, encodeSealers(sealers), suite.name === 'guomi']
 }
 
-/** Arguments for `configure` of a `LightClient`; `undefined` for its defaults. */
+/** Returns the arguments for `LightClient.configure`, or `undefined` if the options equal the contract's defaults. */
 export function trustArguments(options: TrustOptions): readonly [boolean, number] | undefined {
   const { trustLevel = 'third', trustDays = TRUST_DAYS_DEFAULT } = options
   if (trustLevel === 'third' && trustDays === TRUST_DAYS_DEFAULT) return undefined
@@ -142,7 +154,7 @@ export function doneStepOf(receipt: TransactionReceipt): DoneStep {
   }
 }
 
-/** The transaction that deploys a contract of this package. */
+/** Builds the transaction that deploys one of this package's contracts. */
 export async function creationOf(
   { account }: Pick<RelayChain, 'account'>,
   name: string,
@@ -153,7 +165,7 @@ export async function creationOf(
   return { data: concatBytes(code, encodeAbi(types ?? [], args)) }
 }
 
-/** The transaction that calls a function. */
+/** Builds the transaction that calls the function `name` of `contract`. */
 export function callOf(
   { account }: Pick<RelayChain, 'account'>,
   contract: { readonly address: string; readonly abi: readonly AbiItem[] },

@@ -11,7 +11,7 @@ export class RelayError<
   override readonly name = 'RelayError'
 }
 
-/** The format of a chain is older than 2.8.0, which national cryptography between chains needs. */
+/** A chain's format version is older than 2.8.0, which is required if either chain uses national cryptography. */
 export class UnsupportedSuiteError extends RelayError<
   'RELAY_UNSUPPORTED_SUITE',
   { readonly chain: string; readonly version: string }
@@ -25,7 +25,7 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
-/** What a partner has deployed is not what the command expects. */
+/** The partner's contracts or invitation are not what the command expects. */
 export class PartnerDiffersError extends RelayError<
   'RELAY_PARTNER_DIFFERS',
   { readonly partner: string }
@@ -49,7 +49,7 @@ export class PartnerStoppedError extends RelayError<
   }
 }
 
-/** A transaction was meant for the chain of a partner. */
+/** The relay tried to send a transaction to a partner's chain, which it may only read. */
 export class ReadOnlyChainError extends RelayError<'RELAY_READ_ONLY', { readonly chain: string }> {
   constructor(chain: string) {
     super('RELAY_READ_ONLY', `you only read the chain ${chain}; its own members send to it`, {
@@ -58,7 +58,7 @@ export class ReadOnlyChainError extends RelayError<'RELAY_READ_ONLY', { readonly
   }
 }
 
-/** The chain of a partner has refused tokens, and the payer has them again. */
+/** The partner's chain refused a transfer, and the tokens were refunded to the payer. */
 export class TransferReturnedError extends RelayError<
   'RELAY_TRANSFER_RETURNED',
   { readonly partner: string }
@@ -127,7 +127,7 @@ export class ReentrantContractsError extends RelayError<
   }
 }
 
-/** A messenger of version 1 has not counted a delivery. Another try would repeat its effects. */
+/** A messenger contract of version 1 did not record a delivery that took effect. Retrying would repeat the effects. */
 export class DeliveryUndoneError extends RelayError<
   'RELAY_DELIVERY_UNDONE',
   { readonly chain: string; readonly channel: number }
@@ -167,7 +167,9 @@ export class NotRepairableError extends RelayError<
   }
 }
 
-/** One end of a channel has taken blocks, messages or answers that the other chain does not have. */
+/**
+ * One end of a channel has received blocks, messages or answers that the other chain does not have, as after a restore.
+ */
 export class ContradictionError extends RelayError<
   'RELAY_CONTRADICTION',
   { readonly channel: string }
@@ -179,7 +181,9 @@ export class ContradictionError extends RelayError<
   }
 }
 
-/** The light client of an end has got no header for half of its period of trust, or for all of it. */
+/**
+ * An end's light client has received no header for half of its trust period (expires soon), or for all of it (expired).
+ */
 export class ClientExpiresError extends RelayError<
   'RELAY_CLIENT_EXPIRES' | 'RELAY_CLIENT_EXPIRED',
   { readonly channel: string; readonly date: string }
@@ -207,12 +211,15 @@ export class ClientStoppedError extends RelayError<
   }
 }
 
-/** A guardian has paused an end, or an end has lost its counterpart. */
+/** A guardian has paused this end of a channel, or the other end is closed or missing. */
 export class EndNotOpenError extends RelayError<
   'RELAY_END_PAUSED' | 'RELAY_END_ALONE',
   { readonly channel: string }
 > {
-  /** `other` says what has become of the counterpart. */
+  /**
+   * `other` is the state of the other end, such as `closed` or `missing`. Without it, the error says that this end is
+   * paused.
+   */
   constructor(channel: string, other?: string) {
     super(
       other === undefined ? 'RELAY_END_PAUSED' : 'RELAY_END_ALONE',
@@ -222,14 +229,14 @@ export class EndNotOpenError extends RelayError<
   }
 }
 
-/** A chain, or what one of its channels needs, cannot be read. */
+/** A chain is unreachable, or the contracts of one of its channels cannot be read. */
 export class ChainAwayError extends RelayError<'RELAY_CHAIN_AWAY', { readonly name: string }> {
   constructor(name: string, reason: string) {
     super('RELAY_CHAIN_AWAY', `${name} cannot be read: ${reason}`, { details: { name } })
   }
 }
 
-/** A chain answers, and has no contract at the address of its messenger. */
+/** A chain is reachable, but has no contract at the configured address of its messenger. */
 export class NoMessengerError extends RelayError<
   'RELAY_NO_MESSENGER',
   { readonly chain: string; readonly messenger: string }
@@ -267,7 +274,7 @@ export class EthereumTransactionError extends RelayError<
   }
 }
 
-/** This package has no contract of that name. */
+/** The requested contract name is not one of this package's compiled contracts. */
 export class UnknownContractError extends RelayError<
   'RELAY_UNKNOWN_CONTRACT',
   { readonly contract: string }

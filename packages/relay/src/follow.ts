@@ -8,7 +8,7 @@ import { unlessRefused } from './light-client-tip.ts'
 import type { ChannelEnd, KnownChannel, Route } from './routes.ts'
 import type { ContractCall, Limits, TargetPort } from './target-port.ts'
 
-/** What following the headers of a source needs of a route. */
+/** The parts of a route that are needed to send the source's headers to the target's light client. */
 type HeaderRoute = Omit<Route, 'source'> & { readonly source: ChannelEnd<ChainPort> }
 
 const REQUESTS_MAX = 20
@@ -19,15 +19,15 @@ export async function limitsOf({ source, target }: HeaderRoute): Promise<Limits>
   return target.port.limitsFor(await source.port.client.suite())
 }
 
-/** The newest block of the source that the target has verified. */
+/** Reads the number of the newest source block that the target's light client has verified. */
 export async function verifiedHeight({ target, client }: HeaderRoute): Promise<number> {
   const [height] = await target.port.lightClient(client).call('height')
   return Number(height)
 }
 
 /**
- * Calls that let the target verify blocks after `height`, up to `block` or as far as one transaction allows. The block
- * after the last one must exist.
+ * Builds the calls that advance the target's light client from `height` to `block`, or as far as fits into one
+ * transaction. Block `block + 1` must exist, because its header proves `block`.
  */
 export async function followCalls(
   { source, target, client }: HeaderRoute,
@@ -37,12 +37,14 @@ export async function followCalls(
   const suite = await source.port.client.suite()
   const count = Math.min(block + 1 - height, target.port.limitsFor(suite).headers)
   const headers = await headersAfter(source.port, height, count)
-  // A new light client knows only the sealers of block `height`, and must not skip a change right after it.
+  // If the sealers change in this range, also compare with block `height`. A new light client knows only that block's
+  // sealers, so it must not skip a change that directly follows.
   const hasChanges = height > 0 && new Set(headers.map(sealersOf)).size > 1
   const known = hasChanges ? await source.port.header(height) : undefined
   let first = 0
   return headers.flatMap((last, index) => {
-    // A changed list of sealers is proven by its first header. The next run repeats the signed header.
+    // End an update at each header with a new list of sealers, since its signatures prove the change. The next update
+    // starts with that same header.
     const isChange = sealersOf(last) !== sealersOf(headers[index - 1] ?? known ?? last)
     if (!isChange && index < headers.length - 1) return []
     const run = headers.slice(first, index + 1).map(({ header }) => header)
@@ -67,19 +69,22 @@ export async function headersAfter(
   return headers
 }
 
-/** The calls that remain to be made, or the reasons for which the target has refused earlier ones. */
+/** Either the calls that the caller must still send, or the reasons why the target refused earlier calls. */
 export type HeaderUpdate =
   | { readonly calls: readonly ContractCall[] }
   | { readonly refusals: readonly string[] }
 
-/** Lets the target verify `block`, except for the calls of the last transaction. */
+/**
+ * Advances the target's light client towards `block`. Sends all transactions but the last, and returns the last one's
+ * calls, so that the caller can combine them with its own.
+ */
 export async function followUpTo(route: HeaderRoute, block: number): Promise<HeaderUpdate> {
   const { source, target } = route
   let height = await verifiedHeight(route)
   if (height < block && (await source.port.client.getBlockNumber()) <= block) {
     await source.port.makeBlock()
   }
-  // After a long pause, the headers need several transactions.
+  // If the light client is far behind, the missing headers need several transactions.
   const { headers } = await limitsOf(route)
   while (block - height >= headers) {
     const refusals = await target.port.run(await followCalls(route, height, block))
@@ -91,8 +96,9 @@ export async function followUpTo(route: HeaderRoute, block: number): Promise<Hea
 }
 
 /**
- * Sends headers without a message, if the sealers have changed or the last ones are a day old. Otherwise the target would
- * go on trusting sealers that have left. Returns the reasons of refusals. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
+ * Updates the target's light client even though no message is waiting, if the source's sealers have changed or the
+ * client's newest header is a day old. Otherwise the target would go on trusting sealers that have left. Returns the
+ * reasons of refused calls. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
  */
 export async function refresh(route: HeaderRoute, nowMs: number): Promise<readonly string[]> {
   const { port } = route.source
@@ -104,17 +110,22 @@ export async function refresh(route: HeaderRoute, nowMs: number): Promise<readon
   ])
   const isStale = nowMs - Number(known.header.timestamp) > REFRESH_MS
   if (!isStale && sealersOf(known) === sealersOf(last)) return []
-  // Anybody can open a channel with any contract as its light client.
+  // Check the account's permissions first: anybody can open a channel and name any contract as its light client, and
+  // that contract would run with them.
   if (!(await route.target.port.isOld())) await route.target.port.checkAccount()
   const update = await followUpTo(route, newest).catch((error: unknown) => {
-    // Only the relay of a partner makes blocks on its chain. Its newest block proves the one before.
+    // We cannot send a transaction to a partner's chain to make it produce a block. So stop one block earlier, which
+    // the newest block proves.
     if (isBcosError(error, 'RELAY_READ_ONLY')) return followUpTo(route, newest - 1)
     throw error
   })
   return 'calls' in update ? route.target.port.run(update.calls) : update.refusals
 }
 
-/** Whether a light client has a block of the source, and trusts the sealers of that block or of the next one. */
+/**
+ * Whether the light client `client` on `target` follows `source`: its newest block must be a block of `source`, and it
+ * must trust the sealers of that block or of the next one.
+ */
 export async function isFollowedBy(
   source: ChainPort,
   target: TargetPort,
@@ -129,7 +140,7 @@ export async function isFollowedBy(
         target.reader(client, TRUST_ABI).call('currentSealers'),
       ])
     const [[before], first] = [await reader.call('height'), await read()]
-    // A relay may have sent headers meanwhile.
+    // Read again if the height has changed, because a relay may have sent headers between the reads.
     const isSteady = (await reader.call('height'))[0] === before
     const [[height], [hash], [sealers]] = isSteady ? first : await read()
     const number = Number(height)
@@ -139,13 +150,13 @@ export async function isFollowedBy(
     }
     return false
   } catch (error) {
-    // Anybody can name any address as a light client.
+    // Anybody can name any address as a light client. So every failure except a lost connection means "no".
     if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
     return false
   }
 }
 
-/** Whether the light client of an end trusts just the sealers that this header lists. */
+/** Whether an end's light client trusts exactly the sealers that `header` lists. */
 export async function trustsSealersOf(
   source: ChainPort,
   { port, client }: KnownChannel,

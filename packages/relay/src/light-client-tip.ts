@@ -1,5 +1,5 @@
 /**
- * What the light client of an end knows, and for how long.
+ * Reads the state of an end's light client: its newest verified block, and when it expires.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -8,7 +8,7 @@ import { TRUST_ABI } from './abi.ts'
 import type { ChainPort } from './chain-port.ts'
 import type { TargetPort } from './target-port.ts'
 
-/** In place of the light client at an end that only sends. No proof passes it. */
+/** The zero address, used as the light client of an end that only sends. No proof is accepted with it. */
 export const NO_CLIENT: Address = '00'.repeat(20)
 
 const READS_MAX = 10
@@ -27,13 +27,15 @@ export interface Tip {
 
 export interface Trust {
   readonly needsQuorum: boolean
-  /** Milliseconds since 1970. */
+  /** When the light client expires unless it gets a newer header, in milliseconds since 1970. */
   readonly expiresAt: number
-  /** From then on, half of the period has passed without a header. A running relay sends one each day. */
+  /** When to start warning: after half of the trust period without a header. A running relay sends one each day. */
   readonly warnsAt: number
 }
 
-/** `undefined` if the address is no light client. */
+/**
+ * Reads the newest block that a light client has verified. Returns `undefined` if the address is not a light client.
+ */
 export async function tipOf({ port, client }: ClientPlace): Promise<Tip | undefined> {
   if (client === NO_CLIENT) return undefined
   const reader = port.lightClient(client)
@@ -51,7 +53,9 @@ export async function hasBlock({ client }: ChainPort, { height, hash }: Tip): Pr
   return (await client.getBlockHashByNumber(height)) === hash
 }
 
-/** `undefined` for a light client of version 1, which never expires. */
+/**
+ * Reads a light client's trust level and expiry. Returns `undefined` for a client of version 1, which never expires.
+ */
 export async function trustOf({ port, client }: ClientPlace): Promise<Trust | undefined> {
   if (client === NO_CLIENT) return undefined
   const reader = port.reader(client, TRUST_ABI)
@@ -66,7 +70,10 @@ export async function trustOf({ port, client }: ClientPlace): Promise<Trust | un
   }
 }
 
-/** A count and the value that belongs to it, although relays move both. `undefined` if the count never rests. */
+/**
+ * Reads a counter and a value that changes with it as a consistent pair, retrying if a relay advances them between the
+ * reads. Returns `undefined` if the counter changes during every attempt.
+ */
 export async function readTogether<T>(
   readCount: () => Promise<number>,
   readValue: () => Promise<T>,
@@ -80,7 +87,10 @@ export async function readTogether<T>(
   return undefined
 }
 
-/** `undefined` if the contract has no such function. A failure of the node is thrown, because it says nothing about that. */
+/**
+ * Awaits a contract call, and returns `undefined` if the contract rejects it, as when it lacks the function. Failures
+ * of the node are rethrown, because they say nothing about the contract.
+ */
 export async function unlessRefused<T>(reading: Promise<T>): Promise<T | undefined> {
   try {
     return await reading
@@ -88,7 +98,7 @@ export async function unlessRefused<T>(reading: Promise<T>): Promise<T | undefin
     if (isBcosError(error, 'SDK_CALL_FAILED') || isBcosError(error, 'PROTOCOL_INVALID_ABI')) {
       return undefined
     }
-    // Ethereum nodes have no common code for it.
+    // Ethereum nodes have no standard error code for a revert, so match the message.
     if (isBcosError(error, 'SDK_RPC_ERROR') && /revert/i.test(error.message)) return undefined
     throw error
   }

@@ -5,10 +5,16 @@ import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { MESSENGER_ABI } from './abi.ts'
 import { functionOf } from './target-port.ts'
 
-/** Applications call none of these, and messengers of every version have them. */
+/**
+ * Functions by whose selectors a messenger's bytecode is recognised. Every version has them, and applications never
+ * call them, so their selectors do not appear in other contracts.
+ */
 const OWN_FUNCTIONS = ['channelCount', 'channelOf', 'progressOf', 'provenNext', 'acknowledge']
 
-/** The address of a messenger, as `0x` text, if these rows of a chain's state have its code. */
+/**
+ * Recognises a messenger contract in a chain's raw state. Returns its address, with `0x`, if these rows hold a
+ * messenger's bytecode.
+ */
 export function messengerIn(
   { table, key, rows }: RowsOfKey,
   suite: CryptoSuite,

@@ -1,6 +1,6 @@
 /**
- * Recognises unsafe contracts. Version 1 assumes the rules of Ethereum (protocol/contracts-on-2x), and version 2 assumes
- * that accounts run no code.
+ * Detects deployed contracts of unsafe versions. Version 1 wrongly assumes that 2.x follows Ethereum's rules
+ * (protocol/contracts-on-2x). Version 2 assumes that accounts run no code, which EIP-7702 has changed.
  * @module
  */
 import { bareHex, bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common'
@@ -12,14 +12,14 @@ import { CONTROL_ABI } from './abi.ts'
 import { OldContractsError, ReentrantContractsError } from './errors.ts'
 import { functionOf } from './target-port.ts'
 
-/** A chain and its messenger. No account is needed. */
+/** A chain and the address of its messenger contract, for read-only checks that need no account. */
 export interface DeployedMessenger {
   readonly name: string
   readonly client: Client
   readonly messenger?: Address | undefined
 }
 
-/** One `RELAY_OLD_CONTRACTS` for each chain whose messenger has version 1 and is not frozen. */
+/** Returns one `RELAY_OLD_CONTRACTS` error for each chain whose messenger has version 1 and is not frozen. */
 export async function findOldContracts(
   chains: readonly DeployedMessenger[],
 ): Promise<readonly OldContractsError[]> {
@@ -38,7 +38,10 @@ export interface MessengerOnEthereum {
   readonly messenger: Address
 }
 
-/** The same, and one `RELAY_REENTRANT_CONTRACTS` for each messenger of version 2 on a chain with Ethereum's rules. */
+/**
+ * Like {@link findOldContracts}, but also returns `RELAY_REENTRANT_CONTRACTS` for each messenger of version 2 on a
+ * chain with Ethereum's rules.
+ */
 export async function findUnsafeContracts(
   chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
 ): Promise<readonly (OldContractsError | ReentrantContractsError)[]> {
@@ -62,7 +65,9 @@ export async function isOldMessenger(client: Client, messenger: Address): Promis
 
 const VERSION = functionOf(CONTROL_ABI, 'contractVersion')
 
-/** `undefined` for a frozen messenger. */
+/**
+ * Reads a messenger's version. Version 1 lacks the function, and reverts. Returns `undefined` for a frozen messenger.
+ */
 async function versionOf(client: Client, messenger: Address): Promise<number | undefined> {
   const data = encodeCall(VERSION, [], await client.suite())
   const { status, output } = await client.call(ZERO_ADDRESS, messenger, data)
@@ -70,7 +75,10 @@ async function versionOf(client: Client, messenger: Address): Promise<number | u
   return status === TransactionStatus.none ? Number(bytesToBigInt(output)) : undefined
 }
 
-/** Nodes have no common error for a missing function. */
+/**
+ * Reads a messenger's version on Ethereum. Any RPC error counts as version 1, because nodes have no standard error for
+ * a missing function.
+ */
 async function versionOnEthereum({ transport, messenger }: MessengerOnEthereum): Promise<number> {
   const call = { to: `0x${bareHex(messenger)}`, data: to0x(encodeCall(VERSION, [], standardSuite)) }
   try {

@@ -1,5 +1,6 @@
 /**
- * Compares the messages of a closed channel one by one, and says which decisions leave no token made or lost.
+ * Compares the messages of a closed channel on both chains, one by one. Lists the decisions that guardians must take so
+ * that no token is created or lost.
  * @module
  */
 import { bareHex, bytesToBigInt, equalBytes, toHex } from '@bcos-ts/common'
@@ -12,18 +13,21 @@ import { dateOf, unlessRefused } from './light-client-tip.ts'
 import { type ChannelEnd, linkOf, nameOf, readChannels } from './routes.ts'
 import type { MessageName } from './why.ts'
 
-/** What the guardians of the sending end do with a message. Each ends with `settle`, which alone is left of a revocation. */
+/**
+ * What the guardians of the sending end must do with one message: set its answer to `handled` or `failed`, or `revoke`
+ * its answer. Each of these must be followed by `settle`. The action `settle` means that the answer is revoked already.
+ */
 export interface Decision extends MessageName {
   readonly action: 'handled' | 'failed' | 'revoke' | 'settle'
 }
 
-/** A `BridgedToken` that has used the channel. */
+/** The supply of a `BridgedToken` that has sent messages on the channel. */
 export interface Supply {
-  /** Its contracts, such as `bank 0x12…, shop 0x34…`. */
+  /** A label for the token: its name, or its contracts such as `bank 0x12…, shop 0x34…`. */
   readonly token: string
-  /** On both chains, without what is under way on other channels. */
+  /** The units that exist on both chains together, without those in flight on other channels. */
   readonly total: bigint
-  /** `undefined` for a token before version 4. */
+  /** The units that were issued. `undefined` for token contracts before version 4, which do not record that. */
   readonly issued: bigint | undefined
 }
 
@@ -32,11 +36,14 @@ export interface Reconciliation {
   /** One sentence for each message on which the chains disagree. */
   readonly differences: readonly string[]
   readonly decisions: readonly Decision[]
-  /** Empty while decisions are left, because they change the totals. */
+  /** The supply of each token. Empty while decisions remain, because they change the totals. */
   readonly supplies: readonly Supply[]
 }
 
-/** A chain that has lost its end has sent and received nothing. */
+/**
+ * One chain of a closed channel. `channel` is `undefined` if the chain has lost its end, which counts as having sent
+ * and received nothing.
+ */
 interface Side {
   readonly port: ChainPort
   readonly channel: number | undefined
@@ -53,8 +60,9 @@ const WORD = 32
 const PAYLOAD_AT = 192
 
 /**
- * Reads the messages of both directions from the number `from` on, so the nodes need those blocks. It changes nothing. Throws
- * `RELAY_NOT_REPAIRABLE` unless both chains answer and both ends are closed.
+ * Compares the messages of a closed channel in both directions, starting at sequence number `from`, and lists what
+ * guardians must decide. It only reads, and the nodes must have the blocks with those messages. Throws
+ * `RELAY_NOT_REPAIRABLE` unless both chains are reachable and both ends are closed.
  */
 export async function reconcileChannel(
   chains: readonly RelayChain[],
@@ -65,10 +73,10 @@ export async function reconcileChannel(
   return reconcileSenders(chains, { chain, channel }, () => true, from)
 }
 
-/** Whether the messages of a contract count. */
+/** Selects the sending contracts whose messages are compared. */
 type SenderFilter = (chain: string, sender: Address) => boolean
 
-/** The same for the messages of some contracts. */
+/** Like {@link reconcileChannel}, but only for messages whose sender passes `isWanted`. */
 export async function reconcileSenders(
   chains: readonly RelayChain[],
   { chain, channel }: Omit<MessageName, 'sequence'>,
@@ -114,7 +122,9 @@ class Comparison {
     this.#isWanted = isWanted
   }
 
-  /** Compares one direction. */
+  /**
+   * Compares the messages that `source` sent with those that `target` received, and records differences and decisions.
+   */
   async add(source: Side, target: Side, from: number): Promise<void> {
     const [{ sent, answered }, { received }] = [await progressOf(source), await progressOf(target)]
     const isWanted = (message: Uint8Array) =>
@@ -144,7 +154,10 @@ class Comparison {
     }
   }
 
-  /** The sender must end with the outcome that its message has on the other chain now. */
+  /**
+   * Records the decision, if any, that tells a message's sender the outcome which the message now has on the target
+   * chain.
+   */
   async #decide(sent: Sent, source: Side, target: Side): Promise<void> {
     const { sequence, message, arrival } = sent
     const end = { port: source.port, channel: source.channel ?? 0 }
@@ -169,7 +182,10 @@ class Comparison {
     }
   }
 
-  /** Only for a token of version 4. Other senders may lack `onRevoked`. */
+  /**
+   * Records a decision to revoke an answer, but only if the sender is a token of version 4. Other senders may lack
+   * `onRevoked`.
+   */
   async #revoke(
     name: MessageName,
     port: ChainPort,
@@ -180,7 +196,7 @@ class Comparison {
     this.decisions.push({ ...name, action: revokedAt > 0 ? 'settle' : 'revoke' })
   }
 
-  /** Says what a message does, and notes the supply of its token. */
+  /** Returns a description of a message for the user. If it is a token transfer, also records that token's supply. */
   async #describe(message: Uint8Array, source: Side, target: Side): Promise<string> {
     const [sender, receiver] = [addressAt(message, 0), addressAt(message, WORD)]
     const here = await this.#tokenAt(source.port, sender)
@@ -208,9 +224,12 @@ class Comparison {
 interface Sent {
   readonly sequence: number
   readonly message: Uint8Array
-  /** An answer of the other chain has arrived. */
+  /** Whether the sending chain has received an answer to this message. */
   readonly hasAnswer: boolean
-  /** Only if the other chain has this very message under its number. */
+  /**
+   * The message's delivery on the target chain. `undefined` if that chain has no message, or a different one, under
+   * this number.
+   */
   readonly arrival: Arrival | undefined
 }
 
@@ -218,7 +237,9 @@ async function progressOf({ port, channel }: Side) {
   return channel === undefined ? { sent: 0, answered: 0, received: 0 } : port.progress(channel)
 }
 
-/** Whether the sender has accepted no answer. */
+/**
+ * Whether the sending contract has not yet accepted any answer to this message, from the other chain or from guardians.
+ */
 async function lacksAnswer({ port, channel }: ChannelEnd, sent: Sent): Promise<boolean> {
   if ((await port.messenger.call('isUnsettled', channel, sent.sequence))[0]) return true
   if (sent.hasAnswer) return false
@@ -226,7 +247,7 @@ async function lacksAnswer({ port, channel }: ChannelEnd, sent: Sent): Promise<b
   return (await port.refusalOf(deciding)) !== 'MESSENGER_ANSWERED'
 }
 
-/** `undefined` if the address has no `BridgedToken`. */
+/** Reads the peer and the supply of the `BridgedToken` at `address`. Returns `undefined` if there is no such token. */
 export async function readToken(port: ChainPort, address: Address): Promise<Token | undefined> {
   const reader = port.reader(address, SUPPLY_ABI)
   const found = await unlessRefused(Promise.all([reader.call('peer'), reader.call('totalSupply')]))
@@ -245,12 +266,15 @@ export function supplyOf(token: string, contracts: readonly Token[]): Supply {
   }
 }
 
-/** What exists twice. */
+/** How many more units exist than were issued, as can happen after a restore. Never negative. */
 export function surplusOf({ total, issued = total }: Supply): bigint {
   return total > issued ? total - issued : 0n
 }
 
-/** What the sender of a message was told. `undefined` for a messenger before version 4. */
+/**
+ * Reads the outcome that a message's sender was told, and when it was revoked. Returns `undefined` for a messenger
+ * before version 4.
+ */
 export async function outcomeOf(
   { port, channel }: ChannelEnd,
   sequence: number,

@@ -1,6 +1,6 @@
 /**
- * One round of a relay: delivers the messages and answers of a route. Everything that it needs is in the two chains, so it can end at any moment
- * and start elsewhere.
+ * One round of a relay, which delivers waiting messages and answers in one direction. All state is on the two chains,
+ * so a round can be interrupted at any moment, and any other relay can continue.
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
@@ -17,7 +17,7 @@ import type { ChannelState, ContractCall, Limits, Progress } from './target-port
 export interface RelayResult {
   readonly messages: number
   readonly answers: number
-  /** Reasons for which the target has refused calls. After another relay was faster, there are some. */
+  /** The reasons why the target refused calls. Refusals are normal when another relay was faster. */
   readonly refusals: readonly string[]
 }
 
@@ -28,8 +28,8 @@ const GAS_LIMIT_AT = 96
 const WORD = 32
 
 /**
- * Relays as much as one delivery allows. Throws `RELAY_CONTRADICTION`, `RELAY_ACCOUNT_HAS_RIGHTS`, and
- * `RELAY_DELIVERY_UNDONE` for a messenger of version 1.
+ * Delivers as many waiting messages and answers as fit into one batch each. Throws `RELAY_CONTRADICTION`,
+ * `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of version 1.
  */
 export async function relay(route: Route): Promise<RelayResult> {
   const { source, target } = route
@@ -75,7 +75,10 @@ interface Attempt {
   readonly before: Progress
 }
 
-/** A delivery can succeed without moving the channel, so the state of the target decides what has arrived. */
+/**
+ * Counts what has arrived by reading the target's progress again, because a delivery transaction can succeed without
+ * advancing the channel.
+ */
 async function outcomeOf(
   { target }: Route,
   { plans, refusals, before }: Attempt,
@@ -92,7 +95,10 @@ async function outcomeOf(
   return { ...result, refusals: ['MESSENGER_WAITS'] }
 }
 
-/** The start of a range that needs no new proof. */
+/**
+ * Shortens `range` to the leading messages or answers that an earlier proof on the target already covers. It may become
+ * empty.
+ */
 async function provenPart({ target }: Route, range: ContentRange): Promise<ContentRange> {
   const { messenger, limits } = target.port
   const within = async (limit: number): Promise<number> => {
@@ -104,7 +110,7 @@ async function provenPart({ target }: Route, range: ContentRange): Promise<Conte
   return { ...range, count: isAll ? near : await within(limits.backlog) }
 }
 
-/** Extends an empty range to the heads. */
+/** Extends an empty range to all messages or answers that `heads` covers. Returns any other range unchanged. */
 function upTo(heads: HeadsPlace | undefined, range: ContentRange): ContentRange {
   if (heads === undefined || range.count > 0) return range
   return { ...range, count: (range.isAnswers ? heads.answered : heads.sent) - range.first }
@@ -115,8 +121,9 @@ interface ProvableHeads extends HeadsPlace {
 }
 
 /**
- * The latest heads, or earlier ones when they cover too much. New ones are published when their receipt is too long or
- * too old, or when they do not cover what waits.
+ * Chooses the `heads` event whose receipt will prove the waiting messages and answers. That is the latest one, or an
+ * earlier one if the latest covers too long a backlog. Lets the source publish a new event if the receipt is too long,
+ * too old for the light client, or does not cover what is waiting.
  */
 async function headsFor(
   route: Route,
@@ -125,7 +132,8 @@ async function headsFor(
 ): Promise<ProvableHeads> {
   const { source } = route
   const { backlog, receiptBytes } = await limitsOf(route)
-  // Only version 1 emits heads in the block of each message.
+  // Only a messenger of version 1 emits `heads` in the block of each message. So with later versions, only a backlog of
+  // answers can be shortened by choosing an earlier block.
   const isOld = await source.port.isOld()
   const long = waiting.filter(({ isAnswers, count }) => count > backlog && (isAnswers || isOld))
   const blocks = await Promise.all(
@@ -149,20 +157,28 @@ async function headsFor(
   return withReceipt(await source.port.headsIn(blockNumber, source.channel, transactionHash))
 }
 
-/** A light client that has replaced another one lacks the blocks before its start. */
+/**
+ * Whether the target's light client can verify this receipt. A replacement client cannot verify blocks from before its
+ * start.
+ */
 async function canVerify(route: Route, { block, receipt }: ProvableHeads): Promise<boolean> {
   if (block > (await verifiedHeight(route))) return true
   return (await route.target.port.lightClient(route.client).call('isReceipt', ...receipt))[0]
 }
 
 interface Plan extends Part {
-  /** These calls divide a long backlog before the others can run. */
+  /**
+   * Calls that split a long backlog into sections. They must run before the other calls, each in its own transaction.
+   */
   readonly dividers: readonly ContractCall[]
-  /** These calls prove the head after the contents. */
+  /** Calls that prove the hash-chain head after `contents`, when only part of a proven section is delivered. */
   readonly splits: readonly ContractCall[]
 }
 
-/** Plans the delivery of the start of a range, whose end has a proven head. */
+/**
+ * Plans the delivery of as many leading items of `range` as fit into one transaction. The hash-chain head at the end of
+ * `range` must be proven before the plan runs.
+ */
 async function planPart({ source, target }: Route, range: ContentRange): Promise<Plan> {
   const { isAnswers } = range
   const { port, channel } = target
@@ -177,7 +193,10 @@ async function planPart({ source, target }: Route, range: ContentRange): Promise
   return { isAnswers, contents, dividers, splits }
 }
 
-/** Returns the refusals of the first transaction with proofs that has some, or those of the deliveries. */
+/**
+ * Sends the proofs, and then the deliveries. Stops at the first proof transaction with a refused call. Returns the
+ * reasons of the refusals.
+ */
 async function runPlans(
   route: Route,
   proof: readonly ContractCall[],
@@ -186,13 +205,14 @@ async function runPlans(
 ): Promise<readonly string[]> {
   const { target } = route
   const { port, channel } = target
-  // A client waits through an outage, in which the target can have been restored.
+  // Check for a restore before each resend: the client waits out an outage, during which the target may have been
+  // restored.
   const run = (calls: readonly ContractCall[]) =>
     port.run(calls, { beforeResend: () => requireNoRestore(route) })
   const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
   const last = plans.flatMap(({ isAnswers, contents, splits }) => {
     if (state !== undefined) return splits
-    // Version 1 takes proofs and contents in one transaction.
+    // A messenger of version 1 takes the proofs and the messages or answers in the same transaction.
     const name = isAnswers ? 'acknowledge' : 'deliver'
     return splits.concat(port.messengerCall(name, channel, encodeContents(contents)))
   })
@@ -206,7 +226,9 @@ async function runPlans(
   return refusals
 }
 
-/** How many fit into one transaction. At least one always does. */
+/**
+ * Counts the leading messages or answers that fit into one transaction, by estimated gas. The first one always counts.
+ */
 function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Limits): number {
   let gas = 0
   const end = contents.slice(0, limits.part).findIndex((content) => {
@@ -218,7 +240,10 @@ function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Lim
   return end < 0 ? Math.min(contents.length, limits.part) : Math.max(1, end)
 }
 
-/** The calls that prove the heads, if there are new ones. */
+/**
+ * Builds the calls that prove `heads` to the target: the missing headers, then the receipt. No calls if `heads` is
+ * `undefined`.
+ */
 async function proofCalls(route: Route, heads: ProvableHeads | undefined): Promise<HeaderUpdate> {
   if (heads === undefined) return { calls: [] }
   const { port, channel } = route.target

@@ -23,10 +23,10 @@ import type { TargetPort } from './target-port.ts'
 /** The connected chains that a relay serves, and how it runs. */
 export interface RelayInit {
   readonly chains: readonly RelayChain[]
-  /** Chains that only receive. */
+  /** Ethereum chains, which receive messages but send none. */
   readonly ethereumChains?: readonly EthereumChain[]
   /**
-   * Pause when there is nothing to relay.
+   * The pause in milliseconds between polls when there is nothing to relay.
    * @default 1000
    */
   readonly pollMs?: number
@@ -40,8 +40,9 @@ const POLL_MS = 1000
 const COUNTERS = ['messages', 'answers', 'transactions', 'refusals', 'errors']
 
 /**
- * Relays everything between its chains. It stores nothing: after a crash, or on another machine, a relay continues where
- * the chains are. Several relays can work at the same time. Each chain and each end of a channel is served alone.
+ * Relays messages and answers on all channels between its chains. A relay stores nothing: after a crash, or on another
+ * machine, it resumes from the state of the chains. Several relays can run at the same time. Each chain and each
+ * channel end is served independently, so one failure does not stop the others.
  */
 export class Relay {
   readonly #ports: readonly TargetPort[]
@@ -65,13 +66,14 @@ export class Relay {
     for (const name of COUNTERS) metrics.count(`relay_${name}_total`, 0)
   }
 
-  /** Runs until the signal is aborted. */
+  /** Relays until `signal` is aborted. */
   async run(signal: AbortSignal): Promise<void> {
-    // Each end that pauses listens to it, and Node.js warns about more than ten.
+    // Every sleeping carrier listens to the signal, and Node.js would warn about more than ten listeners.
     setMaxListeners(Infinity, signal)
     const known = this.#ports.map((port): ChainChannels => ({ port, ends: undefined }))
     const reads = this.#ports.map((port) => this.#read(port, known))
-    // A carrier that does not find its other chain rests, so the chains get a moment to answer together.
+    // Give all chains a moment to answer before starting. A carrier that cannot find its other chain sleeps for
+    // seconds.
     const together = Promise.race([Promise.all(reads), sleep(this.#parts.timers, POLL_MS, signal)])
     await Promise.all([
       ...this.#chains.map((chain) => this.#warn(chain, signal)),
@@ -88,7 +90,7 @@ export class Relay {
     return found
   }
 
-  /** Keeps the channels of one chain in `known`, and starts a carrier for each. */
+  /** Polls one chain's channels, stores them in `known`, and starts a `Carrier` for each new channel. */
   async #watch(first: ChainChannels, known: ChainChannels[], signal: AbortSignal): Promise<void> {
     const { port } = first
     const { logger, metrics, timers } = this.#parts
@@ -121,7 +123,10 @@ export class Relay {
     return !(chain && 'channels' in chain) || chain.channels?.includes(channel) !== false
   }
 
-  /** Warns of the contracts and the account of a chain, as soon as it answers. */
+  /**
+   * Logs a warning if a chain has unsafe contracts, or if the relay's account manages the messenger. Retries until the
+   * chain is reachable.
+   */
   async #warn(chain: RelayChain | EthereumChain, signal: AbortSignal): Promise<void> {
     const { logger, timers } = this.#parts
     while (!signal.aborted) {
@@ -138,7 +143,7 @@ export class Relay {
         })
         return
       } catch {
-        // `#watch` reports a chain that cannot be read.
+        // Retry silently, because `#watch` already reports an unreachable chain.
         await sleep(timers, REST_MS, signal)
       }
     }

@@ -1,5 +1,6 @@
 /**
- * Permissions of 2.x belong to the account that signs a transaction. So every receiver of a message has those of the relay.
+ * Finds out which permissions a relay's account has. In 2.x, permissions belong to the account that signs a
+ * transaction, so every contract that receives a message could use those of the relay.
  * @module
  */
 import { bareHex, isBcosError } from '@bcos-ts/common'
@@ -20,7 +21,7 @@ const RIGHTS: readonly (readonly [PermissionKind, string])[] = [
   ['systemConfig', 'change the settings'],
 ]
 
-/** What the account may do with the system contracts of its group, and other accounts may not. */
+/** Lists the system permissions that were granted to the account, as phrases such as `deploy contracts`. */
 export async function systemRightsOf(user: NativeUser): Promise<readonly string[]> {
   const permission = new Permission(user)
   const rights = await Promise.all([
@@ -44,7 +45,10 @@ function isAmong({ account }: NativeUser, addresses: readonly string[]): boolean
   return addresses.some((one) => bareHex(one) === account.address)
 }
 
-/** Older chains lack some native contracts. */
+/**
+ * Whether the account is among `addresses`. Returns false if the list cannot be read, since older chains lack some
+ * native contracts.
+ */
 async function isAmongIfKnown(
   user: NativeUser,
   addresses: Promise<readonly string[]>,

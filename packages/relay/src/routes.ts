@@ -1,5 +1,5 @@
 /**
- * Finds the channels of chains, and the other end of each. A chain that is away concerns only its own channels.
+ * Finds the channels of chains, and the other end of each. An unreachable chain affects only its own channels.
  * @module
  */
 import { bareHex, isBcosError } from '@bcos-ts/common'
@@ -21,36 +21,36 @@ export interface KnownChannel<TPort extends TargetPort = TargetPort> extends Cha
   readonly remoteChannel: number
 }
 
-/** A direction between two chains. */
+/** One direction of a channel: messages and answers travel from `source` to `target`. */
 export interface Route {
   readonly source: KnownChannel<ChainPort>
   readonly target: ChannelEnd
-  /** The contract on the target that follows the source. */
+  /** The light client contract on the target chain, which verifies the source's blocks. */
   readonly client: Address
 }
 
-/** What a chain has answered about its channels. */
+/** The result of reading one chain's channels: its ends, or the error. */
 export interface ChainChannels {
   readonly port: TargetPort
-  /** `undefined` when the chain cannot be read. */
+  /** The chain's connected channel ends. `undefined` if the chain cannot be read. */
   readonly ends: readonly KnownChannel[] | undefined
   readonly error?: unknown
 }
 
-/** An end, and the chain that it leads to. */
+/** A channel end, the chain that it leads to (`peer`), and the matching end on that chain. */
 export interface Link {
   readonly end: KnownChannel
   readonly peer: TargetPort
-  /** `undefined` when that chain has not yet connected it, or has lost it. */
+  /** The matching end on `peer`. `undefined` if that chain has not connected it yet, or has lost it. */
   readonly other: KnownChannel | undefined
 }
 
-/** `bank/0`. */
+/** The name of a channel end: chain and channel number, such as `bank/0`. */
 export function nameOf({ port, channel }: ChannelEnd): string {
   return `${port.name}/${channel}`
 }
 
-/** The directions in which the target verifies the source, between the chains that answer. */
+/** Finds all routes between the reachable chains in which the target's light client follows the source. */
 export async function findRoutes(ports: readonly TargetPort[]): Promise<readonly Route[]> {
   return routesAmong(await Promise.all(ports.map(readChannels)))
 }
@@ -63,21 +63,23 @@ export async function routesAmong(chains: readonly ChainChannels[]): Promise<rea
         const link = await linkOf(end, chains)
         return link && (await isFollowed(link.peer, end)) ? routeOf(link) : undefined
       })
-      // Anybody can open a channel with any address as its light client. That must not stop the other channels.
+      // Skip a channel whose check fails, so that it cannot stop the others. Anybody can open a channel and name any
+      // address as its light client.
       .map((route) => route.catch(() => undefined)),
   )
   return routes.filter((route) => route !== undefined)
 }
 
-/** The direction towards the end of a link. Ethereum chains do not send. */
+/** The route that delivers to `end`. `undefined` if the other end is missing, or is on Ethereum, which never sends. */
 export function routeOf({ end, peer, other }: Link): Route | undefined {
   if (other === undefined || !(peer instanceof ChainPort)) return undefined
   return { source: { ...other, port: peer }, target: end, client: end.client }
 }
 
 /**
- * `undefined` when the other chain is unknown or away. Contracts of new chains often have the same addresses, and then the
- * light clients show which chain is meant.
+ * Finds the chain that `end` leads to, and the matching end there. Returns `undefined` if that chain is unknown or
+ * unreachable. Messengers on different chains often have the same address. In that case, the blocks in the light
+ * clients show which chain is meant.
  */
 export async function linkOf(
   end: KnownChannel,
@@ -100,7 +102,9 @@ export async function linkOf(
   return following ?? links.find(({ other }) => other !== undefined) ?? links[0]
 }
 
-/** A link that passes the test, without waiting for the others. Throws if none does and a test has thrown. */
+/**
+ * Tests all links in parallel, and resolves with the first that passes. Rejects if none passes and a test has thrown.
+ */
 function firstOf(
   links: readonly Link[],
   test: (link: Link) => Promise<boolean>,
@@ -127,7 +131,10 @@ async function isFollowed(source: TargetPort, target: KnownChannel): Promise<boo
   return tip !== undefined && hasBlock(source, tip)
 }
 
-/** Never throws. A chain that was started anew has no ends, and the error `RELAY_NO_MESSENGER`. */
+/**
+ * Reads a chain's connected channel ends. Never throws, but returns the error. A chain without its messenger, as after
+ * a reset, has no ends and the error `RELAY_NO_MESSENGER`.
+ */
 export async function readChannels(port: TargetPort): Promise<ChainChannels> {
   try {
     const [count] = await port.messenger.call('channelCount')
@@ -151,7 +158,9 @@ async function lacksMessenger(port: TargetPort): Promise<boolean> {
   return code?.length === 0
 }
 
-/** `undefined` for an end that is not connected. */
+/**
+ * Reads an end's light client and counterpart from the messenger. Returns `undefined` if the end is not connected yet.
+ */
 export async function endAt<TPort extends TargetPort>({
   port,
   channel,

@@ -1,6 +1,6 @@
 /**
- * Finds a change of the sealers that a light client cannot follow. It applies the rule of the contract without calling it, so it
- * needs no relay, and sees beyond the headers of one transaction.
+ * Finds a change of sealers that a light client cannot follow. It applies the contract's rule locally, so it needs no
+ * running relay, and can look beyond the headers that fit into one transaction.
  * @module
  */
 import { type SignedHeader, step, trustedBlock, type TrustLevel } from '@bcos-ts/light-client'
@@ -10,12 +10,16 @@ import { headersAfter, sealersOf, trustsSealersOf } from './follow.ts'
 import { tipOf, trustOf } from './light-client-tip.ts'
 import type { KnownChannel } from './routes.ts'
 
-/** The committee of rPBFT changes in each epoch. A relay that catches up brings later changes into view. */
+/**
+ * How many changes of sealers one search examines. A limit is needed because rPBFT changes its sealers in every epoch.
+ * Later changes are examined once a relay has caught up.
+ */
 const CHANGES_MAX = 8
 
 /**
- * The first block of `source` that the light client of `end` refuses. Sealers that were replaced and have returned show only in the
- * headers between, which `readsAll` reads as far as one transaction of a relay would.
+ * Returns the number of the first block of `source` that the light client of `end` would refuse, if any. The binary
+ * search misses sealers that left and later returned. With `readsAll`, every header is read as well, up to the number
+ * that fits into one relay transaction.
  */
 export async function refusedBlockOf(
   end: KnownChannel,
@@ -48,7 +52,9 @@ export async function refusedBlockOf(
   return refusedAmong(pairs.filter(([before, after]) => sealersOf(before) !== sealersOf(after)))
 }
 
-/** Whether the newest block has replaced all its sealers. No header shows that until the chain makes another block. */
+/**
+ * Whether the newest block has replaced all sealers of the group. No header shows this until the next block is made.
+ */
 export async function hasJustReplacedSealers(client: Client): Promise<boolean> {
   const newest = await client.getBlockNumber()
   const [{ sealerList }, next] = await Promise.all([

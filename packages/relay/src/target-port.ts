@@ -3,52 +3,61 @@ import { type AbiItem, type AbiValue, encodeCall } from '@bcos-ts/protocol/abi'
 import type { Contract, TransactOptions } from '@bcos-ts/sdk'
 import { CONTROL_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 
-/** One call of a relay. */
+/** An encoded contract call that a relay sends to the target chain. */
 export interface ContractCall {
   readonly to: Address
   readonly data: Uint8Array
-  /** A messenger of version 2 accepts it only as a transaction of its own. */
+  /**
+   * Whether the call needs its own transaction. Since version 2, the messenger refuses such calls if they come through
+   * `Courier`.
+   */
   readonly isDirect?: boolean
 }
 
 const DIRECT = /^(?:deliver|acknowledge|skip|settle|publish)/
 const PHASES = ['open', 'paused', 'closed'] as const
 
-/** What version 2 of the messenger adds to an end of a channel. Times are milliseconds since 1970, or 0. */
+/**
+ * The control state of a channel end, which messengers have since version 2. Times are milliseconds since 1970, or 0 if
+ * unset.
+ */
 export interface ChannelState {
   readonly phase: (typeof PHASES)[number]
-  /** The end of the day after its light client was replaced, or after it was closed. */
+  /** When the one-day delay ends that follows a replacement of the light client, or the closing of the end. */
   readonly waitsUntil: number
   readonly messageStuckSince: number
   readonly answerStuckSince: number
 }
 
-/** State of one end of a channel. */
+/** The message counters of one end of a channel. */
 export interface Progress {
   readonly sent: number
-  /** Messages of the other end that were handled and answered here. */
+  /** How many messages from the other end have been received and answered here. */
   readonly received: number
-  /** Own messages whose answers have arrived. */
+  /** How many of this end's messages have had their answer delivered back. */
   readonly answered: number
-  /** The block with the latest heads. */
+  /** The number of the block with this end's latest `heads` event, which commits to its messages and answers. */
   readonly changedAt: number
 }
 
 /** What fits into one transaction of a chain. */
 export interface Limits {
   readonly headers: number
-  /** Messages or answers that one head should cover. */
+  /** The most messages or answers that one proof should cover. A longer backlog is split. */
   readonly backlog: number
-  /** Messages or answers that are delivered together, and their estimated gas. */
+  /** The most messages or answers in one delivery. `gas` limits their estimated gas. */
   readonly part: number
   readonly gas: number
-  /** For a longer receipt, the heads are published again in a short one. */
+  /**
+   * The longest receipt to prove. If the receipt of a `heads` event is longer, the relay has the event published again
+   * in a short one.
+   */
   readonly receiptBytes: number
 }
 
 export type Reader<TAbi extends readonly AbiItem[]> = Pick<Contract<TAbi>, 'address' | 'call'>
 
-/** A chain to which a relay can deliver: one of 2.x or of Ethereum. */
+/** The relay's access to a chain that it can deliver to: a 2.x chain or an Ethereum chain. */
 export abstract class TargetPort {
   abstract readonly name: string
   abstract readonly limits: Limits
@@ -60,29 +69,31 @@ export abstract class TargetPort {
   /** Whether the messenger has version 1. */
   abstract isOld(): Promise<boolean>
 
-  /** Makes calls in order. Returns the reasons of those that failed. */
+  /** Sends `calls` in order. Returns the failure reasons of those that failed. */
   abstract run(
     calls: readonly ContractCall[],
     options?: TransactOptions,
   ): Promise<readonly string[]>
 
-  /** The reason for which a call would fail now. */
+  /** Simulates `call`, and returns the reason why it would fail now, or `undefined` if it would succeed. */
   abstract refusalOf(call: ContractCall): Promise<string | undefined>
 
-  /** The block in which a message was handled, and its answer. Throws `RELAY_MISSING_EVENT`. */
+  /**
+   * Reads the answer to a received message, and the number of the block that handled it. Throws `RELAY_MISSING_EVENT`.
+   */
   abstract answerTo(channel: number, sequence: number): Promise<readonly [number, Uint8Array]>
 
-  /** Throws `RELAY_ACCOUNT_HAS_RIGHTS` if receivers could misuse the permissions of the account. */
+  /** Throws `RELAY_ACCOUNT_HAS_RIGHTS` if the relay's account has permissions that receiving contracts could misuse. */
   checkAccount(): Promise<void> {
     return Promise.resolve()
   }
 
-  /** A contract that follows another chain. */
+  /** Returns a reader for the light client contract at `address` on this chain. */
   lightClient(address: Address): Reader<typeof LIGHT_CLIENT_ABI> {
     return this.reader(address, LIGHT_CLIENT_ABI)
   }
 
-  /** The limits for a source with this cryptography. */
+  /** The transaction limits for verifying a source chain that uses the given cryptographic suite. */
   limitsFor(_suite: CryptoSuite): Limits {
     return this.limits
   }
@@ -93,7 +104,10 @@ export abstract class TargetPort {
     return { sent, received, answered, changedAt }
   }
 
-  /** `undefined` for a messenger of version 1. */
+  /**
+   * Reads whether a channel end is open, paused or closed, and its timers. Returns `undefined` for a messenger of
+   * version 1.
+   */
   async stateOf(channel: number): Promise<ChannelState | undefined> {
     if (await this.isOld()) return undefined
     const values = await this.reader(this.messenger.address, CONTROL_ABI).call('stateOf', channel)

@@ -6,7 +6,7 @@ import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
 import { type ChainChannels, readChannels, type Route, routesAmong } from './routes.ts'
 
-/** Names a message: the chain and the channel that it was sent on, and its number there, from 0 on. */
+/** Identifies a message by its sending chain, its channel there, and its sequence number, which starts at 0. */
 export interface MessageName {
   readonly chain: string
   readonly channel: number
@@ -37,7 +37,7 @@ export async function explainMessage(
     .find(({ channel }) => channel === name.channel)
   const { problems = [] } = (end && (await verdictOf(end, all, systemClock.nowMs()))) ?? {}
   const lines = problems.filter(isNoPause).map(lineOf)
-  // The other chain may have another message under this number.
+  // After a contradiction, do not trace the message: the other chain may have a different one under this number.
   if (problems.some(({ code }) => code === 'RELAY_CONTRADICTION')) return lines
   return [...(await whereIs(all, name)), ...lines]
 }
@@ -114,7 +114,10 @@ async function deadlineOf({ source }: Route, first: number): Promise<readonly st
   return [`After ${until}, the other chain refuses it and says so in its answer.`]
 }
 
-/** Why the messenger of the target takes no further message or answer, if it does not. */
+/**
+ * Explains why the target accepts no more messages (or answers): it is paused, closed, stuck or at its limit. Returns
+ * `undefined` if none of these applies.
+ */
 async function suspensionOf({ target }: Route, isAnswers: boolean): Promise<string | undefined> {
   const { port, channel } = target
   const state = await port.stateOf(channel)
@@ -136,7 +139,10 @@ async function suspensionOf({ target }: Route, isAnswers: boolean): Promise<stri
     : undefined
 }
 
-/** What is missing for a message or answer of this block. */
+/**
+ * Explains, in sentences for the user, why a message or answer from source block `block` has not reached the target
+ * yet.
+ */
 async function obstaclesOf(
   route: Route,
   isAnswers: boolean,

@@ -25,9 +25,9 @@ import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
 import { type EthereumChain, EthereumPort, NATIONAL_LIMITS } from './ethereum-port.ts'
 
 /**
- * Opens a channel on which a 2.x chain sends to an Ethereum chain. Nothing returns on it, not even answers: no contract
- * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography and too many sealers,
- * and `LIGHT_INVALID_TRUST` for one with Raft.
+ * Opens a one-way channel from a 2.x chain to an Ethereum chain. Not even answers return, because no contract verifies
+ * the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a source with national cryptography and too many sealers, and
+ * `LIGHT_INVALID_TRUST` for a source with Raft.
  */
 export async function connectToEthereum(
   source: ChainToConnect,
@@ -51,7 +51,8 @@ export async function connectToEthereum(
     const data = encodeCall(functionOf(TRUST_ABI, 'configure'), args, standardSuite)
     await node.send({ to: client, data })
   }
-  // Receipts of Ethereum have no return values. If another account takes this number first, `connect` fails.
+  // Predict the new channel's number, because Ethereum's receipts contain no return value. If another account opens a
+  // channel first, the call of `connect` below fails.
   const [there] = await port.messenger.call('channelCount')
   await node.send(port.messengerCall('open', client, sender.messenger))
   const take = directly(asDeployer(sender))

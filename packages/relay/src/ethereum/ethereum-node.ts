@@ -23,9 +23,9 @@ import { pacedTransport } from '@bcos-ts/sdk/internal'
 import { EthereumTransactionError } from '../errors.ts'
 import { functionOf, type Reader } from '../target-port.ts'
 
-/** A chain with the JSON-RPC of Ethereum. */
+/** The connection and the signing key for a chain with Ethereum's JSON-RPC. */
 export interface EthereumAccess {
-  /** Chosen by the operator. */
+  /** The operator's name for the chain, as shown in logs and errors. */
   readonly name: string
   readonly transport: Transport
   /** A key of secp256k1, whose account pays for the gas. Each relay needs its own. */
@@ -33,20 +33,20 @@ export interface EthereumAccess {
 }
 
 interface Request {
-  /** Missing for a deployment. */
+  /** The contract to call. Absent for a deployment. */
   readonly to?: Address
   readonly data: Uint8Array
 }
 
-/** Of one transaction (EIP-7825). */
+/** The most gas that one Ethereum transaction may use (EIP-7825). */
 const GAS_MAX = 2n ** 24n
 const POLL_MS = 500
 const POLLS_MAX = 240
 
-/** Gas and its price can rise until a transaction is in a block. */
+/** Adds a margin of 25%, because the gas needed and its price can rise before the transaction is in a block. */
 const withReserve = (value: bigint): bigint => value + value / 4n
 
-/** Calls and signed transactions of one account. */
+/** A minimal Ethereum client, which makes calls and sends signed transactions for one account. */
 export class EthereumNode {
   readonly #access: EthereumAccess
   readonly #timers: Timers
@@ -63,7 +63,7 @@ export class EthereumNode {
     return this.#access.transport.request(method, params)
   }
 
-  /** Throws `SDK_RPC_ERROR` when the contract fails. */
+  /** Runs a read-only call, and returns its output. Throws `SDK_RPC_ERROR` if the contract reverts. */
   async call(request: Request): Promise<Uint8Array> {
     return bytesOf('eth_call', await this.request('eth_call', this.#jsonOf(request), 'latest'))
   }
@@ -85,8 +85,9 @@ export class EthereumNode {
   }
 
   /**
-   * Returns the receipt. Transactions wait for each other, because they are numbered. Throws `SDK_RPC_ERROR`, without
-   * paying, for one that would fail, and `RELAY_ETHEREUM_TRANSACTION`.
+   * Sends a transaction and returns its receipt. Transactions are sent one at a time, because each needs the next
+   * nonce. Throws `SDK_RPC_ERROR`, at no cost, if the gas estimate shows that it would fail. Throws
+   * `RELAY_ETHEREUM_TRANSACTION` if it fails on the chain or is not included in time.
    */
   send(request: Request): Promise<unknown> {
     const sent = this.#last.then(async () => {
@@ -97,11 +98,11 @@ export class EthereumNode {
     return sent
   }
 
-  /** The form of EIP-155, which chains with and without a base fee accept. */
+  /** Signs a legacy transaction (EIP-155), which chains accept whether or not they have a base fee. */
   async #sign(request: Request): Promise<Uint8Array> {
     const [chainId, nonce, price, estimate] = await Promise.all([
       this.#integer('eth_chainId'),
-      // Not `pending`: a transaction whose price has become too low is replaced.
+      // Use the nonce of `latest`, not `pending`, so that this transaction replaces an underpriced one that is stuck.
       this.#integer('eth_getTransactionCount', this.#from, 'latest'),
       this.#integer('eth_gasPrice'),
       this.#integer('eth_estimateGas', this.#jsonOf(request)),
@@ -147,7 +148,7 @@ export class EthereumNode {
   }
 }
 
-/** Throws `SDK_INVALID_ANSWER`. */
+/** Decodes hexadecimal bytes from the response to `method`. Throws `SDK_INVALID_ANSWER` for anything else. */
 export function bytesOf(method: string, value: unknown): Uint8Array {
   if (typeof value === 'string' && /^0x[\da-f]*$/i.test(value) && value.length % 2 === 0)
     return fromHex(value)

@@ -15,16 +15,21 @@ export interface EthereumChain extends EthereumAccess {
   readonly messenger: Address
 }
 
-/** Nodes put the reason of a contract into a sentence of their own. */
+/**
+ * Finds the revert reason of one of our contracts in an error message. Each Ethereum node wraps it in different text.
+ */
 const REASON = /\b(?:CALL|LIGHT|MESSENGER|RLP)_[A-Z_]+/
 
-/** SM2 and SM3 are computed in Solidity. One transaction must verify the headers of an update and all signatures of the last. */
+/**
+ * Tighter limits for a source chain with national cryptography. Ethereum computes SM2 and SM3 in Solidity, which is
+ * expensive, and one transaction must verify all headers of an update and all signatures of the last header.
+ */
 export const NATIONAL_LIMITS = { sealers: 13, headers: 4, receiptBytes: 4000 } as const
 
-/** A chain that only receives. */
+/** An Ethereum chain as the target of a channel. It receives messages, and sends none. */
 export class EthereumPort extends TargetPort {
   readonly name: string
-  /** For transactions of 16 million gas and 128 kB. */
+  /** Limits that keep a transaction within 16 million gas and 128 kB. */
   readonly limits: Limits = {
     headers: 50,
     backlog: 300,
@@ -52,7 +57,10 @@ export class EthereumPort extends TargetPort {
     return this.#node.reader(address, abi)
   }
 
-  /** Nodes have no common error for a missing function. So only the answer "no" is remembered. */
+  /**
+   * Whether the messenger has version 1, which lacks `contractVersion`. Ethereum nodes have no standard error for a
+   * missing function, so an RPC error might be temporary. Therefore only the result `false` is cached.
+   */
   async isOld(): Promise<boolean> {
     if (this.#isCurrent) return false
     try {
@@ -65,7 +73,10 @@ export class EthereumPort extends TargetPort {
     }
   }
 
-  /** One transaction for each call, up to the first refusal. `Courier` would hide failures from the estimate of gas. */
+  /**
+   * Sends one transaction for each call, and stops at the first refusal. The calls are not batched through `Courier`,
+   * because that contract would hide their failures from the gas estimate.
+   */
   async run(calls: readonly ContractCall[]): Promise<readonly string[]> {
     for (const call of calls) {
       const refusal = await this.#node.send(call).then(() => undefined, reasonOf)
@@ -93,7 +104,7 @@ export class EthereumPort extends TargetPort {
   }
 }
 
-/** Throws errors that are no refusals of the contracts, such as an empty account. */
+/** Extracts our contracts' revert reason from an RPC error. Rethrows any other error, such as insufficient funds. */
 function reasonOf(error: unknown): string {
   const reason = error instanceof RpcError ? REASON.exec(error.message)?.[0] : undefined
   if (reason === undefined) throw error

@@ -1,5 +1,5 @@
 /**
- * What the verdict on their channel means for the commands of two partners.
+ * Checks the health of the channel to a partner, and turns its faults into errors with advice for the user.
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
@@ -43,7 +43,10 @@ export async function requireWorking(
   if (found !== undefined) throw new PartnerStoppedError(partner.name, adviceOf(partner, found))
 }
 
-/** Throws `RELAY_NOT_REPAIRABLE` unless both chains answer, and have their ends. */
+/**
+ * Whether the channel to the partner is closed, stopped or expired. Throws `RELAY_NOT_REPAIRABLE` if a chain is
+ * unreachable or lacks its end of the channel.
+ */
 export async function needsRepair(partner: Partner): Promise<boolean> {
   const faults = await faultsOf(partner)
   const obstacle = faults.find(({ state }) => state === 'incomplete' || state === 'unreachable')

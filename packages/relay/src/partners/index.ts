@@ -1,5 +1,6 @@
 /**
- * The channels of a member to members of other alliances, and the relay that it keeps. For the other packages of bcos-ts; it can change in any release.
+ * A member's channels to partners (members of other alliances), and the settings of its managed relay. Only for the
+ * other packages of bcos-ts: this entry can change in any release.
  * @module
  */
 export { findProblemsAndPauses } from '../channel-problems.ts'

@@ -1,5 +1,6 @@
 /**
- * The settings and keys that the relay of a member finds in the folder of that member.
+ * The settings and keys of a member's managed relay, which runs whenever the member does. They are stored in the
+ * member's folder.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -13,12 +14,15 @@ import { ethereumChainsIn, readRelayFile, relayChainsIn } from '../settings/rela
 import { type Member, writePrivate } from './member.ts'
 import { Partner, partnerFile, partnerNames } from './partner.ts'
 
-/** The settings that the relay of a member serves: the copy of a `relay.json`, and a file for each partner whose chain it knows. */
+/**
+ * Lists the settings files of the managed relay: the member's copy of a `relay.json`, and one file for each partner.
+ * Files that do not name at least two chains are left out.
+ */
 export async function keptRelayFiles(folder: string): Promise<readonly string[]> {
   const files: string[] = []
   const ofPartners = partnerNames(folder).map((name) => partnerFile(folder, name))
   for (const file of [memberPath(folder, 'relayChains'), ...ofPartners]) {
-    // The caller reports a file that cannot be read.
+    // Keep an unreadable file in the list, so that the caller reports it.
     if (await hasTwoChains(file).catch(() => true)) files.push(file)
   }
   return files
@@ -29,7 +33,10 @@ async function hasTwoChains(file: string): Promise<boolean> {
   return chains.length + ethereumChains.length > 1
 }
 
-/** The chains of each file. One that cannot be read is reported, and does not stop the others. */
+/**
+ * Opens the chains in each settings file of the managed relay. A file that cannot be opened is passed to `onProblem`,
+ * and does not stop the others.
+ */
 export async function openKeptRelays(
   member: Member,
   onProblem: (file: string, error: unknown) => void,
@@ -67,7 +74,7 @@ export async function keepSettings(member: Member, file: string): Promise<void> 
   const chains = []
   for (const chain of settings.chains) {
     const relayAccount = await copy(chain.relayAccount ?? chain.account, 'key')
-    // The copy of another member's settings names an account whose key stays with that member.
+    // Settings copied from another member name an `account` whose key file is not here. Use the relay's key instead.
     const hasAccount = existsSync(resolve(dirname(file), chain.account))
     const account = hasAccount ? await copy(chain.account, 'key') : relayAccount
     chains.push({ ...chain, ...(await copyAuthority(chain)), account, relayAccount })
@@ -81,7 +88,10 @@ export async function keepSettings(member: Member, file: string): Promise<void> 
   await member.backUp()
 }
 
-/** Saves a key or a certificate under a name that follows from its content, so that it replaces no other. Resolves with its path. */
+/**
+ * Saves a key or certificate in the member's folder, and resolves with its path. The file is named by the hash of its
+ * content, so it never overwrites a different one.
+ */
 export async function keepFile(
   { folder }: Member,
   content: string | Uint8Array,

@@ -1,5 +1,6 @@
 /**
- * The line with which a member tells a partner how to read its group, and where its end of the channel is.
+ * The invitation that a member sends to a partner: one line of text that tells the partner how to read the member's
+ * group, and where its end of the channel is.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -16,15 +17,15 @@ const FORMS = {
   deployment: /^0x[0-9a-f]{64}$/,
 } as const
 
-/** What a line contains. */
+/** The decoded content of an invitation. */
 export interface PartnerLine {
-  /** JSON-RPC of the node, and a token that only reads. */
+  /** The JSON-RPC address of the sender's node. `token` is a read-only access token for it. */
   readonly url: string
   readonly token: string
   /** The certificate authority of the node, as PEM. */
   readonly ca?: string | undefined
   readonly group: number
-  /** Deploys and guards the end, and holds the tokens. */
+  /** The sender's account that deploys its end of the channel, is its guardian, and holds the tokens. */
   readonly account: string
   /** The hash of the transaction that has deployed the messenger. */
   readonly deployment: string
@@ -35,7 +36,7 @@ export function encodeLine({ url, token, ca, group, account, deployment }: Partn
   return START + Buffer.from(text).toString('base64url')
 }
 
-/** Throws `CLI_USAGE`, without the text, which has a token. */
+/** Parses an invitation. Throws `CLI_USAGE` without quoting the text, because it contains an access token. */
 export function decodeLine(text: string): PartnerLine {
   const fields = fieldsOf(text.replaceAll(/\s/g, ''))
   if (isLine(fields)) return fields
@@ -50,7 +51,7 @@ function fieldsOf(text: string): unknown {
   try {
     return JSON.parse(Buffer.from(text.slice(START.length), 'base64url').toString())
   } catch {
-    // The caller says what a line looks like.
+    // Malformed JSON is an invalid invitation. The caller throws an error that describes the expected form.
     return undefined
   }
 }
@@ -66,14 +67,18 @@ function isLine(value: unknown): value is PartnerLine {
   )
 }
 
-/** People compare the words of this digest, so it covers every field. */
+/**
+ * Hashes all fields of an invitation. The verification phrase that the partners compare by phone is derived from this
+ * digest.
+ */
 export function digestOf(line: PartnerLine): string {
   return toHex(sha256(utf8(encodeLine(line))))
 }
 
 /**
- * Checks the address of a node for a partner. Without TLS, anybody on the way could read the token, and choose the block that the
- * light client trusts. Throws `CLI_USAGE`.
+ * Validates the URL at which a partner reaches a node, and returns it normalised. It must use TLS unless it is local.
+ * Otherwise anybody on the network path could read the access token, and choose the block that the light client trusts.
+ * Throws `CLI_USAGE`.
  */
 export function reachableUrl(text: string, place: string): string {
   const url = URL.canParse(text) ? new URL(text) : undefined

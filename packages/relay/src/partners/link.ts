@@ -31,21 +31,27 @@ import { announce, Notices } from './notices.ts'
 import { type ChannelPair, type Partner, type WaitOptions, waitFor } from './partner.ts'
 import { once } from './steps.ts'
 
-/** Requests per second that a partner may send. Its relay needs a few, and this many to catch up. */
+/**
+ * The requests per second allowed to a partner's access token. Its relay normally needs a few, and this many to catch
+ * up.
+ */
 const PARTNER_RATE = 200
 const WORD = 32
 
-/** What a member chooses for its end. A repeated command keeps the earlier choices. */
+/** The options of `relay link` for the member's own end. Omitted options keep their values from an earlier run. */
 export interface OwnEnd {
-  /** Is asked only for a new partner. */
+  /** Chooses the group if `group` is absent. Called only for a new partner. */
   readonly defaultGroup: () => Promise<number>
   readonly group?: number | undefined
-  /** Where the partner reaches the node, and the authority of its certificate as PEM. */
+  /** The URL at which the partner reaches this member's node. `ca` is the node's certificate authority, as PEM. */
   readonly url?: string | undefined
   readonly ca?: string | undefined
 }
 
-/** Creates the keys, and deploys the messenger. Resolves with the line for the partner. Throws `CLI_USAGE`, and errors of the chain. */
+/**
+ * Creates the member's keys for this partner, and deploys its messenger and courier contracts. Resolves with the
+ * invitation to send to the partner. Throws `CLI_USAGE`, and errors of the chain.
+ */
 export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string> {
   const { member, name, state } = partner
   if (name === member.name)
@@ -58,7 +64,7 @@ export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string>
   await checkConsensus(here)
   if (state.channels === undefined) await registerAccounts(partner, here, own)
   const messenger = await once(partner, 'messenger', () => {
-    // The partner knows the lost messenger, and accepts no other one.
+    // Once invitations are exchanged, never deploy a second messenger: the partner accepts only the one it knows.
     if (state.line === undefined) return creationOf(here, 'Messenger')
     throw new PartnerStoppedError(
       name,
@@ -128,12 +134,17 @@ async function registerAccounts(
   for (const account of [here.account, await relayAccountOf(own, file)]) {
     const { owner } = await member.register(account.address, own.group)
     if (owner !== undefined) await acceptOwner({ client: here.client, account }, owner)
-    // A group with a committee makes each registered account an operator. A relay must not be one, and needs no registration there.
+    // In a group with a committee, registration makes an account an operator. So do not register the relay's account
+    // there: it must have no permissions, and can write without registration.
     if ((await systemRightsOf(here)).length > 0) return
   }
 }
 
-/** Notes the chain of a partner, whose words were compared. A later line can change only the way to its node. Throws `RELAY_PARTNER_DIFFERS`. */
+/**
+ * Checks a partner's invitation against the partner's chain, and saves it. The caller must have checked the
+ * verification phrase. A later invitation may change only how the node is reached, not the account or the messenger.
+ * Throws `RELAY_PARTNER_DIFFERS`.
+ */
 export async function acceptLine(partner: Partner, line: PartnerLine): Promise<void> {
   const { name, state } = partner
   const { account, deployment, group, ca } = line
@@ -161,7 +172,7 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
     url,
     ...(ca && { caFile: partner.pathOf(await keepFile(partner.member, ca, 'crt')) }),
     group,
-    // This key never signs. It selects the cryptography of the calls.
+    // This account never signs. Read-only calls need it only to select the chain's cryptographic suite.
     account: state.chains[1]?.account ?? (await createAccount(partner, client)),
     messenger: bareHex(receipt.contractAddress),
     isReadOnly: true,
@@ -170,7 +181,10 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
   await partner.member.backUp()
 }
 
-/** Ends the access of the partner, and forgets its node. Keys, contracts and tokens stay, so a new link continues. Throws `CLI_USAGE`. */
+/**
+ * Revokes the partner's access token, and forgets the partner's node. Keys, contracts and tokens stay, so linking again
+ * resumes the same channel. Throws `CLI_USAGE`.
+ */
 export async function endLink(partner: Partner): Promise<void> {
   const { chains, ownLine } = partner.state
   if (chains.length === 0) throw new UsageError(partner.name, 'there is no such partner')
@@ -179,14 +193,15 @@ export async function endLink(partner: Partner): Promise<void> {
   await partner.member.backUp()
 }
 
-/** Whether a transaction has deployed exactly this code, with these arguments. */
+/** Whether a transaction is a deployment whose input (bytecode and constructor arguments) equals `data`. */
 export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array): boolean {
   return !/[^0]/.test(bareHex(to)) && equalBytes(input, data)
 }
 
 /**
- * Opens the own end, and connects it when the partner has opened the right counterpart. Resolves with whether both ends are connected
- * in time. Throws `RELAY_PARTNER_DIFFERS`, and the errors of `connectChains`.
+ * Opens this member's end of the channel, waits for the partner to open the matching end, and connects to it. Resolves
+ * with whether both ends were connected before the timeout. Throws `RELAY_PARTNER_DIFFERS`, and the errors of
+ * `connectChains`.
  */
 export async function connectEnds(
   partner: Partner,
@@ -207,10 +222,13 @@ export async function connectEnds(
   return true
 }
 
-/** What the partner has yet to do with its new end. */
+/** The step that the partner has not yet taken on its new end of the channel. */
 type PartnerTask = 'open' | 'connect'
 
-/** Opens the first channel, or the successor of the present one. Resolves with the partner's task unless both ends are connected in time. */
+/**
+ * Opens and connects this member's end of a new channel: the first one, or a replacement during a repair. Resolves with
+ * the numbers of both ends, or with the step that the partner did not take before the timeout.
+ */
 export async function openPair(
   partner: Partner,
   trust: TrustOptions,
@@ -249,12 +267,19 @@ export async function openPair(
   return pair
 }
 
-/** Each channel has steps of its own. */
+/**
+ * The key under which a setup step is recorded. A replacement channel adds the old channel's number, so that its steps
+ * are not mistaken for those already done.
+ */
 export function stepOf({ state: { channels } }: Partner, name: string): string {
   return channels === undefined ? name : `${name} after ${channels[0]}`
 }
 
-/** The number of the partner's end, if it has announced one after the `earlier` one. Its light client must have started with a block of the own chain. */
+/**
+ * Finds a new end that the partner has announced, with a number above `earlier`, and returns its number. Throws
+ * `RELAY_PARTNER_DIFFERS` unless that end leads to our messenger, and its light client started from a block of our
+ * chain.
+ */
 async function findEnd(
   here: RelayChain,
   there: RelayChain,

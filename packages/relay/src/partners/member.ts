@@ -2,31 +2,37 @@ import { dirname } from 'node:path'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { unlockAndSeal } from '@bcos-ts/shell/internal/secrets'
 
-/** What a relay needs from the organisation that keeps it. */
+/** What the relay's commands need from the organisation that runs the relay. */
 export interface Member {
   readonly folder: string
   readonly name: string
-  /** JSON-RPC of its node, on this machine. */
+  /** The JSON-RPC address of the organisation's node on this machine. */
   readonly nodeUrl: string
-  /** Lets an account write. Resolves with the owner that the account should accept, if it has none yet. */
+  /**
+   * Allows `account` to write in `group`. If the account has no owner yet, resolves with the owner that it should
+   * accept.
+   */
   register(account: string, group: number): Promise<{ readonly owner?: string }>
   /** Backs up keys and settings now, if the member has backups. Throws `RECOVERY_KEY_NOT_BACKED_UP`. */
   backUp(): Promise<unknown>
-  /** Returns `known` while the node accepts it, and otherwise a new access token. */
+  /** Returns the access token `known` if the node still accepts it, and otherwise creates a new one. */
   accessToken(request: TokenRequest, known: string | undefined): string
   /** Revokes an access token, if the node still accepts it. */
   revoke(token: string): void
 }
 
 export interface TokenRequest {
-  /** The start of its name. */
+  /** The prefix of the new access token's name, such as `partner-shop`. */
   readonly purpose: string
   readonly methods: string
   readonly group: number
   readonly rate?: number
 }
 
-/** Writes durably, and encrypts the file if it is a secret of an encrypted member. Throws `CLI_MEMBER_LOCKED`. */
+/**
+ * Writes a file durably, readable only by its owner. Encrypts the content if the member's folder is encrypted and the
+ * file is a secret. Throws `CLI_MEMBER_LOCKED`.
+ */
 export async function writePrivate(file: string, content: string | Uint8Array): Promise<void> {
   makeFolder(dirname(file))
   replaceFile(file, await unlockAndSeal(file, content), 0o600)

@@ -1,7 +1,8 @@
 /**
- * How a member shows its transactions to a partner, who only reads its chain: as versions of a name in the name service.
- *
- * Everybody can add a version there. So a notice is only the hash of a transaction, and counts only if the account has signed that.
+ * Lets a member point a partner, who can only read its chain, to certain transactions. The member announces each one as
+ * a version of the name `relay-ACCOUNT` in the name service (CNS).
+ * Anybody can add a version to that name. So an announcement holds only a transaction hash, and counts only if the
+ * member's account signed that transaction.
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -16,7 +17,10 @@ import { keptRelayFiles } from './kept-settings.ts'
 
 const nameOf = (account: string): string => `relay-${account}`
 
-/** It can be repeated. Throws `CLI_USAGE` where only some accounts register names. */
+/**
+ * Announces a committed transaction in the name service, unless it is listed already. Throws `CLI_USAGE` if the group
+ * does not let this account register names.
+ */
 export async function announce(chain: RelayChain, { hash, address }: DoneStep): Promise<void> {
   const cns = new Cns(chain)
   const name = nameOf(chain.account.address)
@@ -31,7 +35,10 @@ export async function announce(chain: RelayChain, { hash, address }: DoneStep): 
     )
 }
 
-/** Whether a group has a channel in the settings that the member keeps, or one of these accounts has linked a partner there. */
+/**
+ * Whether the client's group has a channel to another chain. It does if the member's relay settings name a messenger
+ * with a channel there, or if one of `accounts` has announced a transaction to a partner.
+ */
 export async function hasChannel(
   client: Client,
   folder: string,
@@ -51,7 +58,9 @@ export async function hasChannel(
   return false
 }
 
-/** The successful transactions that an account has announced. */
+/**
+ * Reads the transactions that an account has announced in the name service. Only successful ones that it signed count.
+ */
 export class Notices {
   readonly #chain: RelayChain
   readonly #account: string

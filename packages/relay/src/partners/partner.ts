@@ -1,5 +1,6 @@
 /**
- * The file in which a member keeps its channel to one partner. It has the form of `relay.json`, with the own chain first.
+ * The file in which a member stores the state of its channel to one partner. The file is also a valid `relay.json`,
+ * with the member's own chain first.
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
@@ -21,25 +22,27 @@ const POLL_MS = 1000
 export interface SharedToken {
   readonly supply: string
   readonly isIssuer: boolean
-  /** The own contract, once both are connected and checked. */
+  /** The address of this member's token contract. Set once both partners' contracts are connected and checked. */
   readonly address?: string
 }
 
-/** The numbers of the own end and of the other one. */
+/** A channel's number on this member's chain, and its number on the partner's chain. */
 export type ChannelPair = readonly [own: number, remote: number]
 
 export interface PartnerState {
   readonly chains: readonly RelayChainSetting[]
   readonly ownLine?: PartnerLine
-  /** After its words were compared. */
+  /**
+   * The partner's invitation, saved once its verification phrase has matched. `ownLine` is the invitation that we sent.
+   */
   readonly line?: PartnerLine
-  /** Once both ends are connected and checked. */
+  /** The current channel. Set once both ends are connected and checked. */
   readonly channels?: ChannelPair
-  /** The channel that a repair has opened, until the tokens use it. */
+  /** The replacement channel that a repair has opened. It moves to `channels` when the tokens have switched to it. */
   readonly successors?: ChannelPair | undefined
-  /** The own successor that was named when the old end was closed. */
+  /** The number of the replacement channel that this member named when it closed its old end. */
   readonly closedFor?: number
-  /** By their purpose: signed transactions whose outcome is unknown, and committed ones. */
+  /** The recorded transactions, by step name: the signed bytes while the outcome is unknown, and then the outcome. */
   readonly steps: Readonly<Record<string, { readonly raw: string } | DoneStep>>
   readonly tokens: Readonly<Record<string, SharedToken>>
 }
@@ -55,7 +58,7 @@ export interface WaitOptions {
 export const partnerFile = (folder: string, name: string): string =>
   join(memberPath(folder, 'partners'), `${name}.json`)
 
-/** The partners of a member, also those whose link is unfinished or has ended. */
+/** Lists the names of a member's partners, including those whose link is unfinished or has ended. */
 export function partnerNames(folder: string): readonly string[] {
   const place = memberPath(folder, 'partners')
   const files = existsSync(place) ? readdirSync(place).toSorted() : []
@@ -64,7 +67,10 @@ export function partnerNames(folder: string): readonly string[] {
     .filter((one) => NAME.test(one))
 }
 
-/** Partners and tokens have names with one spelling. Throws `CLI_USAGE`. */
+/**
+ * Throws `CLI_USAGE` unless `name` is valid for a partner or token. Only lower case is allowed, so that each name has
+ * one spelling.
+ */
 export function requireName(name: string): void {
   if (!NAME.test(name))
     throw new UsageError(
@@ -73,7 +79,7 @@ export function requireName(name: string): void {
     )
 }
 
-/** The file of one partner, and the two chains that it names. */
+/** A member's stored state for one partner, with access to the member's chain and to the partner's chain. */
 export class Partner {
   readonly member: Member
   readonly name: string
@@ -87,7 +93,10 @@ export class Partner {
     this.#state = state
   }
 
-  /** For reading. A new partner has no chains. Throws `RELAY_INVALID_SETTINGS` and `CLI_USAGE`. */
+  /**
+   * Loads a partner's file without locking it, so only for reading. An unknown partner gets an empty state. Throws
+   * `RELAY_INVALID_SETTINGS` and `CLI_USAGE`.
+   */
   static async read(member: Member, name: string): Promise<Partner> {
     requireName(name)
     const file = partnerFile(member.folder, name)
@@ -96,7 +105,7 @@ export class Partner {
     throw new InvalidSettingsError(file, '"bcos-ts relay link" has not written it')
   }
 
-  /** Lets one command at a time work with a partner. */
+  /** Loads a partner's file and runs `work` under a lock, so that only one command at a time changes it. */
   static async use<T>(
     member: Member,
     name: string,
@@ -113,7 +122,10 @@ export class Partner {
     })
   }
 
-  /** A recovery can give the node another port. */
+  /**
+   * Updates the address of the member's own node in the partner's file, because a recovery can move the node to another
+   * port.
+   */
   static async followNode(member: Member, name: string): Promise<void> {
     if ((await Partner.read(member, name)).#chainsAtNode() !== undefined)
       await Partner.use(member, name, () => Promise.resolve())
@@ -123,7 +135,9 @@ export class Partner {
     return this.#state
   }
 
-  /** It does after the line of the partner was accepted, until the member ends the link. */
+  /**
+   * Whether the file names the partner's chain: from accepting the partner's invitation until the member ends the link.
+   */
   get knowsOtherChain(): boolean {
     return this.#state.chains.length > 1
   }
@@ -134,22 +148,25 @@ export class Partner {
     this.#state = state
   }
 
-  /** The path of a key or certificate, as the file names it. */
+  /** Returns the path of a key or certificate relative to the partner's file, which is how that file refers to it. */
   pathOf(file: string): string {
     return relative(dirname(this.file), file)
   }
 
-  /** The own chain, with the account that deploys and holds the tokens. */
+  /** Opens this member's chain, with the account that deploys the contracts and holds the tokens. */
   here(): Promise<RelayChain> {
     return guardianIn(this.file, this.#state.chains[0]?.name ?? '')
   }
 
-  /** The chain of the partner, which is only read. */
+  /** Opens the partner's chain, for reading only. */
   there(): Promise<RelayChain> {
     return guardianIn(this.file, this.name)
   }
 
-  /** Throws `CLI_USAGE` unless the channel is complete. */
+  /**
+   * Returns the partner's invitation and the channel's numbers. Throws `CLI_USAGE` if `relay link` has not been
+   * completed.
+   */
   linked(): Required<Pick<PartnerState, 'line' | 'channels'>> {
     const { line, channels } = this.#state
     if (this.knowsOtherChain && line !== undefined && channels !== undefined)
@@ -161,7 +178,10 @@ export class Partner {
     )
   }
 
-  /** `undefined` if the file has the address of the node already. */
+  /**
+   * Returns the chains with the current address of the member's node, or `undefined` if the file already has that
+   * address.
+   */
   #chainsAtNode(): readonly RelayChainSetting[] | undefined {
     const [own, ...others] = this.#state.chains
     if (own === undefined) return undefined
@@ -170,7 +190,10 @@ export class Partner {
   }
 }
 
-/** Anybody in a group can open further channels on a messenger. Those must not raise the alerts of a member. */
+/**
+ * Restricts the relay's alerts to this partner's channel and its replacement. Anybody in a group can open other
+ * channels on the same messenger, and those must not raise the member's alerts.
+ */
 function withWatchedChannels(state: PartnerState): PartnerState {
   const pairs = [state.channels, state.successors].filter((pair) => pair !== undefined)
   const chains = state.chains.map((chain, at) => ({
@@ -184,7 +207,7 @@ function isState(settings: object): settings is PartnerState {
   return ['steps', 'tokens'].every((name) => typeof recordOf(settings)[name] === 'object')
 }
 
-/** Resolves with the first result of `look`, or with `undefined` when the time is over. */
+/** Calls `poll` every second, and resolves with its first defined result, or with `undefined` after the timeout. */
 export async function waitFor<T>(
   { seconds, clock, timers, onStatus }: WaitOptions,
   what: string,

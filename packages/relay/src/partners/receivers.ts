@@ -1,5 +1,6 @@
 /**
- * Which addresses of a partner's chain may receive tokens. Nobody can issue them again, so a mistake is final.
+ * Checks that an address on a partner's chain can receive tokens. Tokens sent to an unusable address are lost for good,
+ * because no more can be issued.
  * @module
  */
 import { assertPayable } from '@bcos-ts/sdk'
@@ -8,10 +9,13 @@ import { UsageError } from '@bcos-ts/shell'
 import type { Partner } from './partner.ts'
 import { contractsOf } from './tokens.ts'
 
-/** Zeros, and the range of the native contracts. */
+/** Matches addresses for which nobody has a key: zero, and the range of the native contracts. */
 const KEYLESS = /^0{32}/
 
-/** Throws `CLI_USAGE` and `SDK_UNUSABLE_ACCOUNT`. */
+/**
+ * Throws `CLI_USAGE` or `SDK_UNUSABLE_ACCOUNT` if nobody could spend tokens at `to`, or if the partner's closed group
+ * has not registered it. `mayBeUnregistered` skips the second check.
+ */
 export async function requireReceiver(
   partner: Partner,
   to: string,

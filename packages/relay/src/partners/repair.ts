@@ -1,8 +1,8 @@
 /**
- * Replaces a stopped or expired channel of two partners, by the steps of guardians (ADR 0057). Each takes them on its own chain.
- *
- * Invariant: a message is decided only after both ends are closed. A node that shows the closing has all earlier blocks, so a node
- * that was only behind costs a day, and no token.
+ * Replaces a stopped or expired channel between two partners (ADR 0057). Each partner acts as the guardian of the end
+ * on its own chain.
+ * Invariant: the outcome of a message is decided only after both ends are closed. A node that shows the closing has all
+ * earlier blocks. So if a node was only lagging, the needless repair costs a day of waiting, but no tokens.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
@@ -25,17 +25,20 @@ import { endOpenTransfers } from './transfers.ts'
 const DAY_MS = 86_400_000
 const VOTE = 'Your vote is counted. The other guardians of your end must vote too.'
 
-/** How far a repair has come. */
+/** The progress of a channel's repair after one run of `relay repair`. */
 export interface Repair {
-  /** What it waits for; `undefined` when the new channel works. */
+  /** A sentence that says what the repair is waiting for. `undefined` when the repair is complete. */
   readonly waitsFor: string | undefined
-  /** Whether the channel has worked, so that only tokens were forgotten. */
+  /** True if the channel was healthy and stays, and the repair only removed lost tokens from the partner's file. */
   readonly keepsChannel?: boolean
   /** One sentence for each lost token, each message on which the chains disagree, and each transfer that no command has reported. */
   readonly findings: readonly string[]
 }
 
-/** It continues where it was. Throws `RELAY_NOT_REPAIRABLE`, `RELAY_PARTNER_DIFFERS`, and errors of the chains. */
+/**
+ * Repairs the channel to a partner as far as possible now. Calling it again resumes the repair. Throws
+ * `RELAY_NOT_REPAIRABLE`, `RELAY_PARTNER_DIFFERS`, and errors of the chains.
+ */
 export async function repairChannel(partner: Partner, waiting: WaitOptions): Promise<Repair> {
   const [own] = partner.linked().channels
   const hasBegun = stepOf(partner, 'open') in partner.state.steps
@@ -71,7 +74,10 @@ const isEarly = (error: unknown): boolean =>
 const phaseOf = async (chain: RelayChain, channel: number) =>
   (await new ChainPort(chain).stateOf(channel))?.phase
 
-/** Opens the successor, and closes the old end. Resolves with what is missing. */
+/**
+ * Opens the replacement channel, closes this member's old end, and waits for the partner to close its own. Resolves
+ * with a sentence on what is still missing, or `undefined` if both old ends are closed.
+ */
 async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string | undefined> {
   const { name } = partner
   const [own, remote] = partner.linked().channels
@@ -82,9 +88,10 @@ async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string
     (await isLost(partner, stepOf(partner, 'connect')))
   ) {
     if ((await phaseOf(here, own)) === 'open') await control.pause()
-    // A signed transfer gets its outcome now, while it cannot take the new channel.
+    // Resolve transfers that are signed but unconfirmed now, before they could be sent through the new channel.
     await endOpenTransfers(partner)
-    // A new light client needs a block of the present sealers. The partner's own repair makes one.
+    // If the partner has just replaced its sealers, wait for a block that they have signed, because the new light
+    // client must start from one. The partner's own repair produces such a block.
     const canFollow = await waitFor(waiting, `the next block of ${name}`, async () =>
       (await hasJustReplacedSealers(there.client)) ? undefined : true,
     )
@@ -111,7 +118,7 @@ async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string
   return isClosed ? undefined : `${name} must repeat its command to close its old end.`
 }
 
-/** The new light client trusts as the old one does. */
+/** Reads the trust level and period of the channel's light client, so that its replacement gets the same. */
 async function trustAt(chain: RelayChain, channel: number): Promise<TrustOptions> {
   const end = await endAt({ port: new ChainPort(chain), channel })
   const trust = end && (await trustOf(end))
@@ -120,7 +127,10 @@ async function trustAt(chain: RelayChain, channel: number): Promise<TrustOptions
   return { trustLevel: trust.needsQuorum ? 'quorum' : 'third', trustDays }
 }
 
-/** Only the messages of the shared tokens count, so that no other contract of a group can hold up the repair. */
+/**
+ * Decides the outcome of the closed channel's messages. Once none is left, switches the tokens to the new channel. Only
+ * messages of the shared tokens are considered, so that no other contract can hold up the repair.
+ */
 async function decideMessages(partner: Partner): Promise<Repair> {
   const { name, state } = partner
   const [own] = partner.linked().channels
@@ -153,7 +163,10 @@ async function decideMessages(partner: Partner): Promise<Repair> {
   return { waitsFor: undefined, findings: [...findings, ...ended.outcomes] }
 }
 
-/** Resolves with `false` if further guardians must vote. */
+/**
+ * Votes for one decision as a guardian, and passes the outcome to the sender if that is already allowed. Resolves with
+ * `false` if more guardians must vote.
+ */
 async function decide(
   here: RelayChain,
   chains: readonly RelayChain[],

@@ -1,9 +1,8 @@
 /**
- * Transactions that take effect once, however often their command is interrupted and repeated.
- *
- * Invariants:
- * - A transaction is in the file of the partner, and that file is in the backups, before the transaction is sent.
- * - The file can be newer than a restored chain, so a committed step counts only while the chain has its receipt.
+ * Sends transactions exactly once, however often their command is interrupted and repeated.
+ * Before a transaction is sent, it is saved in the partner's file, and that file is backed up. The file can be newer
+ * than a chain that was restored from a backup. So a step that is recorded as committed counts only while the chain has
+ * its receipt.
  * @module
  */
 import { EMPTY_BYTES, to0x } from '@bcos-ts/common'
@@ -12,7 +11,8 @@ import { type DoneStep, doneStepOf, type TakeStep } from '../end-steps.ts'
 import type { Partner } from './partner.ts'
 
 /**
- * `contentOf` runs only if a transaction must be signed, which includes one that the chain has lost. Throws the errors of
+ * Commits the transaction of `step`, or returns its outcome if it is committed already. `contentOf` is called only when
+ * a new transaction must be signed, which includes replacing one that the chain has lost. Throws the errors of
  * `Client.send`, and `RECOVERY_KEY_NOT_BACKED_UP`.
  */
 export async function once(
@@ -29,7 +29,8 @@ export async function once(
   }
   let receipt: TransactionReceipt | undefined
   if (known !== undefined && 'raw' in known) {
-    // A pool that has dropped a transaction refuses the same bytes. The replacement has the same nonce.
+    // Resend as a replacement, because a pool that has dropped a transaction refuses the same bytes. The replacement
+    // has the same nonce, so at most one of the two takes effect.
     receipt = await send(() => client.replace(account, known.raw)).catch(unlessNever)
   } else if (known !== undefined && !(await isLost(partner, step))) {
     return once(partner, step, contentOf)
@@ -50,12 +51,15 @@ function unlessNever(error: unknown): undefined {
   throw error
 }
 
-/** Whether the file says that a block has the step. */
+/** Whether the partner's file records `step` as committed. This does not ask the chain. */
 export function wasCommitted({ state }: Partner, step: string): boolean {
   return 'hash' in (state.steps[step] ?? {})
 }
 
-/** The step as the node has it now. Anybody can send a lost transaction again, which can give it another address or number. */
+/**
+ * Reads the outcome of a committed step from the node, or returns `undefined` if the node lacks it. The recorded
+ * outcome may be stale: anybody can resend a lost transaction, which may then yield another address or number.
+ */
 export async function committedStep(partner: Partner, step: string): Promise<DoneStep | undefined> {
   const known = partner.state.steps[step]
   if (known === undefined || !('hash' in known)) return undefined
@@ -64,8 +68,8 @@ export async function committedStep(partner: Partner, step: string): Promise<Don
 }
 
 /**
- * Whether the chain has lost a committed step. A node that is only behind lacks its receipt too. So an empty transaction is sent
- * first: a node that shows its receipt has all earlier blocks.
+ * Whether the chain has lost a step that is recorded as committed. A node that is only lagging lacks the receipt too.
+ * So this first sends an empty transaction: once the node has committed that, it has all earlier blocks.
  */
 export async function isLost(partner: Partner, step: string): Promise<boolean> {
   if (!wasCommitted(partner, step) || (await committedStep(partner, step))) return false

@@ -1,5 +1,6 @@
 /**
- * A token that two partners share. One of them issues all of it, and each deploys the `BridgedToken` of its own chain.
+ * Creates and inspects a token that two partners share. One partner issues the whole supply, and each deploys a
+ * `BridgedToken` contract on its own chain.
  * @module
  */
 import { bareHex, isBcosError } from '@bcos-ts/common'
@@ -24,20 +25,20 @@ import { committedStep, isLost, once, without } from './steps.ts'
 
 const DAY_MS = 86_400_000
 
-/** Both partners state the same name and supply. */
+/** The terms of a shared token. Both partners must give the same name and supply. */
 export interface TokenTerms {
   readonly name: string
   readonly supply: bigint
   readonly isIssuer: boolean
-  /** The most that arrives from the partner in a day. */
+  /** The most units that may arrive from the partner in one day. */
   readonly dailyLimit?: bigint | undefined
 }
 
 export interface Balance {
   readonly token: string
-  /** Of the member. `undefined` if its node does not have the contract. */
+  /** The member's own balance. `undefined` if its node does not have the token contract. */
   readonly own: bigint | undefined
-  /** Of all accounts of its chain. */
+  /** The sum of all balances on the member's chain. */
   readonly inGroup: bigint | undefined
   readonly supply: bigint
   readonly isIssuer: boolean
@@ -48,12 +49,15 @@ export async function tokenAt({ client, account }: RelayChain, address: string):
   return new Contract(address, { client, account, abi })
 }
 
-/** The token with this name, also if it is not ready. */
+/** Looks up a token in the partner's file, even if its setup is unfinished. */
 function tokenNamed({ state }: Partner, name: string): SharedToken | undefined {
   return Object.hasOwn(state.tokens, name) ? state.tokens[name] : undefined
 }
 
-/** Resolves with whether both contracts are connected in time. Throws `RELAY_PARTNER_DIFFERS`, `CLI_USAGE`, and errors of the chains. */
+/**
+ * Deploys this member's contract for a shared token, and connects it to the partner's. Resolves with whether both were
+ * connected before the timeout. Throws `RELAY_PARTNER_DIFFERS`, `CLI_USAGE`, and errors of the chains.
+ */
 export async function shareToken(
   partner: Partner,
   terms: TokenTerms,
@@ -72,7 +76,8 @@ export async function shareToken(
   if (await isLost(partner, `token ${terms.name}`)) throw lostToken(partner, terms.name)
   const own = known?.address && (await ownAddressOf(partner, terms.name))
   if (own) await setLimit(await partner.here(), own, terms)
-  // A member can lower its limit while the node of the partner is away.
+  // If the partner's node is unreachable, treat a finished token as ready, so that the member can still lower its
+  // limit.
   const isReady = await contractsNamed(partner, terms.name).then(
     (found) => found?.there !== undefined,
     () => Boolean(own),
@@ -140,13 +145,14 @@ async function connectContracts(
     throw new PartnerDiffersError(partner.name, `its token ${name} ${difference}`)
   }
   const what = `the token ${name} of ${partner.name}`
-  // A token that was ready had the contract of the partner.
+  // The token's setup was completed before, so the partner's contract existed. If it is missing now, it was lost.
   if (tokenNamed(partner, name)?.address !== undefined && (await findPeer()) === undefined)
     throw new PartnerDiffersError(partner.name, `its chain has lost the token ${name}`)
-  // Terms that differ are found before they use up the name.
+  // Check the partner's contract before deploying ours, because a deployment with mismatched terms uses up the name.
   const early = isIssuer ? await findPeer() : await waitFor(waiting, what, findPeer)
   if (!isIssuer && early === undefined) return undefined
-  // A new contract could get the address of a lost one, and issue its units a second time.
+  // The partner's contract is connected although we have no record of ours, so ours was lost. Do not deploy again: the
+  // new contract could get the same address, and issue the supply a second time.
   if (
     early !== undefined &&
     !(`token ${name}` in partner.state.steps) &&
@@ -183,7 +189,7 @@ async function creationNamed(
   for (const receipt of notices.filter(({ to }) => !/[^0]/.test(bareHex(to)))) {
     const token = await tokenAt(chain, receipt.contractAddress)
     const [found] = await token.call('name').catch((error: unknown) => {
-      // The light client has no name.
+      // The announced deployments include the light client, which has no function `name`.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return []
       throw error
     })
@@ -192,7 +198,10 @@ async function creationNamed(
   return undefined
 }
 
-/** The own contract of a token, if the node has it. Another contract can have the address of a lost one. */
+/**
+ * The address of this member's contract for `token`, if the node has its deployment. The stored address is not enough,
+ * because after a restore another contract can have it.
+ */
 async function ownAddressOf(partner: Partner, token: string): Promise<string | undefined> {
   return (await committedStep(partner, `token ${token}`))?.address
 }
@@ -201,7 +210,7 @@ function readyTokensOf({ state }: Partner): readonly (readonly [string, SharedTo
   return Object.entries(state.tokens).filter(([, { address }]) => address !== undefined)
 }
 
-/** It reads only the own chain. */
+/** Reads the balances of the tokens shared with a partner. Needs only the member's own chain. */
 export async function balancesOf(partner: Partner): Promise<readonly Balance[]> {
   const balances: Balance[] = []
   for (const [token, { supply, isIssuer }] of readyTokensOf(partner)) {
@@ -218,7 +227,10 @@ export async function balancesOf(partner: Partner): Promise<readonly Balance[]> 
   return balances
 }
 
-/** The own contract of a token that is ready. Throws `CLI_USAGE`. */
+/**
+ * Returns the address of this member's contract for `token`. Throws `CLI_USAGE` if its setup is unfinished, or the
+ * chain has lost it.
+ */
 export async function requireToken(partner: Partner, token: string): Promise<string> {
   const ready = readyTokensOf(partner).map(([name]) => name)
   if (!ready.includes(token))
@@ -231,7 +243,10 @@ export async function requireToken(partner: Partner, token: string): Promise<str
   return address
 }
 
-/** Forgets the tokens whose contract the own chain has lost. Resolves with a sentence for each. */
+/**
+ * Removes from the partner's file the tokens whose contract this member's chain has lost. Resolves with a sentence
+ * about each one for the user.
+ */
 export async function forgetLostTokens(partner: Partner): Promise<readonly string[]> {
   const findings: string[] = []
   for (const name of Object.keys(partner.state.tokens)) {
@@ -251,20 +266,26 @@ export async function forgetLostTokens(partner: Partner): Promise<readonly strin
 
 type Connected = Token & { readonly address: string }
 
-/** A restored chain can have lost its contract, or the connection of it. */
+/**
+ * A shared token's contracts on this member's chain (`here`) and the partner's (`there`). One is `undefined` if a
+ * restored chain has lost the contract, or its connection to the other one.
+ */
 interface TokenContracts {
   readonly token: string
   readonly here: Connected | undefined
   readonly there: Connected | undefined
 }
 
-/** `undefined` unless the address has a token with a peer. */
+/**
+ * Reads the token contract at `address`. Returns `undefined` if there is none, or it is not connected to a peer
+ * contract.
+ */
 async function connectedAt(chain: RelayChain, address: string): Promise<Connected | undefined> {
   const token = await readToken(new ChainPort(chain), address)
   return token !== undefined && /[^0]/.test(token.peer) ? { ...token, address } : undefined
 }
 
-/** `undefined` for a token that was never ready. */
+/** Reads both contracts of a shared token. Returns `undefined` if the token's setup was never completed. */
 export async function contractsNamed(
   partner: Partner,
   token: string,
@@ -276,7 +297,7 @@ export async function contractsNamed(
   return { token, here, there: there?.peer === address ? there : undefined }
 }
 
-/** The two contracts of each token that is ready. */
+/** Reads both contracts of every shared token whose setup is complete. */
 export async function contractsOf(partner: Partner): Promise<readonly TokenContracts[]> {
   const found = await Promise.all(
     readyTokensOf(partner).map(([name]) => contractsNamed(partner, name)),
@@ -284,7 +305,10 @@ export async function contractsOf(partner: Partner): Promise<readonly TokenContr
   return found.filter((one) => one !== undefined)
 }
 
-/** What exists of each token on both chains, and the names of those whose contract a chain has lost. */
+/**
+ * Reads each shared token's total supply on both chains together. `lost` names the tokens whose contract a chain has
+ * lost.
+ */
 export async function suppliesOf(
   partner: Partner,
 ): Promise<{ readonly supplies: readonly Supply[]; readonly lost: readonly string[] }> {

@@ -1,6 +1,6 @@
 /**
- * Sends tokens to a partner. A transfer stays in the file of the partner until its outcome has been reported, and the same request
- * continues it meanwhile.
+ * Sends tokens to a partner. A transfer stays in the partner's file until its outcome has been reported to the user.
+ * Until then, repeating the same command resumes that transfer instead of making a second one.
  * @module
  */
 import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
@@ -24,25 +24,26 @@ const NO_DEADLINE = 0
 export interface Transfer {
   readonly token: string
   readonly amount: bigint
-  /** An account of the other chain. @default that of the partner */
+  /** The receiving account on the partner's chain. @default that of the partner */
   readonly to?: string | undefined
-  /** Whether a closed group need not know that account. */
+  /** Allows a receiver that the partner's closed group has not registered. */
   readonly mayBeUnregistered?: boolean | undefined
 }
 
-/** The state of a transfer that has not returned. */
+/** The state of a transfer that is delivered or still in flight. A refunded transfer throws an error instead. */
 export interface TransferReport {
-  /** Otherwise it is under way. */
+  /** False while the transfer is still in flight. */
   readonly isDelivered: boolean
-  /** Whether an earlier command has begun it. */
+  /** Whether this command resumed a transfer that an earlier command had begun. */
   readonly isContinued: boolean
-  /** Such as `bank/0/17`. */
+  /** The name of the message that carries the transfer, such as `bank/0/17`. */
   readonly message: string
 }
 
 /**
- * Calls `report` before it forgets a delivered transfer, so that no interruption leaves one that nobody has heard of. Throws
- * `RELAY_TRANSFER_RETURNED`, `RELAY_PARTNER_STOPPED`, `CLI_USAGE`, and errors of the chains.
+ * Sends tokens to the partner, and waits for the answer. Calls `report` before it removes a delivered transfer from the
+ * file, so that an interruption cannot hide a delivery from the user. Throws `RELAY_TRANSFER_RETURNED`,
+ * `RELAY_PARTNER_STOPPED`, `CLI_USAGE`, and errors of the chains.
  */
 export async function sendTokens(
   partner: Partner,
@@ -60,7 +61,7 @@ export async function sendTokens(
   const sent = await once(partner, step, async () => {
     await requireWorking(partner)
     if (wasCommitted(partner, step)) {
-      // The channel works, so the other chain has not taken this transfer.
+      // Our chain has lost this transfer. It cannot have arrived, or the channel would show a contradiction.
       await forget(partner, step)
       throw new UsageError(
         `${amount} ${token}`,
@@ -96,7 +97,7 @@ function stepOf({ state }: Partner, { token, amount, to = state.line?.account }:
   return `${STEP}${amount} ${token} to 0x${to}`
 }
 
-/** Whether such a transfer has begun, and no command has reported its outcome. */
+/** Whether a transfer with this token, amount and receiver has begun, and no command has reported its outcome yet. */
 export function isOpen(partner: Partner, transfer: Transfer): boolean {
   return stepOf(partner, transfer) in partner.state.steps
 }
@@ -108,7 +109,11 @@ export function openTransfersOf({ state }: Partner): readonly string[] {
   )
 }
 
-/** For a closed channel whose messages are decided: the end of each open transfer, and the steps without them. */
+/**
+ * Determines the outcome of every unreported transfer during a repair. The outcomes are final once the channel is
+ * closed and its messages are decided. Returns a sentence for each transfer, and the recorded steps without the
+ * transfers.
+ */
 export async function endOpenTransfers(
   partner: Partner,
 ): Promise<{ readonly outcomes: readonly string[] } & Pick<PartnerState, 'steps'>> {
@@ -135,7 +140,10 @@ export async function endOpenTransfers(
   return { outcomes, steps: Object.fromEntries(others) }
 }
 
-/** Destroys own tokens that exist twice. An interrupted call is continued. Throws `CLI_USAGE`, and errors of the chains. */
+/**
+ * Burns tokens of this member that exist on both chains since a restore. Repeating an interrupted call does not burn
+ * twice. Throws `CLI_USAGE`, and errors of the chains.
+ */
 export async function burnSurplus(partner: Partner, { token, amount }: Transfer): Promise<void> {
   const [address, here] = [await requireToken(partner, token), await partner.here()]
   const step = `burn ${amount} ${token}`
@@ -161,8 +169,8 @@ async function requireBalance(
 }
 
 /**
- * The partner's node shows the answer, but could invent a failure to be paid twice. The own chain shows a refund, but that looks
- * like a payment of the partner. So a transfer has returned only if both say so.
+ * Whether a transfer has failed and was refunded. Both chains must say so. The partner's node alone could invent a
+ * failure to be paid twice, and on our chain a refund looks the same as a payment from the partner.
  */
 async function hasReturned(
   partner: Partner,
@@ -174,7 +182,8 @@ async function hasReturned(
     const [, answer] = await new ChainPort(await partner.there()).answerTo(remote, sent.result)
     return bytesToBigInt(answer.subarray(0, WORD)) !== 0n
   }
-  // The search takes long on a busy chain, but it can decide alone while the partner is away.
+  // Ask the partner first, because the search for a refund is slow on a busy chain. If the partner is unreachable,
+  // search anyway: finding no refund settles the question.
   if (!(await hasFailed().catch(() => true))) return false
   const here = await partner.here()
   const args = { from: `0x${ZERO_ADDRESS}`, to: `0x${here.account.address}` }

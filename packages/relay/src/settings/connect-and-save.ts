@@ -22,7 +22,7 @@ import {
 
 /** How chains are connected, and where that is saved. */
 export interface ConnectOptions {
-  /** The settings. New keys are created beside them. */
+  /** The path of the relay's settings file. New keys are created in folders beside it. */
   readonly file: string
   /** Key files of the accounts that deploy, by the name of their chain. */
   readonly deployers: ReadonlyMap<string, string>
@@ -31,7 +31,10 @@ export interface ConnectOptions {
   readonly onDeploy: () => void
 }
 
-/** Opens a channel between two chains, with a `RemoteAccount` on each. Throws the errors of `connectChains` and of files. */
+/**
+ * Opens a channel between two chains, deploys a `RemoteAccount` on each, and saves the result in the settings file.
+ * Throws the errors of `connectChains`, and file errors.
+ */
 export async function connectAndSave(
   wanted: readonly [NamedSetting, NamedSetting],
   { file, deployers, trust, onDeploy }: ConnectOptions,
@@ -102,7 +105,10 @@ async function openToConnect(
   return chains
 }
 
-/** Settings that have a messenger and no list of its channels keep watching all of them. */
+/**
+ * Adds `channel` to the channels that the relay watches. Existing settings without such a list stay without one, since
+ * that means "watch all".
+ */
 function withChannel(setting: RelayChainSetting, channel: number): RelayChainSetting {
   const known = setting.messenger === undefined ? [] : setting.channels
   return { ...setting, channels: known && [...known, channel] }

@@ -1,5 +1,5 @@
 /**
- * The settings file of a relay, `relay.json`, and the keys that it names.
+ * Reads and writes a relay's settings file, `relay.json`, and loads the keys that it names.
  * @module
  */
 export { connectAndSave, connectEthereumAndSave, type ConnectOptions } from './connect-and-save.ts'

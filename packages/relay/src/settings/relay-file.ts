@@ -26,47 +26,57 @@ import type { EthereumAccess } from '../ethereum/ethereum-node.ts'
 import type { EthereumChain } from '../ethereum/ethereum-port.ts'
 
 const ETHEREUM_KEYS = ['name', 'url', 'account', 'messenger'] as const
-/** An estimate of gas runs a transaction many times. */
+/** The timeout for requests to Ethereum. It is long because a gas estimate executes the transaction many times. */
 const ETHEREUM_TIMEOUT_MS = 60_000
 
 type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>> &
   Pick<ChainSetting, 'caFile'>
 
-/** Not the folder of accounts, whose first key the console signs with. */
+/**
+ * The folder for new relay keys. It is separate from the default accounts folder, because the console signs with the
+ * first key there.
+ */
 const RELAY_ACCOUNT_FOLDER = 'relay-account'
-/** Another key in an existing folder of accounts could become the signer of the console. */
+/**
+ * The folder for new chain accounts if the default accounts folder already exists. A key added there could become the
+ * console's signer.
+ */
 const OTHER_ACCOUNT_FOLDER = 'chain-account'
 
-/** A chain of 2.x in the settings. */
+/** The entry for one 2.x chain in `relay.json`. */
 export interface RelayChainSetting extends ChainSetting {
   /**
-   * Key file of the account that relays. Receivers of messages run with its permissions.
+   * The key file of the account that relays. Contracts that receive messages run with that account's permissions.
    * @default account
    */
   readonly relayAccount?: string
   /**
-   * The chain of a partner. Nothing is sent to it, because the relay of that partner delivers there.
+   * Marks a partner's chain. This relay only reads it, because the partner's own relay delivers there.
    * @default false
    */
   readonly isReadOnly?: boolean
   /**
-   * The numbers of the ends whose problems raise alerts. Anybody can open further ones, which are served too.
+   * The numbers of the channels whose problems raise alerts. Anybody can open other channels, and the relay serves
+   * those too.
    * @default all
    */
   readonly channels?: readonly number[] | undefined
 }
 
-/** A chain that may have no account yet. */
+/** A chain's settings before its account has been created, so `account` is optional. */
 export type NamedSetting = Omit<RelayChainSetting, 'account'> &
   Partial<Pick<ChainSetting, 'account'>>
 
 export interface RelaySettings {
   readonly chains: readonly RelayChainSetting[]
-  /** Chains that only receive. The console and the SDK ignore them. */
+  /** Ethereum chains, which only receive. The console and the SDK ignore this key. */
   readonly ethereumChains?: readonly EthereumSetting[]
 }
 
-/** The settings of a relay; `undefined` for a missing file. Throws `RELAY_INVALID_SETTINGS`. */
+/**
+ * Reads and validates a relay's settings file. Returns `undefined` if it does not exist. Throws
+ * `RELAY_INVALID_SETTINGS`.
+ */
 export async function readRelayFile(file: string): Promise<RelaySettings | undefined> {
   if (!existsSync(file)) return undefined
   const settings = await readChainSettings(
@@ -104,7 +114,7 @@ export function writeRelayFile(file: string, settings: RelaySettings): void {
   rmSync(triedFileOf(file), { force: true })
 }
 
-/** Only its owner can read a file whose addresses have a password or a token. */
+/** Writes a settings file durably. If a URL in it may contain a password or token, only the owner can read the file. */
 function write(file: string, settings: RelaySettings): void {
   const { chains, ethereumChains = [] } = settings
   const isSecret = [...chains, ...ethereumChains].some(({ url }) => /[@?]/.test(url))
@@ -120,12 +130,13 @@ async function addressOf({ url, caFile }: Pick<ChainSetting, 'url' | 'caFile'>, 
   return { url, ca: caFile && (await readAuthority(resolve(dirname(file), caFile))) }
 }
 
-/** The chains of a connection that is not complete. */
+/** The file that records the accounts of an unfinished `relay connect`, so that the next attempt reuses them. */
 const triedFileOf = (file: string): string => `${file}.partial`
 
 /**
- * Creates missing accounts. A chain that has its contracts keeps the account with which it has relayed so far. New accounts
- * are noted beside the settings, so that an operator can give them permissions and connect again.
+ * Returns the chains' settings with any missing accounts created. A chain that already has a messenger keeps its relay
+ * account. New accounts are recorded beside the settings file, so that an operator can grant them permissions and then
+ * connect again.
  */
 export async function withAccounts(
   chains: readonly NamedSetting[],
@@ -150,7 +161,7 @@ export async function withAccounts(
   return settings
 }
 
-/** Creates an account for a chain, in a folder next to the settings. Returns its path from there. */
+/** Creates a key file for a chain in `folder`, beside the settings file. Returns its path relative to the settings. */
 async function createAccount(
   file: string,
   folder: string,
@@ -171,7 +182,9 @@ async function createAccount(
   return relative(place, created.file)
 }
 
-/** Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+/**
+ * Loads the key of an Ethereum chain, and creates its transport. Throws `CLI_FILE_UNREADABLE`, and errors of key files.
+ */
 export async function openEthereumChain(
   { name, account, ...chain }: Omit<EthereumSetting, 'messenger'>,
   file: string,
@@ -190,7 +203,7 @@ async function readSigner(file: string): Promise<Signer> {
   return signerOf(standardSuite.keyPair(key.secretKey), standardSuite)
 }
 
-/** The Ethereum chains of a relay, with their keys. */
+/** Opens the Ethereum chains that the settings file names, with their keys. */
 export async function ethereumChainsIn(file: string): Promise<readonly EthereumChain[]> {
   const chains: EthereumChain[] = []
   for (const chain of (await readRelayFile(file))?.ethereumChains ?? []) {
@@ -208,19 +221,25 @@ export function relayAccountOf(chain: RelayChainSetting, file: string): Promise<
   return readAccountKey(resolve(dirname(file), chain.relayAccount ?? chain.account))
 }
 
-/** The chains of a relay. Only the keys that relay are read. Throws `CLI_USAGE` for a missing file. */
+/**
+ * Opens the 2.x chains that the settings file names, each with its relay account. No other keys are read. Throws
+ * `CLI_USAGE` if the file is missing.
+ */
 export async function relayChainsIn(file: string): Promise<readonly RelayChain[]> {
   const chains = await settingsIn(file)
   return Promise.all(chains.map(async (one) => chainOf(one, await relayAccountOf(one, file), file)))
 }
 
-/** A chain with the key of a guardian, by default its `account`. */
+/**
+ * Opens the chain `name` of the settings file with a guardian's key: the file `key`, or by default the chain's
+ * `account`.
+ */
 export async function guardianIn(file: string, name: string, key?: string): Promise<RelayChain> {
   const chain = chainNamed(await settingsIn(file), name)
   return chainOf(chain, await readAccountKey(key ?? resolve(dirname(file), chain.account)), file)
 }
 
-/** The chain with this name. Throws `CLI_USAGE`. */
+/** Finds the chain called `name`. Throws `CLI_USAGE` if there is none. */
 export function chainNamed<TChain extends { readonly name: string }>(
   chains: readonly TChain[],
   name: string,

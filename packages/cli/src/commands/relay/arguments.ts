@@ -21,7 +21,9 @@ export interface TrustFlags {
 
 export const FILE_OPTION = ['-f, --file <file>', 'settings of the relay', 'relay.json'] as const
 
-/** A relay sends headers once a day. */
+/**
+ * Allowed values of `--trust-days`. A relay sends headers once a day, so a shorter period could expire in normal use.
+ */
 const TRUST_DAYS = { min: 3, max: 3650 } as const
 
 export function withTrustOptions(command: Command): Command {

@@ -111,14 +111,17 @@ export async function warnOfOldContracts(
   terminal: Terminal,
   chains: readonly DeployedMessenger[],
 ): Promise<void> {
-  // `status` and `why` name a chain that is away themselves.
+  // Ignore unreachable chains here: `relay status` and `relay why` report them in their own output.
   const found = await Promise.all(chains.map((one) => findUnsafeContracts([one]).catch(() => [])))
   for (const { message, code } of found.flat()) {
     terminal.say(`warning: ${message}. See: bcos-ts explain ${code}`)
   }
 }
 
-/** `bank=http://127.0.0.1:8545/1`, or the name of a chain in the settings. A new chain has no account yet. */
+/**
+ * Parses a chain argument: `bank=http://127.0.0.1:8545/1`, or the name of a chain in the settings. A chain that is not
+ * in the settings has no account yet.
+ */
 async function chainOf(text: string, known: readonly RelayChainSetting[]): Promise<NamedSetting> {
   const [, name = text, url] = NAME_AND_URL.exec(text) ?? []
   const found = known.find((chain) => chain.name === name)
@@ -134,7 +137,10 @@ async function chainOf(text: string, known: readonly RelayChainSetting[]): Promi
   return { ...found, name, url: address.replace(/\/$/, '') + query, group: Number(group) }
 }
 
-/** Beside the folder of an organisation, the address of its node may end with the name of a group. */
+/**
+ * Replaces a group name at the end of `url` with the group's number. This works only if the URL belongs to the node of
+ * an organisation whose folder is found on this machine.
+ */
 async function withGroupNumber(url: string): Promise<string> {
   const [, address = '', name, query = ''] = /^(https?:\/\/[^/]+)\/([^/?]+)(\?.*)?$/.exec(url) ?? []
   const folder = organisationAtUrl(address)
@@ -142,7 +148,7 @@ async function withGroupNumber(url: string): Promise<string> {
   return `${address}/${await resolveGroup(folder, name, shownUrl(url))}${query}`
 }
 
-/** Adds to a chain the file that `--ca-file` names for it. */
+/** Parses the `--ca-file` flags. Returns a function that adds the matching `caFile` to a chain's settings. */
 function authoritiesOf(
   { caFile = [], file }: ConnectFlags,
   chains: readonly { readonly name: string }[],
@@ -164,7 +170,7 @@ function authoritiesOf(
   })
 }
 
-/** Key files by the name of their chain. */
+/** Parses the `--deployer` flags into paths of key files, by chain name. */
 function deployersOf(
   { deployer = [] }: ConnectFlags,
   chains: readonly NamedSetting[],

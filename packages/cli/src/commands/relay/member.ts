@@ -1,5 +1,5 @@
 /**
- * Gives the relay of an organisation its node, its agent and its backups.
+ * Connects the relay commands to an organisation's folder: its node, its agent and its backups.
  * @module
  */
 import { systemRandom, toHex } from '@bcos-ts/common'
@@ -18,7 +18,10 @@ export const FOLDER_OPTION: readonly [flags: string, description: string, value:
   FOLDER_DEFAULT,
 ]
 
-/** Throws `CLI_USAGE` for any other folder, and for a further node. */
+/**
+ * Opens the organisation in the folder `given`. Throws `CLI_USAGE` if the folder holds no organisation, or only an
+ * additional node of one.
+ */
 export function memberIn(given: string): Member {
   const folder = requireOrganisation(given)
   const { nodeUrl, nodeFolder, host } = memberServiceOf(folder)
@@ -41,7 +44,10 @@ export function memberIn(given: string): Member {
   }
 }
 
-/** Starts the relay with its earlier options and these, and backs up its scripts. */
+/**
+ * Starts the managed relay, which runs whenever the organisation does. `options` override those of its last start. Then
+ * backs up the member's folder, which now contains the relay's scripts.
+ */
 export async function runWithMember(
   terminal: Terminal,
   member: Member,

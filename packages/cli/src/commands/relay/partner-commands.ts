@@ -39,7 +39,7 @@ import {
 } from './arguments.ts'
 import { FOLDER_OPTION, memberIn, runWithMember } from './member.ts'
 
-/** As for a payment whose outcome is open. */
+/** Exit code of a command that must be repeated to finish. A payment with an unknown outcome has the same code. */
 const EXIT_UNFINISHED = 3
 const REPEAT = 'Type the same command again: it continues, and does nothing twice.'
 
@@ -165,7 +165,8 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     return unfinished(context, `${name} has not connected its end yet.`)
   await runWithMember(terminal, member)
   terminal.clearStatus()
-  // A partner that has ended the link needs this line before it answers again.
+  // Tolerate an unreachable partner: if it has revoked our access, its node may stay unreadable until both sides have
+  // exchanged invitations again.
   await requireWorking(partner, ['unreachable'])
   terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
   return EXIT_OK
@@ -181,7 +182,10 @@ async function onlyGroupOf(folder: string): Promise<number> {
   )
 }
 
-/** Resolves with `false` if nobody answers. */
+/**
+ * Prompts for the partner's invitation and verification phrase, checks that they match, and saves the invitation.
+ * Resolves with `false` if the user leaves a prompt empty.
+ */
 async function askForLine(context: RelayContext, partner: Partner): Promise<boolean> {
   const answers = new Answers(context)
   try {
@@ -204,7 +208,10 @@ async function askForLine(context: RelayContext, partner: Partner): Promise<bool
   }
 }
 
-/** These tokens have no decimals, and a separator could mean either thousands or a fraction. */
+/**
+ * Parses a token amount. Only digits are allowed: these tokens have no decimals, and a separator could mean either
+ * thousands or a fraction.
+ */
 export function unitsOf(place: string, text: string): bigint {
   if (/^[1-9]\d{0,35}$/.test(text)) return BigInt(text)
   throw new UsageError(

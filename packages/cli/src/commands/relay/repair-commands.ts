@@ -1,6 +1,6 @@
 /**
- * The commands that end a stopped channel with the right supply. `reconcile` lists the decisions for guardians, and `repair` takes those
- * of one partner.
+ * The commands that wind up a stopped channel so that no token is created or lost. `reconcile` lists the decisions that
+ * guardians must take, and `repair` takes them for one of two partners.
  * @module
  */
 import { ChannelControl, type Decision, reconcileChannel, type Supply } from '@bcos-ts/relay'
@@ -45,7 +45,7 @@ export function addRepairCommands(context: RelayContext): void {
         )
         terminal.clearStatus()
         for (const line of findings) terminal.print(line)
-        // The relay learns which channels to watch when it starts.
+        // Restart the managed relay, because it reads the list of channels to watch only at its start.
         await runWithMember(terminal, partner.member)
         if (waitsFor !== undefined) return unfinished(context, waitsFor)
         terminal.print(
@@ -69,7 +69,10 @@ export function addRepairCommands(context: RelayContext): void {
     )
 }
 
-/** Resolves with whether no token needs a decision of people. */
+/**
+ * Prints the supply of each shared token. Resolves with `false` if people must act, because a token has a surplus or
+ * has lost its contract.
+ */
 async function printSupplies({ terminal }: RelayContext, partner: Partner): Promise<boolean> {
   const { supplies, lost } = await suppliesOf(partner)
   for (const one of supplies) {

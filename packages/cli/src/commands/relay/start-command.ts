@@ -1,5 +1,6 @@
 /**
- * The command that relays: in a terminal, or as a process that a member keeps.
+ * The command `relay start`. It runs a relay in the terminal, or sets up a managed relay, which runs in the background
+ * whenever the organisation does.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -72,7 +73,7 @@ async function changeKept(
 }
 
 async function runKept(context: RelayContext, folder: string): Promise<void> {
-  // Continues after the end of the terminal, because Node.js resets the effect of nohup.
+  // Ignore SIGHUP to survive the closing of the terminal. nohup is not enough, because Node.js resets its effect.
   process.on('SIGHUP', () => {})
   const logger = printLogger(context.terminal, context.clock)
   await unlockMember(folder, { logger, waitMs: Infinity })
@@ -81,7 +82,7 @@ async function runKept(context: RelayContext, folder: string): Promise<void> {
   )
   await run(context, relays, keptRelayOf(folder)?.metrics, {
     onStart: () => logger.info(RELAY_RUNS),
-    // A relay stores nothing, and a partner that does not answer must not delay the stop of the member.
+    // Exit at once: a relay has no state to save, and an unreachable partner must not delay the member's shutdown.
     onStop: () => process.exit(0),
   })
 }
