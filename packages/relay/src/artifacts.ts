@@ -16,7 +16,7 @@ export interface Artifact extends Pick<CompiledContract, 'name' | 'abi'> {
 }
 
 /**
- * Loads a precompiled Solidity contract of this package, such as `BridgedToken`, for chains that use `suite`. Use the
+ * Loads a compiled Solidity contract of this package, such as `BridgedToken`, for chains that use `suite`. Use the
  * standard suite for Ethereum. Throws `RELAY_UNKNOWN_CONTRACT`.
  */
 export async function compiledContract(

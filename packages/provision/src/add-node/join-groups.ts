@@ -18,10 +18,10 @@ const POLL_MS = 200
 
 export interface JoinRequest {
   readonly nodeId: string
-  /** JSON-RPC clients of the new node and of a member of the groups. */
+  /** The JSON-RPC address of the new node. `member` is that of a node which is already in the groups. */
   readonly url: string
   readonly member: string
-  /** Their folders, for nodes that need a token. */
+  /** The folders of the two nodes, from which access tokens are read if a node requires one. */
   readonly tokenFolders?: readonly [own: string, member: string]
   readonly groups: readonly number[]
   readonly role: 'sealer' | 'observer'
@@ -31,7 +31,7 @@ export interface JoinRequest {
   readonly timers?: Timers | undefined
 }
 
-/** The cryptography of the node in a folder. Throws `CLI_FILE_UNREADABLE`. */
+/** Returns the cryptographic suite that a node's `config.ini` selects. Throws `CLI_FILE_UNREADABLE`. */
 export async function suiteOfNode(folder: string): Promise<CryptoSuite> {
   const file = join(folder, 'config.ini')
   const isGuomi = parseIni(await readText(file), file).boolean('chain.sm_crypto', false)
@@ -39,27 +39,30 @@ export async function suiteOfNode(folder: string): Promise<CryptoSuite> {
   return isGuomi ? suites.guomi : suites.standard
 }
 
-/** Runs the start script of a node, which may still be starting afterwards. Throws `CLI_NODE_NOT_ADDED` with its output. */
+/**
+ * Runs a node's start script. The node may still be starting when this returns. Throws `CLI_NODE_NOT_ADDED` with the
+ * script's output.
+ */
 export function startScript(file: string): void {
-  // In a group of its own, the started process does not end with this command on Ctrl-C.
+  // Detach into a new process group, so that Ctrl-C on this command does not also stop the node.
   const options = { encoding: 'utf8', detached: true } as const
   const { status, stdout, stderr } = spawnSync(shellOf(file), [file], options)
   if (status === 0 || status === EXIT_STILL_STARTING) return
-  // The script of 2.x waits only a few seconds.
+  // The C++ node's start script gives up after a few seconds. Without an error line, the node is only slow.
   if (/Exceed waiting time/.test(stdout) && !/^error: /m.test(stdout)) return
   throw new NodeNotAddedError(
     `it does not start: ${stripVTControlCharacters(stdout + stderr)}`.trim(),
   )
 }
 
-/** The scripts of `build_chain.sh` need bash. */
+/** Chooses the shell by the script's first line, because scripts from the C++ tool `build_chain.sh` need bash. */
 function shellOf(file: string): string {
   return existsSync(file) && /^#!.*bash/.test(readFileSync(file, 'latin1')) ? 'bash' : 'sh'
 }
 
 /**
- * Adds a running node to its groups, first as an observer. It becomes a sealer when it has all blocks, so that the
- * group never waits for its votes. Throws `CLI_NODE_NOT_ADDED`.
+ * Adds a running node to its groups, first as an observer. A sealer is promoted only once it has all blocks, so that
+ * the group never waits for its votes. Throws `CLI_NODE_NOT_ADDED`.
  */
 export async function joinGroups(request: JoinRequest): Promise<void> {
   for (const groupId of request.groups) await joinGroup(request, groupId)
@@ -111,7 +114,7 @@ async function waitOrFail(
   const error = () => new NodeNotAddedError(`${problem} within ${CONNECT_MS / 1000} s`, last)
   await until({ timers, periodMs: POLL_MS, limit: { ms: CONNECT_MS, error } }, () =>
     holds().catch((cause: unknown) => {
-      // The node may not be ready yet.
+      // The node may still be starting, so keep polling. The last error is reported on timeout.
       last = cause
       return false
     }),

@@ -7,13 +7,13 @@ import { type NodeConfig, parseNodeConfig } from '@bcos-ts/node'
 import { readText, systemReasonOf, UnreadableFileError } from '@bcos-ts/shell'
 import type { Ports } from '../build-chain/host-list.ts'
 
-/** A node in the folder of a chain. */
+/** An existing node in a chain's folder. A new node copies its settings from one of them, the "model". */
 export interface Neighbour {
   readonly host: string
-  /** Of its folder: `node0`, or `node_10.0.0.1_30300` after `build-chain -D`. */
+  /** The name of the node's folder: `node0`, or `node_10.0.0.1_30300` after `build-chain -D`. */
   readonly name: string
   readonly folder: string
-  /** Of `config.ini`. */
+  /** The text of the node's `config.ini`. */
   readonly text: string
   readonly config: NodeConfig
   readonly ports: Ports
@@ -21,11 +21,11 @@ export interface Neighbour {
 
 const NODE_FOLDER = /^node(?:\d+|_.+_\d+)$/
 
-/** The nodes of all hosts, in the order of their names. Throws `CLI_FILE_UNREADABLE` and `CONFIG_…`. */
+/** Reads all nodes of all hosts in a chain's folder, sorted by name. Throws `CLI_FILE_UNREADABLE` and `CONFIG_…`. */
 export async function neighboursIn(chain: string): Promise<readonly Neighbour[]> {
   const found: Neighbour[] = []
   for (const host of await namesIn(chain)) {
-    // Beside the hosts there are files.
+    // The chain's folder also holds plain files, which cannot be listed. Skip them.
     for (const name of await namesIn(join(chain, host)).catch(() => [])) {
       const folder = join(chain, host, name)
       const file = join(folder, 'config.ini')
@@ -56,7 +56,10 @@ export function isThisMachine(host: string): boolean {
   return isLoopback(host) || addresses.some(({ address }) => address === host)
 }
 
-/** The ports after those of the nodes on the same machine, or those of the model on a machine without nodes. */
+/**
+ * Chooses ports for a new node: the next unused ones after those of the nodes `beside` it on the same machine. On a
+ * machine without nodes, it takes the ports of `model`.
+ */
 export function nextPorts(beside: readonly Neighbour[], model: Neighbour): Ports {
   if (beside.length === 0) return model.ports
   const used = new Set(beside.flatMap(({ ports }) => Object.values(ports)))

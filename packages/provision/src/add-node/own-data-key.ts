@@ -9,19 +9,19 @@ import { type Draft, setKeys } from './own-settings.ts'
 
 const DATA_KEY_BYTES = 32
 
-/** The files that C++ nodes encrypt too (protocol/key-files §2). */
+/** The key files to encrypt. They are the same ones that C++ nodes encrypt (protocol/key-files §2). */
 const ENCRYPTED: ReadonlySet<string> = new Set(['node.key', 'gmnode.key', 'origin_cert/node.key'])
 
 interface NodeSecrets {
   /** Text of `config.ini`. */
   readonly config: string
-  /** Content of `conf`. */
+  /** The keys and certificates for the node's folder `conf`. */
   readonly keys: readonly PlannedFile[]
 }
 
 /**
- * Encrypts the new node if its model is encrypted, with a data key of its own and before any key reaches the disk. Where
- * the key manager does not answer, that remains a step for the operator.
+ * If the model node is encrypted, encrypts the new node's keys with a new data key before they reach the disk. If the
+ * key manager is unreachable, returns them unencrypted, and adds a step for the operator to `draft`.
  */
 export async function withOwnDataKey(draft: Draft, plain: NodeSecrets): Promise<NodeSecrets> {
   const { model, host, notes, steps } = draft

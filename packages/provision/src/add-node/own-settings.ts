@@ -1,6 +1,6 @@
 /**
- * The settings of a new node. They are those of a neighbour, except for everything that two nodes must not share: ports,
- * folders, databases, archives and data keys.
+ * Derives a new node's settings from those of an existing node, the "model". Everything that two nodes must not share
+ * is changed: ports, folders, databases, archives and data keys.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -15,7 +15,7 @@ import { endpointText } from '../build-chain/node-ini.ts'
 import { dataFile, type PlannedFile, secretFile } from '../build-chain/planned-file.ts'
 import { isLoopback, namesIn, type Neighbour } from './neighbours.ts'
 
-/** The new node, and what its operator is told. */
+/** A new node that is being planned, with the messages collected for its operator. */
 export interface Draft {
   readonly model: Neighbour
   readonly host: string
@@ -23,15 +23,18 @@ export interface Draft {
   readonly folder: string
   readonly nodeId: string
   readonly ports: Ports
-  /** What differs from the model. */
+  /** Sentences for the operator on how the new node differs from the model. */
   readonly notes: string[]
-  /** What must be done before the first start. */
+  /** What the operator must do before the node's first start. */
   readonly steps: string[]
 }
 
 type Values = Readonly<Record<string, string>>
 
-/** Replaces values where they stand, below their comments, and adds the other keys. */
+/**
+ * Sets keys in one section of an INI text. Existing keys are changed in place, so they stay below their comments.
+ * Missing keys are added.
+ */
 export function setKeys(text: string, section: string, values: Values): string {
   const missing = new Map(Object.entries(values))
   let current = ''
@@ -47,7 +50,7 @@ export function setKeys(text: string, section: string, values: Values): string {
   return missing.size === 0 ? changed : withKeys(changed, section, Object.fromEntries(missing))
 }
 
-/** `config.ini`, with all nodes of the chain's folder as peers. */
+/** Returns the new node's `config.ini`: the model's, with its own ports and folders, and with `all` nodes as peers. */
 export function ownConfig(draft: Draft, all: readonly Neighbour[]): string {
   const { model, host, ports, steps } = draft
   const { config, text } = model
@@ -97,7 +100,7 @@ export function ownConfig(draft: Draft, all: readonly Neighbour[]): string {
   )
 }
 
-/** The model may listen on an address that only its own host has. */
+/** Adapts the model's listen address to the new node's host, which may not have that address. */
 function listenAddress(address: string, { model, host }: Draft): string {
   if (host === model.host) return address
   if (address === '0.0.0.0' || address === '::') return isIPv6(host) ? '::' : address
@@ -119,13 +122,18 @@ function withPeers({ text, config }: Neighbour, peers: readonly string[]): strin
   return lines.toSpliced(last + 1, 0, ...inserted).join('\n')
 }
 
-/** Whether the same text names another place for each node. */
+/**
+ * Whether `path` is relative and stays inside the node's folder. Such a path can be copied to another node unchanged.
+ */
 function isWithin({ folder }: Neighbour, path: string, base = folder): boolean {
   const [first] = relative(folder, resolve(base, path)).split(sep)
   return !isAbsolute(path) && first !== '..'
 }
 
-/** `/disk/node0/data` becomes `/disk/node1/data`. Other folders outside of the model's become the default. */
+/**
+ * Adapts one of the model's folders for the new node. A path inside the model's folder stays, and `/disk/node0/data`
+ * becomes `/disk/node1/data`. Any other path is replaced by `fallback`.
+ */
 function ownFolder(draft: Draft, path: string, fallback: string): string {
   const { model, name, folder, notes } = draft
   if (isWithin(model, path)) return path
@@ -139,7 +147,10 @@ function ownFolder(draft: Draft, path: string, fallback: string): string {
   return own
 }
 
-/** A module is not copied, because it may import its neighbours. */
+/**
+ * Returns the path by which the new node finds the model's module of parts. The module is not copied, because it may
+ * import files beside it.
+ */
 function ownModule({ model, host, notes, steps }: Draft, path: string): string {
   if (host !== model.host) steps.push(`put the module of parts at ${path}`)
   if (host !== model.host || !isWithin(model, path)) return path
@@ -147,7 +158,10 @@ function ownModule({ model, host, notes, steps }: Draft, path: string): string {
   return join('..', model.name, path)
 }
 
-/** The files of the model's groups, relative to the folder of the new node. */
+/**
+ * Plans the new node's genesis and settings files for every group of the model. Paths are relative to the new node's
+ * folder.
+ */
 export async function ownGroups(draft: Draft): Promise<readonly PlannedFile[]> {
   const conf = resolve(draft.model.folder, draft.model.config.group.configPath)
   const files = new Map<string, PlannedFile>()
@@ -178,7 +192,7 @@ async function ownGroupSettings(
   const type = value('type').toLowerCase()
   const values: Record<string, string> = {}
   const files: PlannedFile[] = []
-  // The archive has the blocks that the model has removed from its database.
+  // Turn archiving off for the new node. It must not share the model's archive, so it keeps all blocks itself.
   if (value('archive') !== '') {
     Object.assign(values, { archive: '', keep_blocks: 'all' })
     draft.notes.push(

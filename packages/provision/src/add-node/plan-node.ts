@@ -1,5 +1,6 @@
 /**
- * Plans the folder of an additional node, after the model of a neighbour.
+ * Plans the folder of an additional node in an existing chain, by copying the settings of an existing node, the
+ * "model".
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -27,41 +28,44 @@ import { withOwnDataKey } from './own-data-key.ts'
 import { type Draft, ownConfig, ownGroups } from './own-settings.ts'
 
 export interface NewNodeRequest {
-  /** Folder of the chain. */
+  /** The chain's folder, as `build-chain` created it. */
   readonly chain: string
   /** Address at which other nodes reach the new one. */
   readonly host: string
   readonly agency?: string | undefined
   readonly days: number
-  /** How new scripts call bcos-ts. @default ['bcos-ts'] */
+  /** The program and arguments with which the new node's scripts call bcos-ts. @default ['bcos-ts'] */
   readonly command?: readonly string[]
 }
 
-/** The files of a further node, and what it needs to join its groups. */
+/** The files of an additional node, and what it needs to join its groups. */
 export interface NewNode {
-  /** Relative to the folder of the chain, such as `127.0.0.1/node4`. */
+  /** The node's folder, relative to that of the chain, such as `127.0.0.1/node4`. */
   readonly folder: string
   readonly nodeId: string
   readonly ports: Ports
   readonly groups: readonly number[]
-  /** JSON-RPC address of a neighbour that can add the new node. */
+  /** The JSON-RPC address of an existing node, through which the new node is added to its groups. */
   readonly neighbour: string
   readonly files: readonly PlannedFile[]
   /** JSON-RPC address of the new node. */
   readonly url?: string
-  /** The folders with the tokens for `url` and `neighbour`. */
+  /** The folders of the two nodes, which hold the access tokens for `url` and `neighbour`. */
   readonly tokenFolders?: readonly [own: string, neighbour: string]
-  /** The other files in the folder of a new host: scripts, and certificates for SDKs. */
+  /**
+   * If the node is the first on its host: the other files for the host's folder, which are scripts and certificates for
+   * SDKs.
+   */
   readonly hostFiles?: readonly PlannedFile[]
-  /** Sentences about what differs from its neighbour. */
+  /** Sentences for the operator on how the new node differs from the node whose settings it copied. */
   readonly notes?: readonly string[]
   /** What an operator must do before the node can start and join. */
   readonly steps?: readonly string[]
 }
 
 /**
- * Plans a further node for the folder of a chain. Beside an encrypted node, it asks the key manager for a data key. Throws
- * `CLI_USAGE`, `CLI_FILE_UNREADABLE` or `CONFIG_…`.
+ * Plans an additional node for a chain's folder, without writing it. If the copied node is encrypted, asks the key
+ * manager for a new data key. Throws `CLI_USAGE`, `CLI_FILE_UNREADABLE` or `CONFIG_…`.
  */
 export async function planNode(request: NewNodeRequest): Promise<NewNode> {
   const { chain, agency, days } = request
@@ -136,7 +140,10 @@ function nextName(onHost: readonly Neighbour[]): string {
   return `node${1 + Math.max(-1, ...numbers)}`
 }
 
-/** The command can only start a node, and ask a member to add it, when both are on this machine. */
+/**
+ * Lists the manual steps for a node on another host than the model. The command itself can start a node and add it to
+ * its groups only if both nodes are on this machine.
+ */
 function stepsOfHost({ model, host, ports }: Draft): readonly string[] {
   if (isThisMachine(host)) {
     return isThisMachine(model.host) ? [] : [`open the port ${ports.p2p} to the other hosts`]
@@ -153,7 +160,10 @@ function urlOf({ rpc: { http } }: Neighbour['config']): string {
 
 const hasCompose = (folder: string): boolean => existsSync(join(folder, COMPOSE_FILE))
 
-/** Copies of the model's scripts, which an operator may have changed, or new ones where those would not find the program. */
+/**
+ * Plans the new node's scripts. They are copies of the model's, which an operator may have edited. Where such copies
+ * would not find the program, new scripts are generated.
+ */
 async function programsOf(draft: Draft, request: NewNodeRequest): Promise<readonly PlannedFile[]> {
   const { model, host, nodeId } = draft
   const isOwn = isDeployed(model)
@@ -166,7 +176,7 @@ async function programsOf(draft: Draft, request: NewNodeRequest): Promise<readon
   return [...own, ...(await scriptsIn(model.folder)), ...within('scripts', scripts)]
 }
 
-/** What the scripts of nodes call: the Compose file, or the launcher. */
+/** Plans the file through which a host's node scripts start bcos-ts: a Docker Compose file or the launcher script. */
 async function startersOf(
   home: string,
   { nodeId, folders }: { readonly nodeId: string; readonly folders: readonly string[] | undefined },

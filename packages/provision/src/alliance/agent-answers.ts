@@ -1,5 +1,5 @@
 /**
- * What the service of a member asks its agent.
+ * The queries that a member's service sends to the member's agent: members, groups, accounts and the access policy.
  * @module
  */
 import {
@@ -13,7 +13,9 @@ import { isBcosError } from '@bcos-ts/common'
 import { connectAgent } from './connect-agent.ts'
 import { savedGroups } from './known-groups.ts'
 
-/** The whole answer of earlier agents, which has no reason. */
+/**
+ * The error message of an agent of an earlier release for an unknown method. It has no reason code to match instead.
+ */
 const NO_SUCH_METHOD = 'no such method'
 
 export interface OwnGroup {
@@ -49,7 +51,10 @@ export async function register(
   return agent.ownerToAccept({ account, group })
 }
 
-/** `undefined` from an agent of an earlier release. */
+/**
+ * Asks the agent what the alliance log records about this member's access policy. Returns `undefined` if the agent is
+ * of an earlier release without this method.
+ */
 export async function guardsInLog(folder: string): Promise<GuardsInLog | undefined> {
   try {
     return await connectAgent(folder).guardsInLog()
@@ -70,7 +75,10 @@ function isBehind(folder: string, { members, groups }: AllianceView): boolean {
   )
 }
 
-/** After a reboot the agent may answer before its node. That is an outage: "not found" would tell a payer that nothing was paid. */
+/**
+ * Throws an "agent unavailable" error when the agent has not read the log yet, as after a reboot. Returning an empty
+ * list instead would lead to "not found", which would tell a payer that nothing was paid.
+ */
 function failAsStarting(folder: string): never {
   throw new AllianceError(
     'ALLIANCE_NO_AGENT',

@@ -1,19 +1,22 @@
 /**
- * What other processes can tell from the folder of a member about its agent, and about the service that the agent runs.
+ * Lets other processes find out, from files in a member's folder, whether its agent and its service are running.
  * @module
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal/client'
 
-/** `agent/service.status`. */
+/** The content of `agent/service.status`, in which the agent reports on the service process. */
 export interface ServiceStatus {
   readonly agentPid: number
-  /** Why the service is down. Without it, the service runs, is starting, or waits for its first use or for the journal. */
+  /**
+   * Why the service is down. If absent, the service is running, starting, or waiting for its first use or for the
+   * journal.
+   */
   readonly problem?: string | undefined
 }
 
 function isAgent(pid: number): boolean {
-  // After a restart of the machine, the id may belong to another process.
+  // Check the command line too, because after a reboot the process id may belong to another program.
   if (existsSync('/proc/self'))
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('settings.json')
   return pid > 0 && process.kill(pid, 0)
@@ -27,7 +30,10 @@ export function hasAgentProcess(folder: string): boolean {
   }
 }
 
-/** `undefined` while the agent is stopped, or is of a release that runs no service. */
+/**
+ * Reads the service's status file. Returns `undefined` if the agent is stopped, or is of an earlier release that runs
+ * no service.
+ */
 export function readServiceStatus(folder: string): ServiceStatus | undefined {
   try {
     const text = readFileSync(memberPath(folder, 'serviceStatus'), 'utf8')
@@ -38,7 +44,10 @@ export function readServiceStatus(folder: string): ServiceStatus | undefined {
   }
 }
 
-/** It never throws. On a full disk it leaves no status, so that commands try the service themselves, and report why it fails. */
+/**
+ * Writes the service's status file, and never throws. If writing fails, as on a full disk, the file is removed.
+ * Commands then try to run the service themselves, and report why that fails.
+ */
 export function writeServiceStatus(folder: string, status: ServiceStatus): void {
   try {
     writeMemberFile(folder, 'serviceStatus', `${JSON.stringify(status)}\n`)
@@ -51,14 +60,14 @@ export function removeServiceStatus(folder: string): void {
   try {
     rmSync(memberPath(folder, 'serviceStatus'), { force: true })
   } catch {
-    // On a read-only disk the file stays. It counts only while its agent runs.
+    // On a read-only disk the file cannot be removed. That is harmless: readers ignore it once its agent has ended.
   }
 }
 
-/** Whether the agent runs the service or is about to, so that no other process should take it over. */
+/** Whether the agent is running the service or about to start it. If so, no other process should run the service. */
 export function isServiceRunByAgent(folder: string): boolean {
   const status = readServiceStatus(folder)
   if (status !== undefined) return status.problem === undefined
-  // The start script removes this file, and the agent writes it when it has started.
+  // The agent is still starting if its control file is missing: the start script removes it, and the agent rewrites it.
   return !existsSync(memberPath(folder, 'control')) && hasAgentProcess(folder)
 }

@@ -1,6 +1,6 @@
 /**
- * Moves a group to one node of an organisation. The other nodes stop executing it only when that node has its role, its
- * blocks and its documents, so the work can be interrupted and repeated at any point.
+ * Assigns a group to one node of an organisation. The organisation's other nodes stop executing the group only once
+ * that node has its role, blocks and documents. So the command can be interrupted and repeated at any point.
  * @module
  */
 import { type AllianceView, type GroupView, RefusedError, stopText } from '@bcos-ts/alliance'
@@ -14,24 +14,27 @@ import { followAgent } from './follow-agent.ts'
 import { groupNumber } from './group-names.ts'
 import { filesOf, readSettings } from './settings.ts'
 
-/** A node counts a document as missing only when it is this old. */
+/** A node reports a document as missing only once it is this old. So "none missing" is trusted only after this time. */
 const DOCUMENT_AGE_MS = 30_000
 const DOCUMENT_CHECK_MS = 2000
-/** Documents that do not get fewer for this long are not coming. */
+/** Give up on the missing documents if their number has not changed for this long. */
 const NO_PROGRESS_MS = 120_000
 
 /** The arguments of `bcos-ts group assign`. */
 export interface AssignRequest {
   readonly folder: string
-  /** Its name or number. */
+  /** The group's name or number. */
   readonly group: string
-  /** `first`, `all`, `standby`, or a further node by its host, `host:port` or the start of its id. */
+  /**
+   * The node to assign the group to: `first`, `all`, `standby`, or an additional node by its host, its `host:port`, or
+   * the start of its id.
+   */
   readonly node: string
-  /** Whether the other nodes stop even if this one lacks documents. */
+  /** Stops the other nodes executing the group even if the assigned node lacks documents. */
   readonly force?: boolean | undefined
-  /** Whether a further node may seal a group that ends with the loss of that node. */
+  /** Allows an additional node to seal a group so small that losing this node would stop it for good. */
   readonly smallGroup?: boolean | undefined
-  /** Whether the only sealer moves although that stops the channels of its group. */
+  /** Allows moving a group's only sealer, although that stops the group's channels to other chains. */
   readonly stopChannels?: boolean | undefined
 }
 
@@ -40,7 +43,7 @@ interface AssignParts {
   /** @default systemTimers */
   readonly timers?: Timers | undefined
   readonly onProgress: (text: string) => void
-  /** Whether a group has a channel to another chain. It gets the accounts of all members. */
+  /** Tells whether a group has a channel to another chain. `accounts` are the accounts of all members. */
   readonly hasChannel: (
     client: Client,
     folder: string,
@@ -48,7 +51,10 @@ interface AssignParts {
   ) => Promise<boolean>
 }
 
-/** Resolves with the group when its chain has followed. Throws `ALLIANCE_REFUSED`. */
+/**
+ * Assigns a group to a node, and resolves with the group's view once the chain reflects that. Throws
+ * `ALLIANCE_REFUSED`.
+ */
 export async function assignGroup(request: AssignRequest, parts: AssignParts): Promise<GroupView> {
   const { folder } = request
   const control = connectAgent(folder)
@@ -76,7 +82,10 @@ export async function assignGroup(request: AssignRequest, parts: AssignParts): P
   return untilFollowed(folder, group, parts, true)
 }
 
-/** Neither the log nor the backups have the key of a further node, so a group that needs it would stop for good. */
+/**
+ * Refuses if the group needs this member's sealer for every block. The key of an additional node is in neither the log
+ * nor the backups, so losing that node would stop the group for good.
+ */
 function assertCanLoseNode({ groups, self }: AllianceView, number: number): void {
   const { name, needsAllSealers, members = [] } = groups.find((one) => one.number === number) ?? {}
   const own = members.find((one) => one.name === self)
@@ -86,7 +95,10 @@ function assertCanLoseNode({ groups, self }: AllianceView, number: number): void
   )
 }
 
-/** A member has one seat, so the chain exchanges its two nodes in one block. */
+/**
+ * Whether the assignment would move the group's only sealer to another node. The chain swaps a member's two nodes in
+ * one block, so no known sealer would remain for light clients to trust.
+ */
 function movesOnlySealer(view: AllianceView, number: number, node: string): boolean {
   const { chain } = view.groups.find((one) => one.number === number) ?? {}
   const [only, other] = chain?.nodes.filter(({ role }) => role === 'sealer') ?? []
@@ -105,7 +117,10 @@ function transportOf(folder: string): Transport {
   return nodeTransport({ url, getToken: localTokenOf(filesOf(folder).node) })
 }
 
-/** The fetching of blocks has no deadline, because it takes as long as the chain is long. */
+/**
+ * Waits until the assigned node has its role on the chain and, with `needsAll`, the member's other nodes have left.
+ * There is no timeout, because fetching the blocks of a long chain can take any time.
+ */
 async function untilFollowed(
   folder: string,
   number: number,
@@ -136,7 +151,9 @@ async function untilFollowed(
   return groupIn(view)
 }
 
-/** The first node forwards the question to the node that has the role. */
+/**
+ * Waits until the assigned node has all documents of the group. The requests go to the first node, which forwards them.
+ */
 async function untilDocumentsAreThere(
   folder: string,
   group: number,

@@ -1,5 +1,5 @@
 /**
- * The settings with which the node of an organisation serves only clients that log in.
+ * Changes a node's settings so that it serves only authenticated clients.
  * @module
  */
 import { readFileSync, statSync } from 'node:fs'
@@ -8,14 +8,15 @@ import { replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { filesOf } from './settings.ts'
 
-/** Whether a port at this address is open to every network of the machine. */
+/** Whether `host` is a wildcard address such as `0.0.0.0` or `::`, which listens on all network interfaces. */
 export function isEveryAddress(host: string): boolean {
   return /^\[?[0.:]*\]?$/.test(host)
 }
 
 /**
- * Lets JSON-RPC and the metrics demand a token, and moves the Channel port from all addresses to the loopback address. An
- * address that the operator has chosen stays. Returns the keys of `[rpc]` that have changed; the node reads them at its start.
+ * Makes JSON-RPC and the metrics require an access token, and moves the Channel port from a wildcard address to
+ * loopback. A specific address that the operator chose stays. Returns the changed keys of `[rpc]`, which take effect at
+ * the node's next start.
  */
 export function closePorts(folder: string): Readonly<Record<string, string>> {
   const { config } = filesOf(folder)

@@ -3,7 +3,7 @@ import { agentClient, type AllianceControl, NoAgentError } from '@bcos-ts/allian
 import type { ControlAddress } from '@bcos-ts/alliance/agent'
 import { filesOf, readJson } from './settings.ts'
 
-/** The control interface of the agent in this folder. Throws `ALLIANCE_NO_AGENT`. */
+/** Returns a client for the control interface of the agent in `folder`. Throws `ALLIANCE_NO_AGENT`. */
 export function connectAgent(folder: string): Required<AllianceControl> {
   const { control } = filesOf(folder)
   if (!existsSync(control) || readFileSync(control, 'utf8') === '') throw new NoAgentError(folder)

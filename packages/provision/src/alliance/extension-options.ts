@@ -10,7 +10,7 @@ import { readSettings } from './settings.ts'
 
 interface Options {
   readonly rpc: string
-  /** Of the organisation. Default: the one in the current folder whose node has the address `rpc`. */
+  /** The organisation's folder. By default, the one in the current folder whose node listens at `rpc`. */
   readonly folder?: string
   readonly group?: string
   readonly account?: string
@@ -21,7 +21,7 @@ export function folderOf({ rpc, folder }: Options): string | undefined {
   return folder ?? (URL.canParse(rpc) ? organisationAt(new URL(rpc).host) : undefined)
 }
 
-/** The options with the node of the organisation, and with its own account as the default sender. */
+/** If the options refer to an organisation, points `rpc` at its node, and makes its root key the default `account`. */
 export function withOrganisation<T extends Options>(options: T): T {
   const folder = folderOf(options)
   if (folder === undefined) return options
@@ -32,7 +32,10 @@ export function withOrganisation<T extends Options>(options: T): T {
   return { ...sender, ...options, rpc: `http://127.0.0.1:${settings.ports.rpc}` }
 }
 
-/** The number of the chosen group. Throws `CLI_USAGE` and `ALLIANCE_…`. */
+/**
+ * Resolves `--group` to a group number, and warns if that is group 1 of an alliance. Throws `CLI_USAGE` and
+ * `ALLIANCE_…`.
+ */
 export async function groupToVoteIn(
   options: Options,
   warn: (text: string) => void,

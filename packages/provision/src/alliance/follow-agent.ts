@@ -7,8 +7,8 @@ import { connectAgent } from './connect-agent.ts'
 const POLL_MS = 200
 
 /**
- * Waits until the view satisfies a condition, and reports each one. It also waits for an agent whose process runs but
- * does not answer yet. Throws `ALLIANCE_NO_AGENT`.
+ * Polls the agent until its view of the alliance satisfies `isDone`, and passes each view to `report`. Also waits for
+ * an agent whose process is running but not answering yet. Throws `ALLIANCE_NO_AGENT`.
  */
 export function followAgent(
   folder: string,
@@ -29,7 +29,7 @@ export function followAgent(
   })
 }
 
-/** It looks twice, because a process has no command line while it changes its program. */
+/** Whether the agent's process exists. Checks twice, because a process briefly has no command line during `exec`. */
 async function runsAgent(folder: string, timers: Timers): Promise<boolean> {
   if (hasAgentProcess(folder)) return true
   await sleep(timers, POLL_MS)

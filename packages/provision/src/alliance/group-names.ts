@@ -1,11 +1,11 @@
 import { type AllianceView, RefusedError } from '@bcos-ts/alliance'
 
-/** The items of a list with commas, also Chinese ones. */
+/** Splits a list at commas and semicolons, including the Chinese forms, and drops empty items. */
 export function namesIn(list: string): readonly string[] {
   return list.split(/[,，、;；]/).flatMap((name) => (name.trim() === '' ? [] : [name.trim()]))
 }
 
-/** The running group with this number, or else with this name. Throws `ALLIANCE_REFUSED`. */
+/** Returns the number of the running group whose number or name is `text`. Throws `ALLIANCE_REFUSED`. */
 export function groupNumber({ groups }: AllianceView, text: string): number {
   const running = groups.filter(({ status }) => status === 'running')
   const number =

@@ -1,5 +1,6 @@
 /**
- * An agent closes a group that its organisation has left, unless a file asks the node to serve its past.
+ * Lets a node keep serving the old blocks of a group that its organisation has left. The agent normally stops such a
+ * group, unless the marker file `group.N.past` exists.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -12,7 +13,10 @@ import { filesOf } from './settings.ts'
 export const pastFileOf = (folder: string, group: number): string =>
   join(filesOf(folder).conf, `group.${group}.past`)
 
-/** Resolves with the number of the group. Throws `CLI_USAGE` and `ALLIANCE_NO_AGENT`. */
+/**
+ * Creates or removes the marker file that keeps a left group readable. Resolves with the group's number. Throws
+ * `CLI_USAGE` and `ALLIANCE_NO_AGENT`.
+ */
 export async function servePast(folder: string, name: string, isOn: boolean): Promise<number> {
   const { groups } = await connectAgent(folder).view()
   const own = groups.filter(({ number }) =>

@@ -1,5 +1,6 @@
 /**
- * The names of the groups of an organisation. The agent keeps a copy in its folder, for the times when it is stopped.
+ * Resolves the names of an alliance's groups. The agent saves them in a file, so that commands also work while it is
+ * stopped.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -13,19 +14,22 @@ import { readJson } from './settings.ts'
 export interface KnownGroup {
   readonly number: number
   readonly name: string
-  /** Whether it runs, and this organisation takes part in it. */
+  /** Whether the group is running, and this organisation takes part in it. */
   readonly isOwn: boolean
 }
 
 const folded = (name: string): string => name.normalize('NFKC').trim().toLowerCase()
 
-/** An agent that is still reading the log knows only some groups, so no saved name is dropped. */
+/**
+ * Merges `groups` into the saved ones. No saved group is dropped, because an agent that is still reading the log knows
+ * only some.
+ */
 function withSaved(folder: string, groups: readonly KnownGroup[]): readonly KnownGroup[] {
   const all = new Map([...savedGroups(folder), ...groups].map((one) => [one.number, one]))
   return [...all.values()].toSorted((a, b) => a.number - b.number)
 }
 
-/** The groups that the agent has ever known. */
+/** Reads the saved list of all groups that the agent has ever seen. */
 export function savedGroups(folder: string): readonly KnownGroup[] {
   try {
     const saved = existsSync(memberPath(folder, 'knownGroups'))
@@ -33,20 +37,20 @@ export function savedGroups(folder: string): readonly KnownGroup[] {
       : []
     return Array.isArray(saved) ? saved : []
   } catch (error) {
-    // The agent writes a damaged copy again.
+    // Treat a damaged file as empty. The agent will write it again.
     if (!isBcosError(error)) throw error
     return []
   }
 }
 
-/** Writes the copy if it has changed. */
+/** Adds `groups` to the saved list, and writes the file only if that changes it. */
 export function saveGroups(folder: string, groups: readonly KnownGroup[]): void {
   const text = JSON.stringify(withSaved(folder, groups))
   if (text !== JSON.stringify(savedGroups(folder)))
     writeMemberFile(folder, 'knownGroups', `${text}\n`)
 }
 
-/** The groups by rising number: from the agent if it runs, and otherwise from its copy. */
+/** Lists the groups by ascending number. Asks the agent if it is running, and otherwise reads the saved list. */
 export async function knownGroups(folder: string): Promise<readonly KnownGroup[]> {
   try {
     const { groups, self } = await connectAgent(folder).view()

@@ -1,5 +1,5 @@
 /**
- * Registers the account of a console that the operator of an organisation runs beside its folder.
+ * Registers the console's account automatically when an organisation's operator runs the console beside its folder.
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
@@ -16,9 +16,10 @@ interface Signer {
 }
 
 /**
- * Lets an account write, if its node belongs to an organisation in the current folder or in `given`. Needs the token of the agent, which
- * only its user can read. A failure is only reported, because the account may have its right from another member.
- * Resolves with the id of the organisation, if the account should accept it as its owner.
+ * Gives the signer's account the right to write, if its node belongs to an organisation in the current folder or in
+ * `given`. This needs the agent's token, which only the agent's user can read. A failure is only reported, because
+ * another member may have registered the account. Resolves with the organisation's id if the account should accept it
+ * as its owner.
  */
 export async function registerOwnAccount(
   signer: Signer,
@@ -50,7 +51,7 @@ export async function registerOwnAccount(
       say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
     const asked = control.ownerToAccept({ account: signer.address, group: signer.groupId })
     return await asked.catch((error: unknown) => {
-      // An agent of an earlier release refuses this request.
+      // Stay silent on a refusal, which is what an agent of an earlier release answers to this request.
       if (!isBcosError(error, 'ALLIANCE_REFUSED'))
         say(`the account has no owner yet: ${messageOf(error)}`)
       return {}
@@ -62,7 +63,10 @@ export async function registerOwnAccount(
   }
 }
 
-/** The current folder, or one in it, if its node listens at this address. */
+/**
+ * Finds the organisation whose node listens at `endpoint` on this machine, and whose agent has started. Looks at
+ * `given` and at the folders in the current folder.
+ */
 export function organisationAt(endpoint: string, given = '.'): string | undefined {
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(endpoint) ?? []
   const isLocal =
@@ -76,8 +80,8 @@ export function organisationAt(endpoint: string, given = '.'): string | undefine
 }
 
 /**
- * The current folder, or one in it, if exactly this address is that of its node. One whose agent runs comes first. Only such
- * an address may get the token of the node.
+ * Finds the organisation, in or directly below the current folder, whose node listens at `url`. Prefers one whose agent
+ * is running. Only `127.0.0.1` and `localhost` match, because callers send the node's access token to this URL.
  */
 export function organisationAtUrl(
   url: string,
@@ -93,13 +97,16 @@ function portOf(folder: string, kind: 'rpc' | 'channel'): number | undefined {
   try {
     return isOrganisation(folder) ? readSettings(folder).ports[kind] : undefined
   } catch (error) {
-    // The folder of another user must not stop a command that does not name it.
+    // Skip an unreadable folder: another user's organisation must not stop a command that does not name it.
     if (!isBcosError(error)) throw error
     return undefined
   }
 }
 
-/** A further node cannot register, so it only speaks of an account that no member has registered. */
+/**
+ * An additional node cannot register accounts. If no member has registered this one, tells the user to do so on the
+ * first node.
+ */
 async function checkOnFurtherNode(
   folder: string,
   { address, groupId }: Signer,
@@ -120,7 +127,7 @@ export function entriesHere(): readonly string[] {
   try {
     return readdirSync('.')
   } catch {
-    // A folder that cannot be listed shows no organisation.
+    // If the current folder cannot be listed, treat it as holding no organisation.
     return []
   }
 }

@@ -10,14 +10,16 @@ export function localAddresses(): readonly string[] {
   )
 }
 
-/** The first address at which other machines can reach this one. */
+/** This machine's first IPv4 address that is not loopback, as a guess at how other machines reach it. */
 export function publicAddress(): string | undefined {
   return Object.values(networkInterfaces())
     .flat()
     .find((one) => one !== undefined && !one.internal && one.family === 'IPv4')?.address
 }
 
-/** The address that this machine uses towards a member; `undefined` without a network. Sends nothing. */
+/**
+ * The local address from which this machine would reach the target, or `undefined` without a network. Sends no packet.
+ */
 export function addressTowards({ host, port }: LinkTarget): Promise<string | undefined> {
   const socket = createSocket(isIPv6(host) ? 'udp6' : 'udp4')
   return new Promise((resolve) => {
@@ -30,7 +32,7 @@ export function addressTowards({ host, port }: LinkTarget): Promise<string | und
   })
 }
 
-/** Splits `host:port`. */
+/** Splits `host:port` into its parts, and removes the brackets of an IPv6 address. */
 export function targetOf(endpoint: string): LinkTarget {
   const colon = endpoint.lastIndexOf(':')
   const host = endpoint.slice(0, colon).replace(/^\[(.*)\]$/, '$1')

@@ -1,5 +1,6 @@
 /**
- * Gives the service of a member its node, its agent and its backups. A command that only calls the service loads none of their code.
+ * Builds what a member's service needs to reach its node, agent and backups. That code is imported lazily, so a command
+ * that only calls the service does not load it.
  * @module
  */
 import type { GuardsInLog, GuardsVersion, NamedOrganisation } from '@bcos-ts/alliance'
@@ -8,7 +9,7 @@ import { isServiceRunByAgent } from './agent-status.ts'
 import type { KeyBackup } from './keys/key-backup.ts'
 import { filesOf, readSettings } from './settings.ts'
 
-/** It has the form of `ServiceInit` of `@bcos-ts/service`. */
+/** The same shape as `ServiceInit` of `@bcos-ts/service`, which this package does not import. */
 interface ServiceParts {
   readonly folder: string
   readonly nodeFolder: string
@@ -27,7 +28,10 @@ interface ServiceParts {
 
 const answers = () => import('./agent-answers.ts')
 
-/** `undefined` for a further node, which has neither the keys nor the backups of its member. */
+/**
+ * Builds the options for the service of the member in `folder`. Returns `undefined` for an additional node, which has
+ * neither the member's keys nor its backups.
+ */
 export function serviceInitOf(folder: string, backup?: KeyBackup): ServiceParts | undefined {
   const { ports, furtherNodeOf } = readSettings(folder)
   if (furtherNodeOf !== undefined) return undefined

@@ -8,47 +8,47 @@ import type { Ports } from '../build-chain/host-list.ts'
 
 /** Ports of an organisation. */
 export interface AlliancePorts extends Ports {
-  /** Where the agent accepts candidates. */
+  /** The port on which the agent accepts candidates that ask to join, and members that are recovering. */
   readonly reception: number
 }
 
-/** `agent/settings.json`: how an organisation was created. Its folder has the same form for all members. */
+/** The content of `agent/settings.json`, which records how an organisation was created. */
 export interface AllianceSettings {
   readonly name: string
-  /** The one with which it began. The log contains later ones. */
+  /** The display name given at creation. Later changes are in the alliance log. */
   readonly displayName?: string | undefined
-  /** In the folder of a further node: the id of its organisation. */
+  /** Set only in the folder of an additional node: the id of its organisation. */
   readonly furtherNodeOf?: string | undefined
-  /** Address at which the other members reached it first. The log contains later ones. */
+  /** The address at which other members first reached the node. Later changes are in the alliance log. */
   readonly host: string
-  /** Whether the address is one of this machine, and changes with it. */
+  /** Whether `host` is an address of this machine's own interfaces, and so must be updated when that changes. */
   readonly isLocalHost: boolean
   readonly ports: AlliancePorts
   readonly isGuomi: boolean
-  /** Of the alliance that it has created. @default 'open' */
+  /** How the alliance that this organisation founded protects its groups. @default 'open' */
   readonly protection?: Protection | undefined
-  /** The trustee that it has asked for at its start. The log says which one is in force. */
+  /** The trustee that the organisation asked for. The alliance log says which one is in force. */
   readonly trustee?: TrusteeChoice | undefined
   readonly origin:
     | {
         readonly kind: 'founder'
         readonly title: string
         readonly approvals: Approvals
-        /** With it, the first group has the extension `ethereum`. */
+        /** If set, group 1 has the extension `ethereum` with this chain id. */
         readonly ethereumChainId?: number | undefined
       }
     | { readonly kind: 'candidate'; readonly invitation: string }
 }
 
-/** Folder of an organisation, unless another one is named. */
+/** The default name of an organisation's folder. */
 export const FOLDER_DEFAULT = 'alliance'
 
-/** Files in the folder of an organisation. */
+/** The paths of the main files and folders inside an organisation's folder. */
 export interface OrganisationFiles {
   readonly node: string
   /** `config.ini` of the node. */
   readonly config: string
-  /** Certificates and groups of the node. */
+  /** The node's folder `conf`, with its keys, certificates and group files. */
   readonly conf: string
   readonly settings: string
   readonly memory: string
@@ -57,7 +57,7 @@ export interface OrganisationFiles {
   readonly stopAll: string
 }
 
-/** The paths in the folder of an organisation. */
+/** Returns the main paths inside the organisation's `folder`. */
 export function filesOf(folder: string): OrganisationFiles {
   return {
     node: memberPath(folder, 'node'),
@@ -76,18 +76,24 @@ export function isOrganisation(folder: string): boolean {
   return existsSync(filesOf(folder).settings)
 }
 
-/** The folder of the node of an organisation. Any other folder is returned as it is. */
+/** Returns the node's folder inside an organisation's folder. Any other folder is returned unchanged. */
 export function nodeFolderOf(folder: string): string {
   return isOrganisation(folder) ? filesOf(folder).node : folder
 }
 
-/** The certificate of the node of an organisation. Any other path is returned as it is. */
+/**
+ * Returns the path of the node's certificate if `path` is an organisation's folder. Any other path is returned
+ * unchanged.
+ */
 export function certificateFileOf(path: string): string {
   if (!isOrganisation(path)) return path
   return join(filesOf(path).conf, readSettings(path).isGuomi ? 'gmnode.crt' : 'node.crt')
 }
 
-/** The text of a new `group.N.ini` that keeps the state of all blocks, so that auditors can trace old transactions. */
+/**
+ * Edits the text of a new `group.N.ini` so that the node keeps the state of all blocks, which lets auditors trace old
+ * transactions.
+ */
 export function withHistory(settings: string): string {
   return settings
     .replace(
@@ -100,12 +106,12 @@ export function withHistory(settings: string): string {
     )
 }
 
-/** The settings in the folder of an organisation. Throws `CLI_FILE_UNREADABLE`. */
+/** Reads `agent/settings.json` of the organisation in `folder`. Throws `CLI_FILE_UNREADABLE`. */
 export function readSettings(folder: string): AllianceSettings {
   return readJson<AllianceSettings>(filesOf(folder).settings)
 }
 
-/** Reads a file that this program wrote. Throws `CLI_FILE_UNREADABLE`. */
+/** Reads a JSON file that bcos-ts wrote itself, without validating its shape. Throws `CLI_FILE_UNREADABLE`. */
 export function readJson<T>(file: string): T {
   try {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- written by this program

@@ -26,11 +26,14 @@ export async function startInBackground(
   return codes.every((code) => code === EXIT_STILL_STARTING) ? EXIT_STILL_STARTING : EXIT_FAILURE
 }
 
-/** The scripts only show that the processes are still starting. A key manager in the folder starts with them. */
+/**
+ * Tells the user if the start is waiting for an unreachable key manager, since the scripts only say "still starting". A
+ * key manager inside the folder is not checked, because it starts with the other processes.
+ */
 async function warnOfKeyManager(folder: string, say?: (text: string) => void): Promise<void> {
   if (existsSync(join(folder, 'key-manager'))) return
   await unlockMember(folder).catch((error: unknown) => {
-    // The node reports what is wrong with its config.ini.
+    // Ignore other errors, such as an invalid config.ini, which the node reports itself.
     if (isLocked(error)) say?.(` the start waits: ${messageOf(error)}`)
   })
 }

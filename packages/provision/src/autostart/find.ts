@@ -1,5 +1,5 @@
 /**
- * Finds out what starts an organisation after a reboot. It only reads.
+ * Detects what starts an organisation after a reboot, without changing anything.
  * @module
  */
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
@@ -8,17 +8,23 @@ import { isLingering } from './install.ts'
 import { type Machine, type MachineUser, unitFolderOf, userOf } from './machine.ts'
 import { TARGETS, unitNameOf } from './unit.ts'
 
-/** `login`: a unit of a user without lingering, which starts only when that user logs in. */
+/**
+ * What starts an organisation after a reboot. `login` means a systemd user unit without lingering, which starts only
+ * when that user logs in.
+ */
 export type Autostart =
   | { readonly kind: 'systemd' | 'cron' | 'kubernetes' | 'none' }
   | { readonly kind: 'login'; readonly user: string }
 
-/** Knows the unit of `bcos-ts autostart`, a line `@reboot` of cron, and a pod. */
+/**
+ * Detects how the organisation in `given` is started: by the systemd unit of `bcos-ts autostart`, a cron line
+ * `@reboot`, or Kubernetes.
+ */
 export function findAutostart(given: string, machine: Machine): Autostart {
   const folder = realpathSync(given)
   const { uid } = statSync(folder)
   const owner = userOf(machine, uid)
-  // The link of a masked or removed unit has no content.
+  // Check the content too: a masked or removed unit leaves a link without any.
   const isEnabled = (units: string, target: string): boolean =>
     [join(units, `${target}.wants`), units].every((one) =>
       textOf(join(one, unitNameOf(folder))).includes('ExecStart='),
@@ -34,7 +40,7 @@ export function findAutostart(given: string, machine: Machine): Autostart {
   return hasUserUnit ? { kind: 'login', user: owner.name } : { kind: 'none' }
 }
 
-/** Where the unit or cron sets `BCOS_TS`, which overrides the program in the launcher. */
+/** Finds the systemd and cron files that set `BCOS_TS`, the variable that overrides which program the launcher runs. */
 export function findProgramSettings(
   given: string,
   machine: Machine,
@@ -71,7 +77,7 @@ function cronLines(machine: Machine, other: MachineUser | undefined): readonly s
     .map((user) => machine.run(['crontab', ...user, '-l']))
     .map(({ isOk, output }) => (isOk ? output : ''))
   const folder = join(machine.root, 'etc/cron.d')
-  // Cron passes over files with other names, such as copies of editors.
+  // Cron ignores files with other characters in their names, such as editors' backup copies.
   const files = entriesOf(folder)
     .filter((name) => /^[\w-]+$/.test(name))
     .map((name) => join(folder, name))
@@ -81,7 +87,10 @@ function cronLines(machine: Machine, other: MachineUser | undefined): readonly s
 
 const bare = (text: string): string => text.replaceAll(/["'\\]/g, '')
 
-/** The line is compared without its quotes. Cron starts a command in the home folder. */
+/**
+ * Whether a crontab line starts the organisation in `folder` at reboot. Quotes are ignored, and relative paths start at
+ * `home`, as they do for cron.
+ */
 function startsAtReboot(line: string, folder: string, home: string): boolean {
   const plain = `${bare(line.trim())} `
     .replaceAll(/(?<=\s)(?:~|\$HOME|\$\{HOME\}|\.)(?=\/)/g, () => home)
@@ -103,7 +112,7 @@ function textOf(file: string): string {
   try {
     return readFileSync(file, 'utf8')
   } catch {
-    // A file that is missing or unreadable shows no start.
+    // Treat a missing or unreadable file as empty.
     return ''
   }
 }
@@ -112,7 +121,7 @@ function entriesOf(folder: string): readonly string[] {
   try {
     return readdirSync(folder)
   } catch {
-    // The machine has no cron.
+    // The folder is missing, as on a machine without cron.
     return []
   }
 }

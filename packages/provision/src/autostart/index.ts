@@ -1,5 +1,6 @@
 /**
- * Starts an organisation with its machine. For the other packages of bcos-ts; it can change in any release.
+ * Starts an organisation when its machine boots. Only for the other packages of bcos-ts: this entry can change in any
+ * release.
  * @module
  */
 export { startInBackground } from './background.ts'

@@ -1,12 +1,15 @@
-/** Keeps what was read from the state of a group, until the group has another block. An idle agent then makes no calls. */
+/**
+ * Caches one value that was read from a group's state until the group has a new block, so that an idle agent makes no
+ * contract calls.
+ */
 export class BlockCache<T> {
   #entry: { readonly block: number | string; value?: T } | undefined
 
-  /** `block` is the number or the hash of the latest block. */
+  /** Returns the value cached for `block`, the number or hash of the latest block, or else calls `read`. */
   async get(block: number | string, read: () => Promise<T>): Promise<T> {
     const entry = this.#entry
     if (entry?.block === block) return (entry.value ??= await read())
-    // A node can report a block a moment before its calls see it, so the first answer is not kept.
+    // Do not cache the first read for a new block: a node can report a block shortly before calls see its state.
     const value = await read()
     this.#entry = { block }
     return value

@@ -6,35 +6,38 @@ import { BlockCache } from './block-cache.ts'
 import { LOG_ABI, LOG_CODE } from './log-contract.ts'
 
 const ENTRIES_AT_ONCE = 50
-/** Digits of the constructor, after which the code of the contract follows. */
+/** The length of the constructor at the start of `LOG_CODE`, in hexadecimal digits. The deployed code follows it. */
 const CONSTRUCTOR_DIGITS = 64
-/** JSON-RPC error of a node that takes no part in a group. */
+/** The JSON-RPC error code of a node that is neither a sealer nor an observer of the group. */
 const NOT_IN_GROUP = -40_009
-/** With the extension `ethereum` the contract stores seconds. As milliseconds, this would be in 1973. */
+/**
+ * Stored times below this value are seconds, which groups with the extension `ethereum` use. Larger ones are
+ * milliseconds. As milliseconds, this value would be in 1973.
+ */
 const SECONDS_MAX = 10 ** 11
 
 export const timeMsOf = (stored: number): number => (stored < SECONDS_MAX ? 1000 * stored : stored)
 
 interface Access {
-  /** Of the first group. */
+  /** A client for group 1, which holds the alliance log. */
   readonly client: Client
   readonly account: SigningAccount
 }
 
-/** Creates the contract. Resolves with its address. */
+/** Deploys the contract that stores the alliance log. Resolves with its address. */
 export async function createChainLog({ client, account }: Access): Promise<string> {
   const code = LOG_CODE[account.suite.name]
   const contract = await Contract.deploy({ client, account, abi: LOG_ABI }, code)
   return contract.address
 }
 
-/** The log of an alliance in its contract. */
+/** Reads and appends to the alliance log, which a contract in group 1 stores. */
 export class ChainLog implements StatementLog {
   readonly #contract: Contract<typeof LOG_ABI>
   readonly #access: Access
-  /** Times of blocks, by number. */
+  /** A cache of block timestamps, by block number. */
   readonly #times = new Map<number, number>()
-  /** Numbers of blocks, by time. */
+  /** A cache of block numbers, by timestamp. */
   readonly #blocks = new Map<number, number>()
   readonly #count = new BlockCache<readonly [bigint]>()
   #hasSeconds = false
@@ -64,7 +67,10 @@ export class ChainLog implements StatementLog {
     await this.#contract.send('post', statement)
   }
 
-  /** The founder deploys the contract. Another code could let it hide or refuse the statements of others. */
+  /**
+   * Throws unless the log contract has the expected bytecode. The founder deploys it, and with different code could
+   * hide or refuse other members' statements.
+   */
   async verify(): Promise<void> {
     const { client, account } = this.#access
     const code = toHex(await client.getCode(this.#contract.address))
@@ -72,7 +78,10 @@ export class ChainLog implements StatementLog {
     throw new UntrustedError('the log of this alliance is kept by an unknown contract')
   }
 
-  /** The contract stores only the time, which grows from block to block. */
+  /**
+   * Finds the block of a log entry from its timestamp, because the contract stores no block number. Timestamps grow
+   * from block to block, so a binary search works.
+   */
   async blockAt(timeMs: number): Promise<number | undefined> {
     const { client } = this.#access
     try {
@@ -88,13 +97,16 @@ export class ChainLog implements StatementLog {
       }
       if (this.#hasSeconds && !this.#blocks.has(timeMs)) await this.#findPost(timeMs, low)
     } catch (error) {
-      // The node is stopped, or has joined by a snapshot and lacks older blocks.
+      // Give up if the node is stopped, or has started from a snapshot and lacks the older blocks.
       if (!isBcosError(error)) throw error
     }
     return this.#blocks.get(timeMs)
   }
 
-  /** Several blocks can share a second. Takes the first one with a statement. */
+  /**
+   * Finds the first block of that second with a transaction to the log contract. With timestamps in seconds, several
+   * blocks can share one.
+   */
   async #findPost(timeMs: number, from: number): Promise<void> {
     for (let number = from; !this.#blocks.has(timeMs); number++) {
       const block = await this.#access.client.getFullBlock(number)

@@ -1,5 +1,6 @@
 /**
- * The contracts that protect a group, through the JSON-RPC of the own node.
+ * Reads and changes a group's membership, accounts and permissions in the native contracts, through the JSON-RPC of
+ * this member's node.
  * @module
  */
 import { RefusedError } from '@bcos-ts/alliance'
@@ -35,10 +36,10 @@ import {
   ownershipOf,
 } from '@bcos-ts/sdk'
 
-/** Nobody has the key of this account. */
+/** An account whose key nobody has. Making it an operator switches on the rule that only operators may deploy. */
 const NO_ONE = `0x${'1'.padStart(40, '0')}`
 
-/** The transaction would change nothing, and nothing is wrong. */
+/** Result codes which mean that a call would change nothing. They are not errors. */
 const NEEDLESS: ReadonlySet<number> = new Set([
   ResultCode.unchangedValue,
   ResultCode.voteRepeated,
@@ -51,9 +52,11 @@ const NEEDLESS: ReadonlySet<number> = new Set([
 type Call = readonly [to: string, signature: string, ...values: readonly AbiValue[]]
 
 export interface ChainRulesInit extends NativeUser {
-  /** Keys of the node. */
+  /** The node's key pair, which signs the consent to close a group. */
   readonly nodeKeys: KeyPair
-  /** Id of the organisation, if `account` is not its own. */
+  /**
+   * The organisation's id. Needed only if `account` is not the organisation's own account, as on an additional node.
+   */
   readonly member?: string | undefined
 }
 
@@ -64,7 +67,7 @@ export class ChainRules implements GroupRules {
     this.#init = init
   }
 
-  /** What protects a group at present. */
+  /** Reads how a group is protected now: the members and rights of a closed group, or the committee of an open one. */
   async protectionOf(
     group: number,
   ): Promise<
@@ -81,7 +84,7 @@ export class ChainRules implements GroupRules {
     >
   > {
     const text = await this.#read(group, GroupSignature.describe).catch((error: unknown) => {
-      // An open group has no contract at this address.
+      // A group that is not closed has no contract at this address, so the call fails.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
       throw error
     })
@@ -119,7 +122,10 @@ export class ChainRules implements GroupRules {
     }
   }
 
-  /** Throws what a transaction would throw, without sending one. Resolves with whether it would change something. */
+  /**
+   * Simulates a call without sending a transaction. Throws if it would be refused, and resolves with whether it would
+   * change anything.
+   */
   async check(group: number, [to, signature, ...values]: Call): Promise<boolean> {
     const contract = new NativeContract(this.#userOf(group), to)
     const output = await contract.readOutput({ signature, values })
@@ -130,7 +136,7 @@ export class ChainRules implements GroupRules {
     const { account, nodeKeys } = this.#init
     const client = this.#clientOf(group)
     const genesis = bareHex(await client.getBlockHashByNumber(0))
-    // Only bcos-ts has this method. A C++ node would stop at the block that closes the group.
+    // Refuse to sign for a C++ node, which would halt at the block that closes the group. Only bcos-ts has this method.
     await client.request('getConsensusProgress').catch((error: unknown) => {
       if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
       throw new RefusedError('a C++ node cannot run a closed group; add --cpp-nodes')
@@ -196,7 +202,7 @@ export class ChainRules implements GroupRules {
     return this.#change(group, [GROUP_MEMBERS_ADDRESS, 'releaseAccount(address)', `0x${account}`])
   }
 
-  /** `undefined` in a group without the extension that has this function. */
+  /** Calls a getter that returns a string. Returns `undefined` if the group lacks the extension that provides it. */
   async #textOf(group: number, contract: string, signature: string): Promise<string | undefined> {
     const { address, suite } = this.#init.account
     const { status, output } = await this.#clientOf(group).call(
@@ -204,7 +210,7 @@ export class ChainRules implements GroupRules {
       contract,
       selectorOf(signature, suite),
     )
-    // GroupMembers answers an unknown function with one word.
+    // `GroupMembers` answers an unknown function with a single 32-byte word, which is too short for a string.
     return status === 0 && output.length > 32 ? String(decodeAbi(['string'], output)[0]) : undefined
   }
 
@@ -228,7 +234,10 @@ export class ChainRules implements GroupRules {
     }
   }
 
-  /** A refused transaction would still make a block, so a read-only call tries it first. */
+  /**
+   * Sends a call as a transaction, unless a simulation shows that it is refused or changes nothing. Even a refused
+   * transaction would produce a block.
+   */
   async #change(group: number, call: Call): Promise<void> {
     if (!(await this.check(group, call))) return
     const [to, signature, ...values] = call
@@ -298,7 +307,10 @@ function callOf(step: RuleStep): Call {
   }
 }
 
-/** `false` for a call that changes nothing. Throws for a refused one. */
+/**
+ * Interprets a native contract's result code: true if accepted, false if the call changes nothing. Throws if it is
+ * refused.
+ */
 function isAccepted(group: number, code: number): boolean {
   if (code >= 0 || code === ResultCode.voteCounted) return true
   if (NEEDLESS.has(code)) return false

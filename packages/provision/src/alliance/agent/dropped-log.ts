@@ -1,6 +1,7 @@
 /**
- * A node answers no query once the ledger has dropped it. It can get the block that drops it together with the statement that
- * tells why, such as the leaving or removal of its member. The agent must still read that statement.
+ * Lets the agent read the last entries of the alliance log after its node was removed from group 1. A removed node
+ * answers no queries, but the block that removes it may also carry the statement that explains why, such as its
+ * member's departure. The agent must still see that statement.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -13,9 +14,15 @@ interface LastEntries {
   readonly entries: readonly LogEntry[]
 }
 
-/** The same log, but after a drop it shows the entries up to the last block of the node, and refuses only then. */
+/**
+ * Wraps `log` so that, after the node's removal, reads still return the entries up to the node's last block. Only reads
+ * beyond those fail.
+ */
 export function withLastEntries(log: Required<StatementLog>, pastFile: string): StatementLog {
-  /** Where the last answered read began. A node that was never in the ledger has an old log, which its agent must not see. */
+  /**
+   * The start of the last successful read. If none has succeeded, do not read the past: a node that was never in the
+   * group has an outdated log, which its agent must not act on.
+   */
   let answeredFrom: number | undefined
   let last: Promise<LastEntries> | undefined
 
@@ -41,7 +48,10 @@ export function withLastEntries(log: Required<StatementLog>, pastFile: string): 
   }
 }
 
-/** While `pastFile` exists, the node answers. A C++ node ignores that file, and then the result has no entries. */
+/**
+ * Reads the log from entry `first` on from a removed node. Creates `pastFile` for the duration, which makes the node
+ * answer again. A C++ node ignores that file, so the result is then empty.
+ */
 async function readPast(log: StatementLog, first: number, pastFile: string): Promise<LastEntries> {
   const wasThere = existsSync(pastFile)
   const entries: LogEntry[] = []
@@ -50,7 +60,7 @@ async function readPast(log: StatementLog, first: number, pastFile: string): Pro
     for (let page; (page = await log.read(first + entries.length)).length > 0;)
       entries.push(...page)
   } catch {
-    // The caller throws the refusal of the node, which says more.
+    // Ignore this error. The caller throws the node's original refusal, which is more informative.
   } finally {
     if (!wasThere) removeFile(pastFile)
   }

@@ -34,11 +34,16 @@ import { hiddenAssetsOf } from './hidden-holdings.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { NodeRestart } from './node-restart.ts'
 
-/** Under load, the news of a peer's height is always some blocks old. */
+/**
+ * A peer counts as following the chain if it is at most this many blocks behind. Under load, its reported height always
+ * lags by some blocks.
+ */
 const NEAR_BLOCKS = 20
 const ROLE_FUNCTIONS = { sealer: 'addSealer', observer: 'addObserver', none: 'remove' } as const
 
-/** `client` is that of the node, and `account` that of the organisation. */
+/**
+ * What `FileNodeHost` needs. `client` connects to the organisation's node, and `account` is the organisation's account.
+ */
 export interface FileNodeHostInit extends ChainRulesInit {
   /** Folder of the organisation. */
   readonly folder: string
@@ -46,7 +51,9 @@ export interface FileNodeHostInit extends ChainRulesInit {
   readonly isGuomi: boolean
 }
 
-/** The node of an organisation: its files, its file signals and its JSON-RPC. */
+/**
+ * How the agent controls its node: by writing its configuration files, creating signal files, and calling its JSON-RPC.
+ */
 export class FileNodeHost implements NodeHost {
   readonly rules: ChainRules
   readonly restart: NodeRestart
@@ -84,7 +91,7 @@ export class FileNodeHost implements NodeHost {
   applyNetwork(plan: NetworkPlan): Promise<void> {
     if (writeNetworkFiles(this.#init.folder, plan, this.#init)) {
       this.signal('reload_network')
-      // The only part of these files that a running C++ node reads again.
+      // For a C++ node, which lacks `reload_network`. The allow list is all that it can reload while running.
       this.signal('reset_certificate_whitelist')
     }
     return Promise.resolve()
@@ -99,7 +106,7 @@ export class FileNodeHost implements NodeHost {
         consensus: 'pbft',
         isFreeStorage: false,
       })
-      // The group gets exactly what the log names. Members of all releases must get the same block 0.
+      // Add no defaults of this release to what the log names: members on all releases must derive the same block 0.
       const section = extensionsSection(extensionsOf(genesis), settingsOfAllianceGroup(genesis))
       await this.#startGroup(number, text + section)
     }
@@ -113,7 +120,7 @@ export class FileNodeHost implements NodeHost {
   async rolesOf(group: number): Promise<ActualRoles | undefined> {
     const client = this.#init.client.group(group)
     try {
-      // Alone, because it fails for every group of other members.
+      // Ask this first and alone, because it fails for every group that this member is not in.
       const sealers = await client.getSealerList()
       const [observers, sync, connected, pending] = await Promise.all([
         client.getObserverList(),
@@ -124,12 +131,13 @@ export class FileNodeHost implements NodeHost {
       const cache = this.#protections.get(group) ?? new BlockCache()
       this.#protections.set(group, cache)
       const protection = await cache.get(sync.latestHash, () => this.rules.protectionOf(group))
-      // Another node of the organisation answers for a group that is assigned to it.
+      // `answering` can differ from this node: if the group is assigned to another node of the organisation, that one
+      // answers.
       const { blockNumber, knownHighestNumber, peers, nodeId: answering } = sync
       const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
       const isCurrent = blockNumber >= knownHighestNumber
       const isComplete = sealers.every((id) => id === this.#init.nodeId || connected.includes(id))
-      // A standby is an observer.
+      // Ask for the consensus progress only if a sealer is disconnected, or there are observers, which may be standbys.
       const progress = isComplete && observers.length === 0 ? undefined : await progressOf(client)
       const near = peers.filter(
         (peer) =>
@@ -153,7 +161,7 @@ export class FileNodeHost implements NodeHost {
         ]),
       }
     } catch (error) {
-      // The node does not take part in the group, is starting, or is stopped.
+      // The node is not in the group, is starting, or is stopped. Its roles are then unknown.
       if (!isBcosError(error)) throw error
       return undefined
     }
@@ -204,12 +212,15 @@ export class FileNodeHost implements NodeHost {
     })
   }
 
-  /** Makes the running node read files again. A stopped node reads them when it starts. */
+  /**
+   * Creates a signal file that makes the running node reload some of its files. A stopped node reads them at its next
+   * start.
+   */
   signal(name: 'reload_network' | 'reset_certificate_whitelist' | 'append_group'): void {
     writeFileSync(`${this.#files.config}.${name}`, '')
   }
 
-  /** Ends what the host has opened. */
+  /** Releases the host's resources. This class holds none, but `TwinHost` does. */
   close(): Promise<void> {
     return Promise.resolve()
   }
@@ -223,7 +234,9 @@ export class FileNodeHost implements NodeHost {
     return withHistory(settingsText())
   }
 
-  /** The settings of the first group may have passed on a password. */
+  /**
+   * The file mode for a new `group.N.ini`: that of `group.1.ini`, because a database password may be copied from there.
+   */
   #settingsMode(): number | undefined {
     return statSync(join(this.#files.conf, 'group.1.ini'), { throwIfNoEntry: false })?.mode
   }
@@ -245,7 +258,7 @@ export class FileNodeHost implements NodeHost {
     await this.#resume(group)
   }
 
-  /** Starts a group that the organisation had left. */
+  /** Restarts a group that the node removed earlier, when the organisation had left it. */
   async #resume(group: number): Promise<void> {
     const { node } = this.#init.client
     if ((await node.queryGroupStatus(group)).status !== 'DELETED') return
@@ -253,7 +266,10 @@ export class FileNodeHost implements NodeHost {
     await node.startGroup(group)
   }
 
-  /** Stops a group as soon as it no longer counts on this node. */
+  /**
+   * Stops and removes a group that the organisation has left, once this node is no longer its sealer. A group whose
+   * past the operator wants served keeps running.
+   */
   async #end(group: number): Promise<void> {
     if (existsSync(pastFileOf(this.#init.folder, group))) return this.#resume(group)
     const { client, nodeId } = this.#init
@@ -265,7 +281,9 @@ export class FileNodeHost implements NodeHost {
   }
 }
 
-/** A C++ node does not report it. */
+/**
+ * Reads the node's consensus progress. Returns `undefined` on any failure, as for a C++ node, which lacks this method.
+ */
 function progressOf(client: Client): Promise<unknown> {
   return client.request('getConsensusProgress').catch(() => undefined)
 }

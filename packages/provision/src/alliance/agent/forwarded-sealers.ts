@@ -2,10 +2,13 @@ import { recordOf } from '@bcos-ts/common'
 
 const HEARD_MS = 10_000
 const RECENT_MS = 2500
-/** The node notes the time of a message only to half a second. */
+/** A margin for comparing times, because the node records when it heard a message only to half a second. */
 const MARGIN_MS = 1000
 
-/** The sealers in an answer of `getConsensusProgress` that have no connection, but whose votes other sealers forward. */
+/**
+ * From the result of `getConsensusProgress`, picks the sealers that are not connected directly, but whose votes arrive
+ * through other sealers.
+ */
 export function forwardedSealers(progress: unknown): ReadonlySet<string> {
   const { sealers } = recordOf(progress)
   const heard = (Array.isArray(sealers) ? sealers : [])
@@ -18,7 +21,10 @@ export function forwardedSealers(progress: unknown): ReadonlySet<string> {
   return new Set(heard.map(({ nodeId }) => String(nodeId)))
 }
 
-/** The sealers in such an answer that take part at this moment. Each one speaks every second, also in an idle group. */
+/**
+ * From the result of `getConsensusProgress`, picks the sealers that are active now. Every sealer sends a message each
+ * second, even in an idle group.
+ */
 export function heardSealers(progress: unknown): ReadonlySet<string> {
   const { sealers } = recordOf(progress)
   const heard = (Array.isArray(sealers) ? sealers : [])

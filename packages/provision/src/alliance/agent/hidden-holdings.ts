@@ -1,5 +1,6 @@
 /**
- * Finds the hidden assets of an account. Its balances stay unknown without its viewing keys.
+ * Finds the hidden assets in which an account may have a balance. The balances themselves need the account's viewing
+ * keys.
  * @module
  */
 import { concatBytes, isBcosError } from '@bcos-ts/common'
@@ -11,7 +12,10 @@ import { type Client, everyItem } from '@bcos-ts/sdk'
 const ASSETS_MAX = 1000
 const PAYMENTS_MAX = 20_000
 
-/** The chain lists the accounts that were opened with the extension `ownership`. The index knows the older ones that were paid. */
+/**
+ * Lists the names of the hidden assets that `holder` uses. The chain lists those opened since the extension `ownership`
+ * was enabled. For older ones, the index is searched for payments to `holder`.
+ */
 export async function hiddenAssetsOf(client: Client, holder: string): Promise<readonly string[]> {
   const suite = await client.suite()
   const call = (name: string, types: readonly string[], ...values: readonly AbiValue[]) => {
@@ -39,7 +43,7 @@ export async function hiddenAssetsOf(client: Client, holder: string): Promise<re
       if (--left === 0) break
     }
   } catch (error) {
-    // The node has no index.
+    // The node has no index, so only the assets that the chain lists are returned.
     if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
   }
   return [...names]

@@ -1,8 +1,8 @@
 import type { SuiteName } from '@bcos-ts/crypto'
 
 /**
- * The log of an alliance. The chain gives the order and the time of the statements. Readers check the
- * signatures, so the contract does not need to.
+ * The Solidity source of the contract that stores the alliance log. The chain gives the statements their order and
+ * time. Readers check the signatures, so the contract does not.
  */
 export const LOG_SOURCE = `// SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.6.10;
@@ -30,7 +30,7 @@ contract StatementLog {
 }
 `
 
-/** Interface of {@link LOG_SOURCE}. */
+/** The ABI of the contract in {@link LOG_SOURCE}. */
 export const LOG_ABI = [
   {
     type: 'function',
@@ -58,7 +58,10 @@ export const LOG_ABI = [
   },
 ] as const
 
-/** {@link LOG_SOURCE}, compiled. Members of all releases accept only these bytes, so they must not change. A test compiles it again. */
+/**
+ * The bytecode of {@link LOG_SOURCE}, for each suite. Members on all releases accept only these bytes, so they must
+ * never change. A test checks them by compiling the source again.
+ */
 export const LOG_CODE: Readonly<Record<SuiteName, string>> = {
   standard: withoutSpace(`
     608060405234801561001057600080fd5b5061039d806100206000396000f3fe608060405234801561001057600080fd

@@ -1,5 +1,6 @@
 /**
- * Writes the list of members to the files of 2.x: authorities, peers and allowed nodes.
+ * Writes the alliance's membership into a node's 2.x configuration: trusted authorities, peers, and allowed and denied
+ * nodes.
  * @module
  */
 import { readFileSync, statSync } from 'node:fs'
@@ -14,7 +15,10 @@ import { withKeys } from '@bcos-ts/protocol/ini'
 import { UnwritableFileError } from '@bcos-ts/shell'
 import { filesOf } from '../settings.ts'
 
-/** Returns whether a file has changed. Then the node must read them again. */
+/**
+ * Updates the node's CA file and `config.ini` from the plan. Returns whether a file changed, in which case the node
+ * must reload them.
+ */
 export function writeNetworkFiles(
   folder: string,
   { authorities, nodeIds, revokedIds, peers, forwarding }: NetworkPlan,
@@ -52,7 +56,7 @@ function forwardingLists({
   ]
 }
 
-/** The text of `config.ini` with tunnels, unless the operator has set the key. */
+/** Adds `enable_tunnels=true` to the text of `config.ini`, unless the operator has already set that key. */
 export function withTunnels(text: string): string {
   return /^\s*enable_tunnels\s*=/m.test(text)
     ? text
@@ -73,7 +77,7 @@ interface NodeSection {
   readonly values: readonly string[]
 }
 
-/** The text with exactly these entries `PREFIX.N`. Comments and all other lines stay unchanged. */
+/** Replaces all `PREFIX.N` entries in an INI text with `values`. Comments and other lines stay unchanged. */
 function withNodes(text: string, { section, prefix, values }: NodeSection): string {
   const isEntry = new RegExp(String.raw`^\s*${prefix}\.\d+\s*=`)
   const lines = text.split('\n').filter((line) => !isEntry.test(line))

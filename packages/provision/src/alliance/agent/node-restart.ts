@@ -2,7 +2,10 @@ import { join } from 'node:path'
 import { RefusedError } from '@bcos-ts/alliance'
 import { runScript } from '../keys/next-node.ts'
 
-/** Restarts the node for its agent. `stop_all.sh` finds no node meanwhile, so an agent that ends must not leave one running. */
+/**
+ * Restarts the node on behalf of its agent. A restart can be cancelled, because `stop_all.sh` sees no node during one:
+ * an agent that is shutting down must not then start the node again.
+ */
 export class NodeRestart {
   readonly #folder: string
   #running: Promise<void> | undefined
@@ -12,15 +15,15 @@ export class NodeRestart {
     this.#folder = nodeFolder
   }
 
-  /** Makes a change while the node is stopped. Throws `ALLIANCE_REFUSED` after {@link cancel}. */
+  /** Stops the node, runs `change`, and starts the node again. Throws `ALLIANCE_REFUSED` after {@link cancel}. */
   around(change: () => Promise<void>): Promise<void> {
     return (this.#running = this.#restart(change))
   }
 
-  /** Resolves when a restart that is under way has ended, and has left the node stopped. */
+  /** Forbids further restarts. Resolves once a restart in progress has ended, leaving the node stopped. */
   async cancel(): Promise<void> {
     this.#isCancelled = true
-    // The caller of the restart gets its error.
+    // Ignore the error here, because the caller of `around` receives it.
     await this.#running?.catch(() => {})
   }
 

@@ -1,5 +1,5 @@
 /**
- * Runs the agent of an organisation on its folder.
+ * Assembles and starts an organisation's agent from the files in its folder.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -58,25 +58,35 @@ import { FileNodeHost } from './file-node-host.ts'
 import { hasTwin } from './twin-files.ts'
 import { TwinHost } from './twin-host.ts'
 
-/** A signature in a token blocks the agent, which also answers commands and candidates. */
+/**
+ * The time limit for a signature in an HSM. Signing blocks the agent, which must also answer commands and candidates.
+ */
 const SIGNATURE_DEADLINE_MS = 5000
 const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000
 const EXTENSION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
-/** A corrected clock can make the certificate invalid at any moment. */
+/**
+ * How often to check the node's certificate. This is frequent because a clock correction can invalidate it at any time.
+ */
 const CERTIFICATE_CHECK_MS = 15_000
 const VIEWING_KEY_CHECK_MS = 30_000
 const STATUS_MS = 5000
 
 export interface RunAgentParts {
-  /** Called when the organisation has a new node. The agent must be started again then. */
+  /**
+   * Called when the organisation's node has been replaced by one with a new key. The caller must then restart the
+   * agent.
+   */
   readonly onReplaced: () => void
   readonly clock: Clock
   readonly logger: Logger
 }
 
-/** Resolves when the agent answers. Throws when a port cannot be opened or a file is missing. */
+/**
+ * Starts the agent of the organisation in `folder`, and resolves once it accepts requests. Throws if a port cannot be
+ * opened or a file is missing.
+ */
 export async function runAgent(folder: string, parts: RunAgentParts): Promise<Startable> {
   const { clock, logger, onReplaced } = parts
   const settings = readSettings(folder)
@@ -113,7 +123,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     viewingKey: memory.load().isMember === undefined ? publicViewingKeyOf(folder) : undefined,
     recoveryKey: () => recoveryKeyIn(folder),
     host,
-    // A twin that waits reads the log from its database.
+    // A twin does not subscribe to blocks, because while it is waiting, it reads the log from the database.
     onBlock: host instanceof TwinHost ? undefined : pushedBlocks(url, getToken),
     otherMembers: () => linksToMembers(folder, { ...common, keys, credentials }),
     memory,
@@ -195,11 +205,11 @@ interface FirstNode {
   readonly control: AgentControl
   readonly host: FileNodeHost
   readonly nodeId: string
-  /** Its encrypted key. */
+  /** The node's key, encrypted for the root key. `undefined` if the node's key is in an HSM. */
   readonly copy: string | undefined
 }
 
-/** The regular work that needs the root key. */
+/** The agent's periodic tasks that need the root key, and so run only beside the organisation's first node. */
 function dutiesOf(
   { folder, settings, agent, control, host, nodeId, copy }: FirstNode,
   { clock, logger }: RunAgentParts,
@@ -274,7 +284,7 @@ function originOf({ origin }: AllianceSettings, credentials: Credentials): Agent
   return { kind: 'candidate', invitation, inviter }
 }
 
-/** The node shows it in its metrics. */
+/** Regularly writes whether the agent is healthy to `agent.status`, which the node exports in its metrics. */
 function statusFile(folder: string, agent: AllianceAgent, logger: Logger): Startable {
   const file = join(filesOf(folder).node, 'agent.status')
   return repeated(STATUS_MS, logger, () =>
@@ -282,7 +292,7 @@ function statusFile(folder: string, agent: AllianceAgent, logger: Logger): Start
   )
 }
 
-/** Commands take the names of groups from it while the agent is stopped. */
+/** Regularly saves the names of the groups, so that commands can resolve them while the agent is stopped. */
 function groupsFile(folder: string, agent: AllianceAgent, logger: Logger): Startable {
   const save = (): void => {
     const groups = [...agent.state.groups.values()].flatMap(({ number, name, status, roles }) => {
@@ -308,7 +318,7 @@ function memoryFile(folder: string): AgentInit['memory'] {
   return {
     load: () => (existsSync(file) ? readJson<AgentMemory>(file) : {}),
     save: (memory) => {
-      // With this file, the node still answers reads when its groups have dropped it.
+      // This marker file lets the node keep answering reads after its groups have removed it.
       if (memory.isMember === false) replaceFile(join(conf, 'former-member'), '')
       writeMemberFile(folder, 'memory', `${JSON.stringify(memory)}\n`)
     },
@@ -334,7 +344,7 @@ function repeated(periodMs: number, logger: Logger, run: () => Promise<void>): S
   }
 }
 
-/** When the machine no longer has its address in the list of members, it announces the new one. */
+/** If the address in the member list no longer belongs to this machine, announces the machine's current address. */
 async function keepAddress(control: AllianceControl): Promise<void> {
   const { members } = await control.view()
   const own = members.find(({ isSelf }) => isSelf)
@@ -346,7 +356,7 @@ async function keepAddress(control: AllianceControl): Promise<void> {
   if (next !== undefined && addresses.includes(next)) await control.move({ host: next })
 }
 
-/** The twin that runs announces its own address. */
+/** Announces this site's address to the alliance, if this twin is the one whose node is running. */
 async function announceSite(
   control: AllianceControl,
   { host, ports }: AllianceSettings,

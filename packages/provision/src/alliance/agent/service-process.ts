@@ -1,5 +1,6 @@
 /**
- * Keeps the process of the service running for the agent. On a thread, a fault in native code or a full heap would end the agent too.
+ * Runs the member's service as a child process of the agent, and restarts it when it ends. It is not a thread, because
+ * a crash in native code or a full heap would then end the agent too.
  * @module
  */
 import { type ChildProcess, spawn } from 'node:child_process'
@@ -20,12 +21,17 @@ import { keyBackupOf } from '../keys/key-backup.ts'
 
 /** The pause before a restart. A process that has run for `maxMs` resets the backoff. */
 const BACKOFF = { firstMs: 250, maxMs: 60_000 }
-/** Commands wait for a restart after a pause up to this one. After a longer one, they take the service over. */
+/**
+ * Commands wait for the service's restart if the pause is at most this long. Otherwise they run the service themselves.
+ */
 const AWAITED_PAUSE_MS = 2000
-/** The journal survives a kill, so a service that is busy need not be waited for. */
+/** How long to wait after SIGTERM before killing the service. Killing it is safe, because its journal survives that. */
 const STOP_MS = 5000
 
-/** The process writes into the log of the agent, and ends when its channel to the agent closes. */
+/**
+ * Supervises the service's process. That process writes to the agent's log, and exits when its IPC channel to the agent
+ * closes.
+ */
 export class ServiceProcess implements Startable {
   readonly #folder: string
   readonly #words: readonly string[]
@@ -36,7 +42,7 @@ export class ServiceProcess implements Startable {
   readonly #backoff = new Backoff(BACKOFF)
   #isStopped = false
 
-  /** With `words`, Node.js runs the service of the folder. */
+  /** `args` are the Node.js arguments that run the service of the member in `folder`. */
   constructor(
     folder: string,
     words: readonly string[],
@@ -68,14 +74,14 @@ export class ServiceProcess implements Startable {
     removeServiceStatus(this.#folder)
   }
 
-  /** Resolves with how the process has ended. */
+  /** Spawns the service. Resolves when it exits, with a phrase for the log that says how. */
   async #run(): Promise<string> {
     const child = spawn(process.execPath, [HEAP_GROWTH, YOUNG_ALONE, ...this.#words], {
       env: nodeEnvironment(process.env),
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
-    // The callback ignores that the process has ended before its answer.
+    // The empty callback ignores the error that occurs if the service has exited before this reply is sent.
     const post = (message: ChannelMessage): void => void child.send(message, () => {})
     const channel = new WorkerChannel(post, keyBackupOf(this.#folder))
     child.on('message', (message: ChannelMessage) => channel.receive(message))

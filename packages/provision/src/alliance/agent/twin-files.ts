@@ -1,5 +1,6 @@
 /**
- * Twins are two folders of one organisation with the same keys and the same databases. One runs, and the other waits.
+ * The files that mark and coordinate twins. Twins are two folders of one organisation with the same keys and databases.
+ * One twin's node runs, and the other waits to take over.
  * @module
  */
 import { existsSync, statSync } from 'node:fs'
@@ -9,7 +10,7 @@ import { type AllianceSettings, filesOf, readJson, readSettings } from '../setti
 
 const FRESH_MS = 5000
 
-/** What both twins have in `conf/twin.json`. */
+/** The content of `conf/twin.json`, which is the same for both twins. */
 export interface TwinFile {
   /** The groups whose databases had blocks when the twin was made. */
   readonly groups: readonly number[]
@@ -17,24 +18,27 @@ export interface TwinFile {
 
 export const twinFileOf = (nodeFolder: string): string => join(nodeFolder, 'conf', 'twin.json')
 
-/** A waiting node writes it every second. */
+/** The heartbeat file that a twin's node touches every second while it waits to take over. */
 export const waitingFileOf = (nodeFolder: string): string => join(nodeFolder, 'twin.waiting')
 
-/** Both twins derive their next node key from it. It lies beside the root key, and is as secret. */
+/**
+ * The file with the secret from which both twins derive their next node key. It lies beside the root key, and must be
+ * protected as well as that.
+ */
 export const twinSecretOf = (folder: string): string => memberPath(folder, 'twinSecret')
 
-/** True in the node folders of both twins. */
+/** Whether this node folder belongs to either one of a pair of twins. */
 export const hasTwin = (nodeFolder: string): boolean => existsSync(twinFileOf(nodeFolder))
 
 export const readTwinFile = (nodeFolder: string): TwinFile => readJson(twinFileOf(nodeFolder))
 
-/** Whether the process of this node runs, and waits for the databases. */
+/** Whether this twin's node process is running, but waiting for the other twin to release the databases. */
 export function isWaiting(nodeFolder: string, nowMs: number): boolean {
   const stats = statSync(waitingFileOf(nodeFolder), { throwIfNoEntry: false })
   return stats !== undefined && nowMs - stats.mtimeMs < FRESH_MS
 }
 
-/** Sets the address that a twin announces while it runs. Does nothing in another folder. */
+/** Saves the address that this twin announces while it is the running one. Does nothing if the folder is not a twin. */
 export function saveTwinAddress(
   folder: string,
   address: Partial<Pick<AllianceSettings, 'host' | 'ports'>>,

@@ -38,7 +38,10 @@ const SERVER_KEYS = [
   'db_key',
 ]
 
-/** The node of a twin. While it waits, its agent reads the log from the database, and keeps the files ready. */
+/**
+ * The agent's access to a node that has a twin. While this twin waits, the agent reads the alliance log directly from
+ * the shared database, and keeps the node's files ready for a takeover.
+ */
 export class TwinHost extends FileNodeHost {
   readonly #init: FileNodeHostInit
   readonly #files: ReturnType<typeof filesOf>
@@ -80,7 +83,7 @@ export class TwinHost extends FileNodeHost {
           await this.close()
           return entries
         } catch (error) {
-          // The twin has replaced the key while this site was off.
+          // The node is refused if the other twin replaced the node key while this site was off. So read the database.
           if (error instanceof RefusedError) return this.#entriesOf(address, from)
           throw error
         }
@@ -104,7 +107,10 @@ export class TwinHost extends FileNodeHost {
     )
   }
 
-  /** A waiting twin keeps its old key while a group has it as a sealer. It sees nothing else, and never votes. */
+  /**
+   * While this twin waits, reports only the sealers, and only if a key replacement is pending. That lets it keep its
+   * old key as long as a group needs that key. A waiting twin never votes.
+   */
   override async rolesOf(group: number): Promise<ActualRoles | undefined> {
     if (!this.#isWaiting) return super.rolesOf(group)
     if (this.#nextNode === undefined) return undefined
@@ -148,7 +154,10 @@ export class TwinHost extends FileNodeHost {
     await super.replaceNode()
   }
 
-  /** Both twins choose the same database, on the server of the first group. */
+  /**
+   * The settings of a new group. They name a database on the server of group 1, derived so that both twins choose the
+   * same.
+   */
   protected override settingsOf(group: number): string {
     const file = join(this.#files.conf, 'group.1.ini')
     const ini = parseIni(textOfFile(readFileSync(file)), file)

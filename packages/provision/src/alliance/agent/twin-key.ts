@@ -1,5 +1,6 @@
 /**
- * Twins have no link to each other, so both derive the key that follows a revoked one.
+ * Derives the node key that replaces a revoked one from the twins' shared secret. Twins have no connection to each
+ * other, so each must compute the same key itself.
  * @module
  */
 import { hkdfSync } from 'node:crypto'
@@ -15,7 +16,7 @@ export function keyAfter(
 ): EcKeyPair {
   const secret = readSecretText(twinSecretOf(folder)).trim()
   const bytes = new Uint8Array(hkdfSync('sha256', secret, nodeId, 'next node key', 32))
-  // Below the order of both curves.
+  // Clear the top bit, so that the number is below the order of both secp256k1 and SM2.
   bytes[0]! &= 0x7f
   return {
     ...(isGuomi ? guomiSuite : standardSuite).keyPair(bytes),

@@ -1,5 +1,5 @@
 /**
- * Scripts for the agent, next to those of the node. `start_all.sh` runs both.
+ * Generates the agent's `start.sh` and `stop.sh`. `start_all.sh` starts both the agent and the node.
  * @module
  */
 import {

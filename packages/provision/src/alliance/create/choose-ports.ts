@@ -12,7 +12,7 @@ const TRIES = 100
 const PORT = /^\d{4,5}$/
 const PORT_MAX = 65_535
 
-/** The usual ports of 2.x, or the next ones that are free on this machine. */
+/** Chooses an organisation's four ports: the usual ones, or else the next set that is free on this machine. */
 export async function choosePorts(host: string): Promise<AlliancePorts> {
   for (let shift = 0; shift < TRIES; shift++) {
     const ports = {
@@ -27,7 +27,7 @@ export async function choosePorts(host: string): Promise<AlliancePorts> {
   throw new UsageError('--ports', `none of ${TRIES} ranges is free; name four free ports`)
 }
 
-/** `p2p,channel,rpc,reception`. Throws {@link UsageError}. */
+/** Parses the value of `--ports`, which has the form `p2p,channel,rpc,reception`. Throws {@link UsageError}. */
 export function parseAlliancePorts(text: string): AlliancePorts {
   const parts = text.split(',').map((part) => part.trim())
   const [p2p = 0, channel = 0, rpc = 0, reception = 0] = parts.map(Number)
@@ -42,7 +42,10 @@ export function parseAlliancePorts(text: string): AlliancePorts {
   )
 }
 
-/** JSON-RPC uses the loopback address, the others all addresses or the given loopback address. */
+/**
+ * Whether `port` is free wherever the organisation may listen. For a loopback host, JSON-RPC listens on 127.0.0.1 and
+ * the rest on `host`. Otherwise all interfaces are checked.
+ */
 async function isFreeFor(host: string, port: number): Promise<boolean> {
   const hosts = host.startsWith('127.') ? [host, '127.0.0.1'] : ['0.0.0.0']
   const free = await Promise.all(hosts.map((one) => isFree(one, port)))

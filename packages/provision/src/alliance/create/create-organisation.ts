@@ -40,40 +40,47 @@ import { saveTrusteeChoice } from '../trustee-choice.ts'
 import { choosePorts, parseAlliancePorts } from './choose-ports.ts'
 import { planOrganisation, textOf } from './plan-organisation.ts'
 
-/** A new organisation. Without host and ports, the address of this machine and free ports are used. */
+/** The options for a new organisation. Without `host` and `ports`, this machine's address and free ports are used. */
 export interface OrganisationRequest extends Pick<
   AllianceSettings,
   'name' | 'isGuomi' | 'origin' | 'protection' | 'trustee'
 > {
   readonly folder: string
-  /** Such as "Bank of China". */
+  /** The name that people see, such as "Bank of China". */
   readonly displayName?: string | undefined
-  /** Addresses of keys in PKCS#11 tokens. Default: new files. */
+  /**
+   * The PKCS#11 addresses of the root key (and, in `nodeKey`, the node key) in an HSM. By default, new key files are
+   * created.
+   */
   readonly organisationKey?: string | undefined
   readonly nodeKey?: string | undefined
   readonly host: string | undefined
   readonly ports: string | undefined
-  /** With it, the organisation gets a recovery file, and its keys are backed up before it starts. */
+  /**
+   * Where to keep backups. If set, the organisation gets a recovery file, and its keys are backed up before it starts.
+   */
   readonly backups?: BackupRequest | undefined
-  /** Whether its node serves only clients that log in. @default false */
+  /** Whether the organisation's node serves only authenticated clients. @default false */
   readonly hasClosedPorts?: boolean | undefined
 }
 
 /** What the creation of an organisation needs from its caller. */
 export interface OrganisationParts {
-  /** The words that run `bcos-ts`, for the scripts. */
+  /** The program and arguments with which the generated scripts call `bcos-ts`. */
   readonly command: readonly string[]
   readonly clock: Clock
   readonly onProgress: (text: string) => void
   /** Called with the recovery file and its generated passphrase, which is stored nowhere. */
   readonly onBackups?: (started: BackupsStarted) => void
-  /** Asks a candidate for its trustee, in place of that of the request. If it throws, nothing is created. */
+  /**
+   * Asks a candidate to choose its trustee, overriding `trustee` of the request. If this throws, nothing is created.
+   */
   readonly chooseTrustee?: (offer: TrusteeOffer) => Promise<TrusteeChoice | undefined>
 }
 
 /**
- * Creates the folder, and starts node and agent. Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, file errors, or
- * `CLI_NODE_NOT_ADDED` when a process does not start.
+ * Creates an organisation's folder, and starts its node and agent. Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, file
+ * errors, or `CLI_NODE_NOT_ADDED` if a process does not start.
  */
 export async function createOrganisation(
   request: OrganisationRequest,
@@ -109,7 +116,7 @@ export async function createOrganisation(
   if (request.hasClosedPorts === true) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })
   const started = await startBackups?.(clock).catch((error: unknown) => {
-    // No key has been used yet.
+    // The first backup failed. Removing the folder is safe, because none of its keys has been used yet.
     rmSync(folder, { recursive: true, force: true })
     throw error
   })
@@ -128,7 +135,9 @@ function assertNew({ folder, name, displayName, origin }: OrganisationRequest): 
   if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
 }
 
-/** Checks the invitation of a candidate, and resolves with the trustee that it chooses. */
+/**
+ * Checks a candidate's invitation with the member that issued it. Resolves with the trustee that the candidate chooses.
+ */
 async function askInviter(
   settings: AllianceSettings & { readonly invitation: string },
   files: readonly PlannedFile[],
@@ -149,7 +158,7 @@ async function askInviter(
   return settings.trustee
 }
 
-/** Throws `CLI_USAGE`. */
+/** Chooses the host and ports of a node on this machine, filling in those that `request` omits. Throws `CLI_USAGE`. */
 export async function placeOnThisMachine(
   request: Partial<Pick<OrganisationRequest, 'host' | 'ports'>>,
 ): Promise<Pick<AllianceSettings, 'host' | 'isLocalHost' | 'ports'>> {
@@ -168,7 +177,10 @@ export function contentOf(files: readonly PlannedFile[], path: string): string {
   return textOf(files.find((file) => file.path === path)?.content ?? '')
 }
 
-/** A node that is slow to start is running at the second attempt. A web console that fails must not end a recovery, so the doctor reports that. */
+/**
+ * Runs `start_all.sh`. If that fails, starts only the node and the agent, which also gives a slow node a second chance.
+ * A web console that fails to start must not abort a recovery, so it is left for the doctor to report.
+ */
 export function startOrganisation(folder: string): void {
   const script = filesOf(folder).startAll
   try {
@@ -180,14 +192,20 @@ export function startOrganisation(folder: string): void {
   }
 }
 
-/** Whether the organisation in this folder was created with this invitation, so that its request can continue. */
+/**
+ * Whether the organisation in `folder` was created with the invitation `text`, so that its request to join can be
+ * resumed.
+ */
 export function hasAskedWith(folder: string, text: string): boolean {
   if (!existsSync(filesOf(folder).settings)) return false
   const { origin } = readSettings(folder)
   return origin.kind === 'candidate' && origin.invitation === text
 }
 
-/** Waits until the members have decided. A refused organisation leaves nothing behind. */
+/**
+ * Waits until the members have decided on the candidate's request to join. If they decline, stops the candidate,
+ * removes its folder, and throws.
+ */
 export async function followRequest(
   folder: string,
   report?: (view: AllianceView) => void,

@@ -1,5 +1,5 @@
 /**
- * A further node of a member. Its folder has the form of that of the organisation, without the key of the organisation.
+ * Adds a node to an existing member. The additional node's folder looks like the organisation's, but has no root key.
  * @module
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
@@ -27,23 +27,23 @@ import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
 import type { OrganisationParts } from './create-organisation.ts'
 import { planOrganisation } from './plan-organisation.ts'
 
-/** A further node for the organisation in `folder`. */
+/** The options for an additional node of the organisation in `folder`. */
 export interface FurtherNodeRequest {
   readonly folder: string
   /** Folder to create. Default: beside that of the organisation, such as `alliance-2`. */
   readonly output?: string | undefined
-  /** Default: the machine of the first node. */
+  /** The additional node's address. By default, that of the first node. */
   readonly host?: string | undefined
   readonly ports?: string | undefined
-  /** Whether it seals when the first node fails. */
+  /** Whether the node is a standby, which takes over sealing when the first node fails. */
   readonly isStandby?: boolean | undefined
-  /** Address of its key in a PKCS#11 token. Default: a new file. */
+  /** The PKCS#11 address of the node's key in an HSM. By default, a new key file is created. */
   readonly nodeKey?: string | undefined
-  /** Whether to start it, if it is on this machine. */
+  /** Whether to start the node. Applies only if it is on this machine. */
   readonly start: boolean
 }
 
-/** A further node that the alliance knows. */
+/** An additional node that has been created and announced to the alliance. */
 export interface AddedNode {
   readonly folder: string
   readonly nodeId: string
@@ -51,7 +51,10 @@ export interface AddedNode {
   readonly isStarted: boolean
 }
 
-/** Creates its folder and announces it. A refused node leaves nothing behind. Throws `CLI_…` and `ALLIANCE_…`. */
+/**
+ * Creates the folder of an additional node, and announces the node to the alliance. Removes the folder if the node is
+ * refused. Throws `CLI_…` and `ALLIANCE_…`.
+ */
 export async function addFurtherNode(
   request: FurtherNodeRequest,
   { command, clock, onProgress }: OrganisationParts,
@@ -60,7 +63,7 @@ export async function addFurtherNode(
   const { output, title, own, isHere, place } = await planSite(request)
   const first = readSettings(folder)
   const { name, isGuomi } = first
-  // The origin is never used, because the agent of this node begins as a member.
+  // A placeholder: settings need an origin, but this node's agent starts as a member and never reads it.
   const origin = { kind: 'founder', title, approvals: 'majority' } as const
   const settings = { name, ...place, isLocalHost: false, isGuomi, origin, furtherNodeOf: own.id }
   onProgress('creating keys and certificates')
@@ -92,7 +95,7 @@ export async function addFurtherNode(
       isStandby: request.isStandby,
     })
   } catch (error) {
-    // A queued statement can still count.
+    // Keep the folder if the announcement is only queued, because it can still take effect.
     if (!isBcosError(error, 'ALLIANCE_WAITING')) rmSync(output, { recursive: true, force: true })
     throw error
   }
@@ -113,7 +116,9 @@ interface Site {
   readonly place: Pick<AllianceSettings, 'host' | 'ports'>
 }
 
-/** Chooses the folder and the address of another node of a member. Throws `CLI_…` and `ALLIANCE_NO_AGENT`. */
+/**
+ * Chooses the folder, host and ports for a member's additional node or twin. Throws `CLI_…` and `ALLIANCE_NO_AGENT`.
+ */
 export async function planSite(request: FurtherNodeRequest): Promise<Site> {
   const { folder, output = freeName(folder) } = request
   const first = readSettings(folder)
@@ -149,7 +154,10 @@ function freeName(folder: string): string {
   return `${plain}-${number}`
 }
 
-/** What the node needs until it has fetched the log: the first block, the authorities and the addresses of the members. */
+/**
+ * Copies to a new node what it needs until it has fetched the alliance log: the genesis file, and the members'
+ * authorities and addresses.
+ */
 function copyMembership(from: string, to: string, settings: AllianceSettings): void {
   const [source, target] = [filesOf(from), filesOf(to)]
   const genesis = 'group.1.genesis'

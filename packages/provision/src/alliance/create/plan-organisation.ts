@@ -36,13 +36,16 @@ export interface OrganisationPlan extends TokenKeys {
   readonly nowMs: number
 }
 
-/** An authority of an organisation. `keyPem`: only if its key belongs in the folder. */
+/** An organisation's certificate authority. `keyPem` is set only if its private key is to be written to the folder. */
 export interface OwnAuthority {
   readonly authority: Authority
   readonly keyPem?: string
 }
 
-/** With `given` authorities, it is the folder of a further node, which does not get their keys. */
+/**
+ * Plans all files of an organisation's folder. Creates new certificate authorities unless they are `given`, as for an
+ * additional node or a recovery. A given authority's key is written only if it has `keyPem`.
+ */
 export async function planOrganisation(
   plan: OrganisationPlan,
   given?: { readonly standard: OwnAuthority; readonly guomi: OwnAuthority | undefined },
@@ -57,11 +60,11 @@ export async function planOrganisation(
     nowMs,
     isGuomi,
     isIpv6: host.includes(':'),
-    // Without agencies, the authority of the organisation signs its nodes, and its name is that of their agency.
+    // Use no intermediate agency: the organisation's authority signs its nodes directly, and counts as their agency.
     hasAgencies: false,
     chainCa: { authority: standard.authority },
     ...(guomi && { guomiChainCa: { authority: guomi.authority } }),
-    // Organisations on the loopback network of one machine are separate too.
+    // Listen only on the given loopback address, so that organisations on 127.0.0.2, 127.0.0.3, … can share ports.
     ...(host.startsWith('127.') && { listenAddress: host }),
   })
   const { authority } = guomi ?? standard
@@ -93,7 +96,7 @@ export async function planOrganisation(
   ]
 }
 
-/** The section `[extensions]` of group 1, whose only sealer is the founder. */
+/** Builds the section `[extensions]` for the genesis file of group 1, in which the founder is the only sealer. */
 function sectionOfFounder(
   {
     approvals,
@@ -121,7 +124,10 @@ function newAuthorities({ settings: { name, isGuomi }, nowMs, organisationKey }:
   }
 }
 
-/** The files of a chain of one node, with this key in place of the generated one. */
+/**
+ * Returns the files of a one-node chain with `keys` in place of the generated node key. Its certificate and node id
+ * change too.
+ */
 function withNodeKey(
   { files, nodes }: ChainPlan,
   keys: EcKeyPair,

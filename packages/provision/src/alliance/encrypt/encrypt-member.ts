@@ -1,9 +1,8 @@
 /**
- * Encrypts a whole member with the data key of its node. It can be repeated after an interruption.
- *
- * Invariants:
- * - `config.ini` names the data key before any file needs it, and from then on all new secrets are encrypted.
- * - A plain file is replaced only after its encrypted copy was read back from the disk.
+ * Encrypts all secrets in a member's folder with its node's data key. Repeating it after an interruption is safe.
+ * Two rules ensure that no data is lost. `config.ini` names the data key before any file is encrypted with it, and from
+ * then on all new secrets are encrypted. A plain file is replaced only after its encrypted copy has been read back from
+ * the disk.
  * @module
  */
 import { createHash } from 'node:crypto'
@@ -41,22 +40,28 @@ import { filesBelow, findPlainFiles } from './plain-files.ts'
 const READ_BYTES = 1_048_576
 const COPY_END = '.00000000.new'
 
-/** A member whose node is stopped. */
+/** The options of {@link encryptMember}. The member's node must be stopped. */
 export interface EncryptMemberInit extends Omit<EncryptNodeInit, 'configFile'> {
   readonly folder: string
-  /** That of the service. */
+  /**
+   * Encrypts the journal of the member's service. The caller supplies it, because this package does not import the
+   * service.
+   */
   readonly encryptJournal: (folder: string, onCount: (records: number) => void) => Promise<void>
   readonly onWarning: (text: string) => void
 }
 
 type Stream = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>
 
-/** An agent and a kept web console that run are stopped meanwhile. Throws as `encryptNode` does, and `CLI_…` and `SERVICE_…`. */
+/**
+ * Encrypts a member's node, keys, journal, uploads and logs of actions. A running agent and managed web console are
+ * stopped for the duration. Throws the errors of `encryptNode`, `CLI_…` and `SERVICE_…`.
+ */
 export async function encryptMember(init: EncryptMemberInit): Promise<void> {
   const { folder, suite } = init
   const configFile = memberPath(folder, 'config')
   const encryptNode = await planNodeEncryption({ ...init, configFile })
-  // A folder whose files have another data key must not get a second one.
+  // Fail here if the folder is already encrypted with a data key that cannot be loaded. It must not get a second one.
   await unlockMember(folder)
   const running = [
     ...(existsSync(memberPath(folder, 'consoleLink')) ? [memberPath(folder, 'keptConsole')] : []),
@@ -76,7 +81,9 @@ export async function encryptMember(init: EncryptMemberInit): Promise<void> {
   }
 }
 
-/** The earlier backups have the keys too, so a failure here loses nothing. */
+/**
+ * Backs up the new data key. A failure is only a warning, because earlier backups contain the keys that it encrypts.
+ */
 async function backUpDataKey({ folder, onWarning }: EncryptMemberInit): Promise<void> {
   if (!existsSync(memberPath(folder, 'backupSettings'))) return
   await keyBackupOf(folder)
@@ -90,12 +97,12 @@ async function backUpDataKey({ folder, onWarning }: EncryptMemberInit): Promise<
 async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Promise<void> {
   const { folder, progress } = init
   const journal = memberPath(folder, 'journal')
-  // It comes first, because its lock shows that no service runs.
+  // Encrypt the journal first: getting its lock proves that no service is running.
   await init.encryptJournal(journal, (count) => progress?.(journal, count))
   for (const file of findPlainFiles(folder).own) {
     const plain = readFileSync(file)
     const sealed = sealSecret(file, plain)
-    // The key of a node is encrypted as a text, whatever encoding its file had.
+    // A node key is encrypted as decoded text, whatever encoding its file had. So compare with that text.
     const expected = isSealed(sealed) ? plain : textOfFile(plain)
     await exchange(file, [sealed], [expected], (copy) => [readSecret(copy)])
   }
@@ -107,7 +114,10 @@ async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Prom
       await exchange(file, sealedLines(cipher, file), openedLines(file), openedLines)
 }
 
-/** A killed run leaves the copy. Its name is that of a draft, so neither the service nor a backup takes it for a key. */
+/**
+ * Replaces `file` with its encrypted content, after checking that a written copy decrypts to `plain`. The copy is named
+ * like a temporary file, so if a killed run leaves it behind, the service and the backups ignore it.
+ */
 async function exchange(
   file: string,
   sealed: Stream,
@@ -142,7 +152,7 @@ async function* piecesOf(file: string): AsyncGenerator<Uint8Array> {
     yield new Uint8Array(await content.slice(at, at + READ_BYTES).arrayBuffer())
 }
 
-/** Only those in the folder of the member. */
+/** Finds the web consoles' logs of actions that lie inside the member's folder. */
 function actionLogsOf(folder: string): readonly string[] {
   const places = new Set([MEMBER_FOLDER.webConsole.path, ...readLoginPlaces(folder).dataFolders])
   return [...places]

@@ -1,5 +1,5 @@
 /**
- * The log of actions of a web console, whose lines are encrypted one by one.
+ * Encrypts and decrypts a web console's log of actions, line by line.
  * @module
  */
 import { createReadStream } from 'node:fs'
@@ -7,7 +7,9 @@ import { createInterface } from 'node:readline'
 import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
 import { isSealed, type MemberCipher, openSecret, sealLine } from '@bcos-ts/shell/internal/secrets'
 
-/** The names of that log, and of the files that an operator has moved aside without compressing them. */
+/**
+ * Matches the file names of the log of actions, including copies that an operator has rotated without compressing them.
+ */
 export const ACTION_LOG: RegExp = /^actions[\d.-]*\.log[\d.-]*$/
 
 async function* linesOf(file: string): AsyncGenerator<string> {
@@ -29,7 +31,10 @@ export async function* sealedLines(cipher: MemberCipher, file: string): AsyncGen
     yield `${isSealed(line) ? line : sealLine(cipher, line)}\n`
 }
 
-/** A line that a crash has cut stays as it is. */
+/**
+ * Yields the decrypted lines of a log. A line that cannot be decrypted, such as one cut by a crash, is yielded
+ * unchanged.
+ */
 export async function* openedLines(file: string): AsyncGenerator<string> {
   for await (const line of linesOf(file)) {
     try {

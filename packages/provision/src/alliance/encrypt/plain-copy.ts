@@ -1,5 +1,5 @@
 /**
- * Readable copies of the encrypted files of a member, for a safe or for another program.
+ * Writes decrypted copies of a member's encrypted files, to be stored in a safe or used by another program.
  * @module
  */
 import { existsSync, rmSync, statSync } from 'node:fs'
@@ -15,8 +15,8 @@ import { filesBelow } from './plain-files.ts'
 const SET_ASIDE = /\.former(?:\.\d+)?$/
 
 /**
- * Copies a file, or a folder such as `sdk`, to a new path outside the member. Returns the damaged files that a repair has
- * set aside in that folder, which are left out. Throws `CLI_…`, and then leaves no part of the copy.
+ * Decrypts a file, or a folder such as `sdk`, to a new path outside the member's folder. Skips damaged files that a
+ * repair has set aside (`*.former`), and returns their paths. Throws `CLI_…`, after removing the partial copy.
  */
 export async function writePlainCopy(source: string, target: string): Promise<readonly string[]> {
   if (!existsSync(source)) throw new UnreadableFileError(source, 'it does not exist')

@@ -1,5 +1,5 @@
 /**
- * Finds the files of a member that reveal a key or another secret. It needs no data key.
+ * Finds a member's files that hold an unencrypted key or other secret. The search needs no data key.
  * @module
  */
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs'
@@ -9,18 +9,21 @@ import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { MEMBER_FOLDER, readLoginPlaces } from '@bcos-ts/shell/internal'
 import { hasSecretsInJson, isPlainSecret, pathIn } from '@bcos-ts/shell/internal/secrets'
 
-/** Commands read no larger key file. */
+/** Larger files are not searched for keys, because no command would read them as a key file. */
 const KEY_BYTES_MAX = 1_048_576
 const { data, log, journal, readings, uploads } = MEMBER_FOLDER
-/** They have their own encryption, or no keys. */
+/** Folders that are not searched, because they have their own encryption or contain no keys. */
 const SKIPPED: ReadonlySet<string> = new Set(
   [data, log, journal, readings, uploads].map(({ path }) => path),
 )
 
 export interface PlainFiles {
-  /** `bcos-ts encrypt` encrypts these. */
+  /** The plain files that `bcos-ts encrypt` will encrypt. */
   readonly own: readonly string[]
-  /** Other programs may read these: files behind links, accounts beside the folder, and keys that the settings of the node name. */
+  /**
+   * Plain files that are left alone, because other programs may read them: files behind symbolic links, accounts beside
+   * the member's folder, and keys that the node's settings name.
+   */
   readonly others: readonly string[]
 }
 
@@ -39,7 +42,7 @@ export function filesBelow(
     .toSorted()
 }
 
-/** Throws the errors of the system. */
+/** Finds the unencrypted secrets in and beside a member's folder. Errors of the file system are passed on. */
 export function findPlainFiles(folder: string): PlainFiles {
   const isPlain = (file: string): boolean => {
     const [path, stats] = [pathIn(folder, file), statSync(file, { throwIfNoEntry: false })]

@@ -7,13 +7,19 @@ import { EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import type { Client, NativeUser } from '@bcos-ts/sdk'
 import { enableData, isAccepted, reserveChainId } from '../../extension/vote.ts'
 
-/** `client` is that of the node, and `account` that of the organisation. */
+/**
+ * What `ChainExtensions` needs. `client` connects to the organisation's node, and `account` is the organisation's
+ * account.
+ */
 export interface ChainExtensionsInit extends NativeUser {
   readonly nodeKeys: KeyPair
   readonly nodeFolder: string
 }
 
-/** Signs extensions with the key of the own node, and switches them on through its JSON-RPC. */
+/**
+ * Signs proposals of extensions with the key of this member's node, and enables the extensions through that node's
+ * JSON-RPC.
+ */
 export class ChainExtensions implements ExtensionSwitch {
   readonly #init: ChainExtensionsInit
 
@@ -49,10 +55,10 @@ export class ChainExtensions implements ExtensionSwitch {
       if (!(await isOff(proposal))) continue
       const own = signatures.map((list) => list[at] ?? '')
       const [to, data] = [GROUP_MEMBERS_ADDRESS, enableData(proposal, own, account.suite)]
-      // A refused transaction would still make a block.
+      // Simulate first, because even a refused transaction would produce a block.
       if (isAccepted(await client.call(account.address, to, data)))
         await client.transact(account, { to, data })
-      // The agent of another member may have been faster, which is as good.
+      // Check the state, not our own result: another member's agent may have enabled the extension first.
       if (await isOff(proposal)) {
         throw new RefusedError(
           `group ${bundle.group} does not take ${proposal.name} yet; the agent tries again from block ${proposal.firstBlock} to ${proposal.lastBlock}`,
@@ -62,7 +68,10 @@ export class ChainExtensions implements ExtensionSwitch {
   }
 }
 
-/** The proposals that are not on yet. `undefined` if one of them needs what neither the group nor an earlier one has. */
+/**
+ * Returns the proposals whose extension is not enabled yet. Returns `undefined` if one is impossible, because its
+ * prerequisite is neither enabled nor proposed before it.
+ */
 async function stillOff(
   client: Client,
   { proposals }: ExtensionBundle,

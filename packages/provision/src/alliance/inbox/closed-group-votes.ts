@@ -8,10 +8,10 @@ import { ownershipOf } from '@bcos-ts/sdk'
 import { type Call, GroupVotes, type Voter } from './group-votes.ts'
 import type { SelectedFunction } from './vote-transactions.ts'
 
-/** In a call of `retireAccount`: the address of the account, and the word of its successor. */
+/** Byte offsets in the input of `retireAccount`: the account's address, and the 32-byte word with its successor. */
 const [ACCOUNT_AT, SUCCESSOR_AT] = [16, 36]
 
-/** The votes of all closed groups of a node, cast with the own account of its organisation. */
+/** Lists, signs and counts votes in all closed groups of a node. Votes are cast with the organisation's own account. */
 export class ClosedGroupVotes implements ChainVotes {
   readonly #user: Voter
   readonly #groups = new Map<number, GroupVotes>()
@@ -44,7 +44,10 @@ export class ClosedGroupVotes implements ChainVotes {
     return votes.functionOf(call) && votes.count(call)
   }
 
-  /** That is no vote: it retires an account of the organisation at once, and gives a successor all its property. */
+  /**
+   * Whether a call of `retireAccount` would act as an owner's order instead of a vote. Such an order retires the
+   * organisation's account at once, or gives all its property to a successor, so the agent must not sign it for others.
+   */
   async #isOwnersOrder(
     group: number,
     { name }: SelectedFunction,

@@ -1,9 +1,9 @@
 /**
- * The open votes of one closed group.
- *
- * The chain stores only hashes, so the calls come from its transactions. Whether one is open is never computed here: a
- * read-only call in the name of a member answers "voted already" exactly while that member has a vote for these bytes.
- * A decision, a replacement, an expiry and a lost right all end that.
+ * Finds the open votes of one closed group.
+ * The chain stores only the hash of a call that is voted on, so the calls are taken from past transactions. Whether a
+ * vote is still open is asked of the chain: a read-only call in a member's name returns "voted already" exactly while
+ * that member's vote for those bytes counts. That ends when the vote is decided, replaced or expired, or the member
+ * loses its right.
  * @module
  */
 import { type InboxOutcome, RefusedError, type VoteCount } from '@bcos-ts/alliance'
@@ -23,19 +23,28 @@ import { shownValue } from './shown-value.ts'
 import { searchVotes, type SelectedFunction, type VoteTransaction } from './vote-transactions.ts'
 
 /**
- * In the extra data of an approval. If it reaches a block after another member has decided the vote, the chain counts it
- * for a new one. With this mark, no inbox shows that as a proposal.
+ * Marks a transaction, in its extra data, as the approval of an existing vote. If it is committed after the vote was
+ * decided, the chain counts it as the start of a new vote. The mark keeps inboxes from showing that as a proposal.
  */
 const APPROVAL = utf8('approval')
-/** The longest honest vote, with 64 keys of auditors, has less than a third of this. */
+/**
+ * Longer calls are ignored. The longest legitimate vote, with 64 keys of auditors, has less than a third of this size.
+ */
 const CALL_BYTES_MAX = 8192
-/** A listing waits this long for the search, which then continues without it. */
+/**
+ * How long a listing of open votes waits for the search of the blocks. After that, the search continues in the
+ * background.
+ */
 const SEARCH_WAIT_MS = 5000
-/** A listing examines this many transactions of one member, and the agent remembers that many. */
+/**
+ * The most transactions of one member that a listing examines. `REMEMBERED_MAX` is the most that are kept in memory.
+ */
 const EXAMINED_MAX = 200
 const REMEMBERED_MAX = 10_000
 
-/** `member` is the id of the organisation, if `account` is not its own. */
+/**
+ * The account that votes. `member` is the organisation's id, needed only if `account` is not the organisation's own.
+ */
 export type Voter = NativeUser & { readonly member?: string | undefined }
 
 export interface Call {
@@ -44,9 +53,9 @@ export interface Call {
 }
 
 interface Entry extends VoteTransaction {
-  /** It is read when the entry is first examined. */
+  /** The transaction's call, loaded from the node when the entry is first examined. */
   call?: (Call & { readonly key: string; readonly isApproval: boolean }) | undefined
-  /** The members with a vote for it, at a height. */
+  /** The members that have voted for this call, as last counted at block `height`. */
   counted?: { readonly height: number; readonly voters: readonly string[] }
 }
 
@@ -66,12 +75,12 @@ export class GroupVotes {
   readonly #self: string
   readonly #client: Client
   readonly #functions: readonly SelectedFunction[]
-  /** The transactions of each other member, the oldest first. */
+  /** The transactions that may be open votes, by the id of the other member that sent them, the oldest first. */
   readonly #entries = new Map<string, Set<Entry>>()
   #searchedUpTo = 0
   #searching: Promise<void> | undefined
 
-  /** The client is that of the group, and the account that of the organisation. */
+  /** `user` has a client for the group and the organisation's account. `functions` are those that need a vote. */
   constructor(user: Voter, functions: readonly SelectedFunction[]) {
     this.#user = user
     this.#self = user.member ?? user.account.address
@@ -94,7 +103,7 @@ export class GroupVotes {
       listing.sealers.ids.map((member) => this.#openOf(member, listing)),
     )
     const all = lists.flatMap(({ open }) => open).toSorted((a, b) => a.entry.block - b.entry.block)
-    // Several members can have typed the same call. It is listed once.
+    // Several members can have proposed the same call. List it only once.
     const keys = all.map(({ entry }) => entry.call?.key)
     return {
       votes: all.flatMap(({ entry, vote }, at) =>
@@ -105,7 +114,10 @@ export class GroupVotes {
     }
   }
 
-  /** Without the sealers of a closed group, there are none. */
+  /**
+   * Reads the ids of the group's sealing members, and how many votes a decision needs. Empty for a group that is not
+   * closed.
+   */
   async sealers(): Promise<Sealers> {
     const group = decodeClosedGroup(await this.#read(GroupSignature.describe))
     const ids =
@@ -113,7 +125,7 @@ export class GroupVotes {
     return { ids, needed: group === undefined ? 0 : votesNeeded(group, undefined) }
   }
 
-  /** The members for which an account votes. */
+  /** Returns the sealing members on whose behalf `account` may vote. */
   async membersOf(account: string, { ids }: Sealers): Promise<readonly string[]> {
     if (ids.includes(account)) return [account]
     const rights = await this.#read('rightsOf(address)', `0x${account}`)
@@ -131,7 +143,7 @@ export class GroupVotes {
       cancel = this.#client.timers.after(SEARCH_WAIT_MS, () => resolve('late'))
     })
     try {
-      // A search that another listing has started may end at an earlier block.
+      // Loop, because a search that another listing started may end at an earlier block than `height`.
       while (this.#searchedUpTo < height) {
         this.#searching ??= this.#search(height).finally(() => (this.#searching = undefined))
         if ((await Promise.race([deadline, this.#searching])) === 'late') return
@@ -163,7 +175,10 @@ export class GroupVotes {
     }
   }
 
-  /** Examines the newest first, because only the latest transaction of a member with the same bytes says what its vote is. */
+  /**
+   * Lists the open votes that `member` has proposed. Examines the newest transactions first, because among those with
+   * the same bytes, only the latest says whether it is a proposal or an approval.
+   */
   async #openOf(member: string, listing: Listing) {
     const entries = this.#entries.get(member) ?? new Set<Entry>()
     const open: { entry: Entry; vote: OpenVote }[] = []
@@ -200,7 +215,10 @@ export class GroupVotes {
     return { ...call, key: call.to + toHex(call.data), isApproval }
   }
 
-  /** Forgets a transaction whose vote has ended. */
+  /**
+   * Returns the open vote of a transaction, unless this member has already voted for it. Forgets the transaction if its
+   * vote has ended.
+   */
   async #examine(
     { entry, call, member }: { entry: Entry; call: Call; member: string },
     { height, sealers }: Listing,
@@ -236,7 +254,7 @@ export class GroupVotes {
   async #approve(call: Call, proposer: string): Promise<InboxOutcome> {
     const { account } = this.#user
     const { to, data } = call
-    // A last vote that the function refuses would use up all votes, and change nothing.
+    // Simulate first: if ours is the deciding vote and the function then refuses, all votes are used up without effect.
     requireAccepted(errorCodeOf(to, await this.#client.read(account.address, to, data)))
     if (!(await this.#hasVote(proposer, call)))
       throw new RefusedError('the vote has just been decided or replaced')

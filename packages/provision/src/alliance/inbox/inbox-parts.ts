@@ -8,7 +8,9 @@ import { ChainExtensions, type ChainExtensionsInit } from './chain-extensions.ts
 import { ClosedGroupVotes } from './closed-group-votes.ts'
 import type { Voter } from './group-votes.ts'
 
-/** The parts of the inbox of the organisation in a folder. */
+/**
+ * Builds the parts that the inbox of the organisation in `init.folder` needs: votes, extensions and its stored state.
+ */
 export function inboxPartsOf(
   init: Omit<ChainExtensionsInit, 'nodeFolder'> & Voter & { readonly folder: string },
   suites: NodeSuites,

@@ -25,15 +25,16 @@ import { filesOf } from '../settings.ts'
 /** What has been proposed, and how far it has come. */
 export interface Proposed extends InboxOutcome {
   readonly names: readonly ExtensionName[]
-  /** Its name. */
+  /** The group's name. */
   readonly group: string
-  /** Whether the file of `output` was made too. */
+  /** Whether a proposal file was also written to `output`. */
   readonly hasFile: boolean
 }
 
 /**
- * Leaves out the extensions that are on, and adds those that the others need. Resolves with `undefined` when the group is
- * no closed one of an organisation, so that its votes need a file. Throws `CLI_…` and `ALLIANCE_…`.
+ * Proposes extensions to a group's members through the agent. Skips those that are already enabled, and adds their
+ * prerequisites. Resolves with `undefined` if the group is not a closed group of an organisation, in which case the
+ * signatures must be collected in a file. Throws `CLI_…` and `ALLIANCE_…`.
  */
 export async function proposeToMembers(
   typedNames: readonly string[],
@@ -54,7 +55,8 @@ export async function proposeToMembers(
     const genesis = bareHex(await client.getBlockHashByNumber(0))
     const texts = proposals.map((one) => encodeExtensionProposal(one))
     const outcome = await control.proposeExtensions({ group, genesis, proposals: texts })
-    // Scripts that continue with "extension sign" still find their file.
+    // For a single extension, also write the proposal file, so that scripts which go on with "extension sign" still
+    // work.
     const hasFile = typedNames.length === 1 && names.length === 1 && !existsSync(options.output)
     for (const proposal of hasFile ? proposals : [])
       await writeProposal(options.output, { group, genesis, proposal, signatures: [] })
@@ -62,7 +64,10 @@ export async function proposeToMembers(
   })
 }
 
-/** In the order of the table, in which each stands after the one that it needs. */
+/**
+ * Returns the `wanted` extensions and their prerequisites, without those that are enabled. Each comes after its
+ * prerequisite.
+ */
 async function namesToPropose(
   client: Client,
   wanted: readonly ExtensionName[],
@@ -73,7 +78,7 @@ async function namesToPropose(
   )
   const all = new Set([...wanted, ...needed])
   const names = extensionNames().filter((one) => all.has(one) && !recordOf(known[one])['isOn'])
-  // If all are on, this says so.
+  // If all are enabled already, check the wanted ones anyway, so that the user gets an error which says so.
   for (const name of names.length === 0 ? wanted : names) {
     if (!names.some((one) => one === EXTENSIONS[name].needs)) await assertPossible(client, { name })
   }

@@ -4,17 +4,20 @@ import type { VotedFunction } from '@bcos-ts/node/internal'
 
 type Argument = ReturnType<VotedFunction['argumentsOf']>[number]
 
-/** Everything but printable ASCII and Chinese characters, and the two characters that end or escape a quotation. */
+/** The characters to escape: quotes, backslashes, and everything except printable ASCII and Chinese characters. */
 const ESCAPED = /[^ -~\p{Unified_Ideograph}]|["\\]/gu
 
-/** An argument as people read it. Different values have different texts, and no text can move the cursor or leave its quotes. */
+/**
+ * Formats an argument of a proposed call for the people who vote on it. Different values always look different, and a
+ * string cannot move the cursor or break out of its quotes.
+ */
 export function shownValue({ type, value }: Argument): string {
   if (value instanceof Uint8Array) return value.length === 0 ? NO_BYTES : to0x(value)
   if (typeof value !== 'string') return String(value)
   if (type === 'address') return `0x${value}`
   const bytes = textToBytes(value)
   const text = unicodeOf(bytes)
-  // A decoder drops a byte order mark, and may replace invalid bytes.
+  // Show bytes unless the text encodes back to them. A decoder drops a byte order mark, and may replace invalid bytes.
   if (text === undefined || !equalBytes(utf8(text), bytes)) return `the bytes ${to0x(bytes)}`
   return `"${text.replaceAll(ESCAPED, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)}"`
 }

@@ -1,5 +1,5 @@
 /**
- * Finds the transactions to voted functions in the blocks of a group. Each block is searched once.
+ * Searches a group's blocks for transactions that call a function which needs a vote.
  * @module
  */
 import { bareHex, isBcosError } from '@bcos-ts/common'
@@ -12,27 +12,27 @@ const PAGE = 1000
 /** A transaction that may be an open vote. */
 export interface VoteTransaction {
   readonly hash: string
-  /** Without `0x`. */
+  /** The sender's address, without `0x`. */
   readonly sender: string
   readonly block: number
   readonly index: number
 }
 
-/** A voted function with its selector on this chain, as `0x` text. */
+/** A function that needs a vote, with its selector on this chain in hexadecimal with `0x`. */
 export interface SelectedFunction extends VotedFunction {
   readonly selector: string
 }
 
 export interface Searched {
-  /** The oldest first. */
+  /** The transactions that were found, the oldest first. */
   readonly found: readonly VoteTransaction[]
   /** The last block that was searched. */
   readonly upTo: number
 }
 
 /**
- * Searches at least the block `from`, and at most up to `to`. The index answers without sending the payments of a busy
- * group. Where it is off or behind, the receipts of one block are read.
+ * Searches for votes from block `from` on, at most up to `to`. Prefers the node's index, which avoids downloading all
+ * receipts of a busy group. If the index is off or behind, reads the receipts of block `from` only.
  */
 export async function searchVotes(
   client: Client,
@@ -75,7 +75,8 @@ async function searchBlock(
   const { receipts } = await client
     .getBatchReceiptsByBlockNumberAndRange(block)
     .catch(async (error: unknown) => {
-      // A node that has joined by a snapshot lacks its older blocks. One that does not run the group fails here too.
+      // Skip an old block that the node lacks because it started from a snapshot. If the node does not run the group at
+      // all, `getBlockNumber` throws.
       if (!isBcosError(error, 'SDK_RPC_ERROR') || (await client.getBlockNumber()) <= block)
         throw error
       return { receipts: [] }

@@ -8,16 +8,19 @@ import { isBcosError } from '@bcos-ts/common'
 import { connectAgent } from '../connect-agent.ts'
 import { organisationAt } from '../own-accounts.ts'
 
-/** `endpoint` is `HOST:PORT` of the node. */
+/** A call to vote on, with the `HOST:PORT` of the node that the console is connected to. */
 type Call = VoteCall & { readonly endpoint: string }
 
-/** What a console asks about votes. */
+/** The requests about votes that the console sends to its organisation's agent. */
 export interface VotingAgent {
   signVote(call: Call & { readonly account: string }): Promise<{ readonly raw?: string }>
   countVotes(call: Call): Promise<Partial<VoteCount>>
 }
 
-/** The agent of the organisation in `given` or in the current folder, if the console uses its node. */
+/**
+ * Returns a client for the agent of the organisation whose node the console uses, looked up in `given` or the current
+ * folder. Without such an agent, its methods return empty objects.
+ */
 export function votingAgent(given?: string): VotingAgent {
   const ask = async <T>(
     { endpoint }: Call,
@@ -27,7 +30,7 @@ export function votingAgent(given?: string): VotingAgent {
       const folder = organisationAt(endpoint, given)
       return folder === undefined ? {} : await use(connectAgent(folder))
     } catch (error) {
-      // The account then signs itself, and the chain says if it has no vote.
+      // Without an answer, the console signs with its own account, and the chain reports if that account may not vote.
       if (!isBcosError(error)) throw error
       return {}
     }

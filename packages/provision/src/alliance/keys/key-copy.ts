@@ -1,6 +1,6 @@
 /**
- * A node key that only the root key can open (protocol/closed-groups §8). A group with fewer than four sealers needs the
- * old key for the block that replaces it.
+ * Encrypts a copy of the node key so that only the root key can open it (protocol/closed-groups §8). The copy is needed
+ * after a loss: a group with fewer than four sealers needs the old key to sign the block that replaces it.
  * @module
  */
 import { createCipheriv, createHash, hkdfSync } from 'node:crypto'
@@ -16,7 +16,10 @@ import { rootFileOf } from './root-key.ts'
 const POINT_BYTES = 64
 const SECRET_BYTES = 32
 
-/** Hexadecimal digits: a new public key, the node id, and the masked secret. */
+/**
+ * Encrypts a node key for the holder of the root key. Returns, in hexadecimal, an ephemeral public key, the node id,
+ * and the masked secret key.
+ */
 export function encryptNodeKey(node: EcKeyPair, rootPublicKey: Uint8Array): string {
   const once = generateNodeKey(node.curve, systemRandom)
   const head = concatBytes(once.publicKey, node.publicKey)
@@ -25,7 +28,7 @@ export function encryptNodeKey(node: EcKeyPair, rootPublicKey: Uint8Array): stri
   )
 }
 
-/** `undefined` for a damaged copy, and for another root key. */
+/** Decrypts a copy of a node key. Returns `undefined` if the copy is damaged, or was made for another root key. */
 export function decryptNodeKey(copy: string, root: EcKeyPair): EcKeyPair | undefined {
   if (!isHex(copy, 2 * POINT_BYTES + SECRET_BYTES)) return undefined
   const bytes = fromHex(copy)
@@ -37,7 +40,10 @@ export function decryptNodeKey(copy: string, root: EcKeyPair): EcKeyPair | undef
   return keys && { ...keys, curve: root.curve }
 }
 
-/** The mask of a present copy, and that of a copy of an earlier release, unless the token keeps the shared secret inside. */
+/**
+ * Returns the masks to try on a key copy: that of the current format, and that of the legacy format (HKDF). An HSM that
+ * does not reveal the shared secret can compute only the current one.
+ */
 function masksOf(root: EcKeyPair, head: Uint8Array): readonly Uint8Array[] {
   const once = head.subarray(0, POINT_BYTES)
   try {
@@ -52,7 +58,7 @@ function masksOf(root: EcKeyPair, head: Uint8Array): readonly Uint8Array[] {
   }
 }
 
-/** A token can compute it without revealing the shared secret. */
+/** Derives the mask from the ECDH secret with AES-ECB, because an HSM can compute that without revealing the secret. */
 function maskOf(shared: Uint8Array, head: Uint8Array): Uint8Array {
   return new Uint8Array(createCipheriv('aes-256-ecb', shared, null).update(blocksOf(head)))
 }
@@ -65,12 +71,12 @@ function masked(secret: Uint8Array, mask: Uint8Array): Uint8Array {
   return mask.map((byte, index) => byte ^ secret[index]!)
 }
 
-/** Where an agent keeps the copy of the key of its node. */
+/** The path of the file in which the agent stores the encrypted copy of its node's key. */
 export function keyCopyFile(folder: string): string {
   return memberPath(folder, 'nodeKeyCopy')
 }
 
-/** Returns the copy. A key in a token has none. */
+/** Encrypts the node key for the root key, saves that copy, and returns it. Returns `undefined` for a key in an HSM. */
 export function saveKeyCopy(folder: string, node: EcKeyPair): string | undefined {
   const [{ key }] = certificatesFromPem(
     readFileSync(rootFileOf(folder, { isGuomi: node.curve === 'sm2' }, 'crt'), 'utf8'),

@@ -1,5 +1,5 @@
 /**
- * The key of the next node of an organisation, after the certificate of the present one was revoked.
+ * Prepares and installs the key that replaces an organisation's node key after the current one has been revoked.
  * @module
  */
 import { spawn } from 'node:child_process'
@@ -27,7 +27,10 @@ type PresentNode = Suite & { readonly nodeKeys?: KeyPair }
 
 const SECRET_MODE = 0o600
 
-/** The first key is that of the node id. */
+/**
+ * The base names of a node's key files. The first key gives the node its id, and national cryptography adds an
+ * encryption key.
+ */
 function keyNames({ isGuomi }: Suite): readonly [string, ...string[]] {
   return isGuomi ? ['gmnode', 'gmennode'] : ['node']
 }
@@ -39,7 +42,10 @@ function nextFolder(folder: string): string {
 const nextKeyFile = (folder: string, suite: Suite): string =>
   join(nextFolder(folder), `${keyNames(suite)[0]}.key`)
 
-/** Prepares a key in a token, or a new one for the word `file`. Returns the node id. Throws `CLI_USAGE` and the errors of the token. */
+/**
+ * Prepares the next node key, and returns its node id. `address` is a PKCS#11 address, or `file` to generate a key
+ * file. Throws `CLI_USAGE` and the errors of the HSM.
+ */
 export function nameNextKey(folder: string, address: string): string {
   const settings = readSettings(folder)
   if (settings.furtherNodeOf !== undefined)
@@ -61,7 +67,7 @@ export function nameNextKey(folder: string, address: string): string {
   const [{ key: root }] = certificatesFromPem(
     readFileSync(rootFileOf(folder, settings, 'crt'), 'utf8'),
   )
-  // The lists of config.ini name the present and the revoked nodes.
+  // Refuse the root key, and any key whose id is in config.ini, which lists all current and revoked nodes.
   if (
     (root.kind === 'ec' && root.nodeId === nodeId) ||
     readFileSync(filesOf(folder).config, 'utf8').includes(nodeId)
@@ -76,7 +82,10 @@ export function nameNextKey(folder: string, address: string): string {
   return nodeId
 }
 
-/** A file never follows a key in a token unasked. `nodeKeys` tells of a key whose file is encrypted. Throws `CLI_USAGE`. */
+/**
+ * Throws `CLI_USAGE` if the node key is in an HSM and no next key has been named, because a key file must never replace
+ * it silently. Pass `nodeKeys` if the key's file is encrypted, and so cannot be inspected.
+ */
 export function assertNextKey(folder: string, node: PresentNode): void {
   const file = join(filesOf(folder).conf, `${keyNames(node)[0]}.key`)
   const isInToken =
@@ -94,7 +103,10 @@ export function preparedNodeId(folder: string, suite: Suite): string | undefined
   return existsSync(file) ? nodeIdIn(file) : undefined
 }
 
-/** Creates the keys unless they exist. `given` is that of the node id. Returns the node id. Throws as {@link assertNextKey} does. */
+/**
+ * Creates the next node keys unless they are prepared already, and returns the new node id. `given` is used instead of
+ * a generated signing key. Throws like {@link assertNextKey}.
+ */
 export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKeyPair): string {
   assertNextKey(folder, suite)
   const next = nextFolder(folder)
@@ -111,7 +123,7 @@ export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKe
   return nodeIdIn(nextKeyFile(folder, suite))
 }
 
-/** Moves the keys to their places. Continues after an interruption. */
+/** Moves the prepared keys into the node's `conf` folder. Repeating it after an interruption is safe. */
 export function usePreparedKeys(folder: string, suite: Suite): void {
   const { conf } = filesOf(folder)
   const next = nextFolder(folder)
@@ -123,7 +135,7 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
     const former = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
     if (former !== nodeId) passFirstNodeId(conf, former, nodeId)
     replaceFile(idFile, `${nodeId}\n`)
-    // A recovery would otherwise overwrite this key with the old one.
+    // Update the encrypted copy now, or a recovery would overwrite the new key with the old one.
     saveKeyCopy(folder, keys)
   }
   for (const name of names) {
@@ -137,14 +149,20 @@ function nodeIdIn(file: string): string {
   return toHex(openPrivateKey(readSecretText(file)).publicKey)
 }
 
-/** Runs a script in a session of its own, so that a started node does not end with the agent. */
+/**
+ * Runs a shell script in its own session, so that a node which it starts outlives the agent. Throws if the script
+ * fails.
+ */
 export async function runScript(file: string): Promise<void> {
   const child = spawn('sh', [file], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] })
   const [output] = await Promise.all([text(child.stdout), once(child, 'close')])
   if (child.exitCode !== 0) throw new NodeNotAddedError(`${file}: ${output.trim()}`)
 }
 
-/** A kept web console and a kept relay stop too. A key manager in the folder keeps running, because the keys of the node need it. */
+/**
+ * Stops a member's node and agent, and its managed web console and relay. A key manager in the folder keeps running,
+ * because it is needed to decrypt the node's keys.
+ */
 export async function stopNodeAndAgent(folder: string): Promise<void> {
   for (const name of ['keptConsole', 'keptRelay'] as const) {
     const script = join(memberPath(folder, name), 'stop.sh')
@@ -154,7 +172,7 @@ export async function stopNodeAndAgent(folder: string): Promise<void> {
     await runScript(join(memberPath(folder, name), 'stop.sh'))
 }
 
-/** Puts a recovered key in its place. The key of a next node stays prepared. */
+/** Writes a recovered node key into the node's `conf` folder. A prepared next key is left untouched. */
 export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
   const { conf } = filesOf(folder)
   const [name, second] = keyNames({ isGuomi: keys.curve === 'sm2' })
@@ -164,7 +182,10 @@ export function restoreNodeKey(folder: string, keys: EcKeyPair): void {
   writeKey(join(conf, `${second}.key`), privateKeyToPem(generateNodeKey('sm2', systemRandom)))
 }
 
-/** The draft of a killed run would stay in plain text when the keys are encrypted. */
+/**
+ * Writes a key file, encrypted if the member is. First removes temporary files of a killed run, which could otherwise
+ * keep a key in plain text after the member is encrypted.
+ */
 function writeKey(file: string, key: string): void {
   removeDrafts(file)
   replaceFile(file, sealSecret(file, key), SECRET_MODE)

@@ -15,7 +15,7 @@ import { filesOf } from '../settings.ts'
 import { openCredentials } from './node-credentials.ts'
 
 const DAYS = 365
-/** Certificates are renewed when less than this part of their time is left. */
+/** A certificate is renewed when less than this fraction of its validity period remains. */
 const LEFT_MIN = 1 / 3
 
 interface NodeCertificate {
@@ -29,7 +29,7 @@ const GUOMI: readonly NodeCertificate[] = [
   { name: 'gmennode', role: 'ennode' },
 ]
 
-/** Issues new certificates for the keys of the node if they are due. Returns whether they were. */
+/** Renews the node's certificates if one expires soon or is not valid yet. Returns whether it renewed them. */
 export async function renewIfDue(
   folder: string,
   { isGuomi, nowMs }: { readonly isGuomi: boolean; readonly nowMs: number },
@@ -40,7 +40,7 @@ export async function renewIfDue(
     const [{ notBeforeMs, notAfterMs }] = certificatesFromPem(
       readFileSync(join(conf, `${name}.crt`), 'utf8'),
     )
-    // A certificate from the future was issued while the clock was wrong.
+    // Also renew a certificate that is not valid yet: it was issued while the clock was wrong.
     return nowMs < notBeforeMs || notAfterMs - nowMs < LEFT_MIN * (notAfterMs - notBeforeMs)
   })
   if (isDue) await issueNodeCertificates(folder, { isGuomi, nowMs })
@@ -60,7 +60,7 @@ export async function issueNodeCertificates(
   for (const { name, role } of isGuomi ? GUOMI : STANDARD) {
     const keys = openPrivateKey(role === 'ennode' ? encryptionKey : key)
     const { certificate, chainPem } = certify(pki, agency, { name: 'node0', role, key: keys })
-    // The second certificate of national TLS stands alone in its file.
+    // The encryption certificate of national TLS is stored without its chain of issuers.
     const text = role === 'ennode' ? certificatesToPem(certificate) : chainPem
     replaceFile(join(conf, `${name}.crt`), text)
   }

@@ -6,7 +6,10 @@ import type { Credentials } from '@bcos-ts/secure-link'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { type AllianceSettings, filesOf } from '../settings.ts'
 
-/** Key and certificates of a node, which also identify the agent. `read` returns a file of its `conf` folder. */
+/**
+ * Loads a node's keys and certificates, with which its agent also authenticates. `read` returns the text of a file in
+ * the node's `conf` folder.
+ */
 export function nodeCredentials(
   read: (name: string) => string,
   { isGuomi }: Pick<AllianceSettings, 'isGuomi'>,
@@ -25,7 +28,10 @@ export function nodeCredentials(
 
 const isReadable = (key: string | undefined): boolean => key?.includes('-----BEGIN') !== false
 
-/** The same from the folder of an organisation. Keys that `bcos-ts encrypt` has encrypted need the key manager. */
+/**
+ * Loads the keys and certificates of the node in an organisation's folder. Asks the key manager if `bcos-ts encrypt`
+ * has encrypted the keys.
+ */
 export async function openCredentials(
   folder: string,
   settings: Pick<AllianceSettings, 'isGuomi'>,

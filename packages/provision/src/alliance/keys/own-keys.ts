@@ -1,5 +1,5 @@
 /**
- * The account and viewing keys that commands and consoles create for an organisation.
+ * Stores and backs up the account keys and viewing keys that commands and consoles create for an organisation.
  * @module
  */
 import { accessSync, constants, existsSync } from 'node:fs'
@@ -13,23 +13,32 @@ import { entriesHere, organisationAt } from '../own-accounts.ts'
 import { type AllianceSettings, FOLDER_DEFAULT, isOrganisation, readSettings } from '../settings.ts'
 import { type KeyBackup, keyBackupOf } from './key-backup.ts'
 
-/** Where the new keys of an organisation go. */
+/** Where an organisation's new keys are stored, and how they are backed up. */
 export interface OwnKeys {
-  /** The folder of its accounts. Without backups and encryption it has none, because scripts expect new accounts in `./account`. */
+  /**
+   * The folder for new accounts. `undefined` if the organisation has no such folder yet, no backups and no encryption,
+   * because scripts then expect new accounts in `./account`.
+   */
   readonly accounts: string | undefined
   readonly isGuomi: boolean
   readonly hasBackups: () => boolean
   /** Backs up a new key file. If that fails, it removes the file and throws `RECOVERY_KEY_NOT_BACKED_UP`. */
   readonly keep: (file: string) => Promise<void>
-  /** The same for a key that a browser has created. It is saved in `keys/web`, and never replaces a file. */
+  /** Saves a key that a browser created in `keys/web`, and backs it up as `keep` does. Never overwrites a file. */
   readonly keepText: (name: string, text: string) => Promise<void>
-  /** Backs up keys and settings now. Resolves with the files that the backup has and the folder has lost. */
+  /** Backs up the keys and settings now. Resolves with the files that are in the backup but missing from the folder. */
   readonly backUp: () => Promise<readonly string[]>
-  /** Makes the backups contain `./account`, where commands created accounts before. */
+  /**
+   * Adds the legacy folder `./account` to the backups. Commands stored new accounts there before the member had
+   * backups.
+   */
   readonly includeFormerAccounts: () => Promise<void>
 }
 
-/** Returns `undefined` for any other folder, and for an organisation whose folder belongs to another user. */
+/**
+ * Returns the key store of the organisation at `given`. Returns `undefined` if that is not an organisation's folder, or
+ * is not writable by this user. `elsewhere` makes the backups instead of this process.
+ */
 export function ownKeysOf(given: string | undefined, elsewhere?: KeyBackup): OwnKeys | undefined {
   const folder = given === undefined ? undefined : firstNodeAt(given)
   if (folder === undefined || !isWritable(folder)) return undefined
@@ -70,14 +79,20 @@ export function ownKeysOf(given: string | undefined, elsewhere?: KeyBackup): Own
   }
 }
 
-/** The organisation in the current folder whose node listens at `HOST:PORT`. Without an address, the usual or the only one. */
+/**
+ * Returns the key store of the organisation in the current folder whose node listens at `endpoint` (`HOST:PORT`).
+ * Without `endpoint`, uses the only organisation there, or the one in the default folder.
+ */
 export function ownKeysHere(endpoint?: string): OwnKeys | undefined {
   if (endpoint !== undefined) return ownKeysOf(organisationAt(endpoint))
   const all = ['.', ...entriesHere()].filter(isFirstNode)
   return ownKeysOf(all.length === 1 ? all[0] : all.find((one) => one === FOLDER_DEFAULT))
 }
 
-/** The folder of another user must not stop a command. */
+/**
+ * Reads an organisation's settings, or returns `undefined` if that fails. Another user's folder must not stop a
+ * command.
+ */
 function ownSettings(folder: string): AllianceSettings | undefined {
   try {
     return isOrganisation(folder) ? readSettings(folder) : undefined
@@ -92,7 +107,10 @@ function isFirstNode(folder: string): boolean {
   return settings !== undefined && settings.furtherNodeOf === undefined
 }
 
-/** `given` is the folder of an organisation or of its node. A further node has no backups, so its keys go to a first node beside it. */
+/**
+ * Returns the folder of the organisation's first node, given the folder of an organisation or of its node. An
+ * additional node has no backups, so for one this looks for the first node in the current folder.
+ */
 function firstNodeAt(given: string): string | undefined {
   const folder = [given, dirname(resolve(given))].find((one) => ownSettings(one) !== undefined)
   if (folder === undefined || isFirstNode(folder)) return folder

@@ -7,7 +7,7 @@ import { memberPath } from '@bcos-ts/shell/internal'
 import { isLocked, isSealed } from '@bcos-ts/shell/internal/secrets'
 import type { AllianceSettings } from '../settings.ts'
 
-/** The root key of an organisation, or its certificate. */
+/** The path of an organisation's root key or root certificate. */
 export function rootFileOf(
   folder: string,
   { isGuomi }: Pick<AllianceSettings, 'isGuomi'>,
@@ -16,7 +16,7 @@ export function rootFileOf(
   return memberPath(folder, isGuomi ? 'guomiRootKey' : 'rootKey').replace(/key$/, kind)
 }
 
-/** Throws `CLI_FILE_UNREADABLE`, `CLI_MEMBER_LOCKED`, and the errors of a token. */
+/** Opens the root key in `file`. Throws `CLI_FILE_UNREADABLE`, `CLI_MEMBER_LOCKED`, and the errors of an HSM. */
 export async function readRootKey(
   file: string,
 ): Promise<{ readonly keys: EcKeyPair; readonly text: string }> {

@@ -4,7 +4,9 @@ import { consentDigest } from '@bcos-ts/protocol/internal/groups'
 import { readSettings } from '../settings.ts'
 import { readRootKey, rootFileOf } from './root-key.ts'
 
-/** Signs the text of a mandate with the root key in a folder, whose agent need not run. Throws `CLI_…`. */
+/**
+ * Signs a trustee's consent to a mandate with the root key in `folder`. The agent need not be running. Throws `CLI_…`.
+ */
 export async function signAsTrustee(folder: string, text: string): Promise<string> {
   const settings = readSettings(folder)
   const suites = await createNodeSuites()

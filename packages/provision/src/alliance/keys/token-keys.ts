@@ -1,5 +1,5 @@
 /**
- * Checks the keys in PKCS#11 tokens that an organisation names, before anything depends on them.
+ * Opens and checks the HSM keys (in PKCS#11 tokens) that an organisation names, before anything depends on them.
  * @module
  */
 import { equalBytes, isBcosError, systemRandom } from '@bcos-ts/common'
@@ -11,13 +11,16 @@ import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 
 type Chain = Pick<AllianceSettings, 'isGuomi' | 'protection'>
 
-/** Without one, that key is created as a file. */
+/** An organisation's keys that are in an HSM. A key that is absent here is created as a file. */
 export interface TokenKeys<TKey = EcKeyPair> {
   readonly organisationKey?: TKey | undefined
   readonly nodeKey?: TKey | undefined
 }
 
-/** Opens keys by their addresses. Throws `CLI_USAGE` and the errors of the token. */
+/**
+ * Opens keys by their PKCS#11 addresses, and checks that they suit the alliance. Throws `CLI_USAGE` and the errors of
+ * the HSM.
+ */
 export function openTokenKeys(addresses: TokenKeys<string>, chain: Chain): TokenKeys {
   const organisationKey = open('--organisation-key', addresses.organisationKey, chain)
   const nodeKey = open('--node-key', addresses.nodeKey, chain)
@@ -32,7 +35,7 @@ export function openTokenKeys(addresses: TokenKeys<string>, chain: Chain): Token
   return { organisationKey, nodeKey }
 }
 
-/** The content of the key file. */
+/** The text for a key's file: its PEM, or its PKCS#11 address if the key is in an HSM. */
 export function keyTextOf(keys: EcKeyPair): string {
   return keys.token === undefined ? privateKeyToPem(keys) : `${keys.token.address}\n`
 }
@@ -52,12 +55,15 @@ function open(
   if ((keys.curve === 'sm2') !== isGuomi) {
     throw new UsageError(option, `this alliance needs a key on ${isGuomi ? 'SM2' : 'secp256k1'}`)
   }
-  // A token may show a key that it does not let sign.
+  // Make a test signature, because an HSM may list a key that it refuses to sign with.
   keys.token?.sign(systemRandom.bytes(32))
   return keys
 }
 
-/** The root key must be able to open the copy of a node key that is a file. */
+/**
+ * Throws unless the root key in the HSM can decrypt a copy of a node key. A recovery needs that if the node key is a
+ * file.
+ */
 function assertDerives(root: EcKeyPair): void {
   let reason = 'the token derives another secret than plain ECDH'
   try {

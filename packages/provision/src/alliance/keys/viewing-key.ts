@@ -1,5 +1,5 @@
 /**
- * The viewing key of an organisation, with which it reads its hidden money. A regulator audits with it.
+ * An organisation's viewing key, which decrypts its hidden balances and payments. A regulator uses its own for audits.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -9,16 +9,19 @@ import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { type PlannedFile, secretFile } from '../../build-chain/planned-file.ts'
 
-/** Viewing keys have the same curve in both suites. */
+/** Plans the file of a new viewing key. Viewing keys are on secp256k1 even with national cryptography. */
 export function newViewingKeyFile(): PlannedFile {
   return secretFile(MEMBER_FOLDER.viewingKey.path, privateKeyToPem(generateAccountKey('secp256k1')))
 }
 
-/** The public key as 66 hexadecimal digits; `undefined` without the file. Throws when the file is no key. */
+/**
+ * Reads the public viewing key, compressed, as 66 hexadecimal digits. Returns `undefined` if the file is missing, and
+ * throws if it holds no key.
+ */
 export function publicViewingKeyOf(folder: string): string | undefined {
   const file = memberPath(folder, 'viewingKey')
   if (!existsSync(file)) return undefined
   const point = toHex(privateKeyFromPem(readSecretText(file)).publicKey)
-  // The compressed form has the parity of y, and then x.
+  // Compress the point: a prefix of 02 or 03 for the parity of y, followed by x.
   return `0${2 + (Number.parseInt(point.slice(-1), 16) % 2)}${point.slice(0, 64)}`
 }

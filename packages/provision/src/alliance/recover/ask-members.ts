@@ -1,5 +1,6 @@
 /**
- * Asks other members, with nothing but the root key, what the log says about an organisation.
+ * During a recovery, asks other members what the alliance log says about this organisation. Only the root key is
+ * needed.
  * @module
  */
 import { isHost } from '@bcos-ts/alliance'
@@ -15,13 +16,16 @@ import { planOrganisation } from '../create/plan-organisation.ts'
 import { nodeCredentials } from '../keys/node-credentials.ts'
 import { targetOf } from '../own-address.ts'
 
-/** Members need some seconds to notice that a node has stopped. */
+/** How often to check that the node is offline. Other members need some seconds to notice that it has stopped. */
 const OFFLINE_ATTEMPTS = 20
-/** A refusal would leave a node down that this command has just stopped. */
+/** More attempts after this command has stopped the node itself, because giving up would then leave the node down. */
 const ATTEMPTS_AFTER_STOP = 60
 const OFFLINE_PAUSE_MS = 1000
 
-/** Never used, because the agent begins as a member. */
+/**
+ * A placeholder for `origin` in the settings of a recovered organisation. Its agent starts as a member, and never reads
+ * it.
+ */
 export const ORIGIN = { kind: 'founder', title: 'alliance', approvals: 'majority' } as const
 
 export type Membership = Awaited<ReturnType<Recovery['read']>>
@@ -29,24 +33,27 @@ export type Membership = Awaited<ReturnType<Recovery['read']>>
 export interface BlockOfMember {
   readonly from: string
   readonly hash: string
-  /** Of its latest block. */
+  /** The number of that member's latest block in the group. */
   readonly height: number
 }
 
-/** What the members that have answered say. */
+/** The combined answer of the members that could be reached, with methods for further questions to them. */
 export interface MembersAnswer {
   /** The address of the member with the longest log. */
   readonly from: string
   readonly found: Membership
-  /** Throws `ALLIANCE_REFUSED` while one of them is connected to the node. */
+  /** Throws `ALLIANCE_REFUSED` if one of these members is still connected to this organisation's node. */
   assertOffline(): Promise<void>
-  /** The same after this command has stopped the node, with more time for the members to notice. */
+  /** Like `assertOffline`, but waits longer. Use it after this command has stopped the node. */
   untilOffline(): Promise<void>
-  /** The hash of a block, from each of them that has it. */
+  /** Asks each of these members for the hash of a block. Members that lack the block are left out. */
   blockHashes(group: number, number: number): Promise<readonly BlockOfMember[]>
 }
 
-/** TLS needs some certificate. Only the signature of the root key proves who asks. */
+/**
+ * Returns a function that connects to a member for a recovery. It uses a throwaway certificate, because TLS needs one.
+ * The root key's signature is what proves who is asking.
+ */
 export async function connectorOf(
   keys: EcKeyPair,
   { command, clock }: OrganisationParts,
@@ -74,7 +81,10 @@ export async function connectorOf(
   }
 }
 
-/** Resolves with `undefined` when none of them can be reached. Throws the refusal if that is the only answer. */
+/**
+ * Asks the members at `addresses` about this organisation. Resolves with `undefined` if none is reachable. If the only
+ * responses are refusals, throws one of them.
+ */
 export async function askMembers(
   addresses: readonly string[],
   keys: EcKeyPair,

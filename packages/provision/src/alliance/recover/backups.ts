@@ -1,5 +1,5 @@
 /**
- * Connects the backups of an organisation to its node and its agent.
+ * Sets up and runs an organisation's backups, by connecting the package `recovery` to the node and the agent.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -28,16 +28,19 @@ import { isWaiting } from '../agent/twin-files.ts'
 import { runScript } from '../keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 
-/** What the user must keep. */
+/** The result of setting up backups: the destination, recovery file and passphrase, which the user must keep safe. */
 export interface BackupsStarted {
   readonly destination: string
   readonly recoveryFile: string
-  /** The generated passphrase of a new recovery file. */
+  /** The passphrase, if one was generated for a new recovery file. */
   readonly words: string | undefined
   readonly isNewFile: boolean
 }
 
-/** Checks the request before the folder exists. The function that it resolves with starts the backups. Both throw `RECOVERY_…`. */
+/**
+ * Validates a request for backups, which is possible before the organisation's folder exists. Resolves with a function
+ * that starts them. Both throw `RECOVERY_…`.
+ */
 export async function prepareBackups(
   folder: string,
   { name, isGuomi }: Pick<AllianceSettings, 'name' | 'isGuomi'>,
@@ -69,7 +72,8 @@ export async function setUpBackups(
       'this is a further node, which "add-node" makes again; back up the first node',
     )
   const start = await prepareBackups(folder, settings, request)
-  // An agent of an earlier release makes no backups, and does not note the members that a recovery asks.
+  // Restart an agent of an earlier release: it makes no backups, and does not save the member addresses that a recovery
+  // needs.
   if (existsSync(filesOf(folder).control) && !existsSync(memberPath(folder, 'knownMembers')))
     for (const script of ['stop.sh', 'start.sh'])
       await runScript(join(memberPath(folder, 'agent'), script))
@@ -101,7 +105,7 @@ export async function openNodeData(
   }
 }
 
-/** The regular backups of an agent. */
+/** Creates the schedule on which the agent makes regular backups. */
 export function backupsOfAgent(
   folder: string,
   agent: AllianceAgent,
@@ -116,7 +120,8 @@ export function backupsOfAgent(
     isNodeReady: () => agent.statuses.size > 0 || agent.phase === 'former',
     open: async () => {
       const data = await openNodeData(folder)
-      // The agent must not lock the data of a node that may start at any moment.
+      // Back up only through a running node. Opening a stopped node's database would lock it, and block the node's
+      // start.
       if (!data.isRunning) throw new ProbeFailedError('the node does not answer')
       return data
     },
@@ -132,7 +137,10 @@ export function prepareDocumentKey(folder: string, group: number): Promise<void>
   )
 }
 
-/** What an agent tells a member that compares its backup with this node. */
+/**
+ * The agent's reply to a recovering member that wants to verify its backup: the hash of a block, and this node's
+ * height.
+ */
 export async function blockAnswerOf(
   client: Client,
   number: number,

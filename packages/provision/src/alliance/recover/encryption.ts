@@ -31,7 +31,10 @@ interface Request {
   readonly isNewMachine: boolean
 }
 
-/** Changes nothing. Call the result when the files are back; it resolves with a note for the user. Throws `CLI_USAGE`, `NODE_KEY_MANAGER`. */
+/**
+ * Plans how the recovered node gets its data key, without changing the folder. Call the returned function after the
+ * files are restored. It resolves with a note for the user, if any. Throws `CLI_USAGE` and `NODE_KEY_MANAGER`.
+ */
 export async function planEncryption(request: Request): Promise<() => Promise<string | undefined>> {
   const { folder, dataKey, keyManager: given } = request
   const { encryption, chain } = parseNodeConfig(request.config, 'config.ini')
@@ -58,7 +61,7 @@ export async function planEncryption(request: Request): Promise<() => Promise<st
   if (await knowsKey(encryption.cipherDataKey))
     return () => (given === undefined ? Promise.resolve(undefined) : use(encryption.cipherDataKey))
   const wrap = (): Promise<string> => requestCipher(address, fromUtf8(dataKey))
-  // Whoever has the former address of a key manager on another machine must not get the data key unasked.
+  // Send the data key to another machine only if the user names it, because the old address may have a new owner.
   const isHere = isLoopback(address.host)
   const cipher =
     given === undefined ? (isHere ? await wrap().catch(ifRefused) : undefined) : await wrap()
@@ -81,7 +84,10 @@ function ifRefused(error: unknown): undefined {
   return undefined
 }
 
-/** Resolves with the file of the super key, which lies beside the folder, so that no copy of the folder contains it. */
+/**
+ * Sets up and starts a key manager in the member's folder. Resolves with the path of its super key. That file lies
+ * outside the folder, so that no copy of the folder contains it.
+ */
 async function startOwnManager(
   folder: string,
   { host, port }: Address,

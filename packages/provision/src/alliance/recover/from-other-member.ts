@@ -1,5 +1,5 @@
 /**
- * Gives an organisation a node again, from its root key and the log of another member.
+ * Recovers an organisation's node from only its root key and another member's copy of the alliance log.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -25,19 +25,23 @@ import { holdLostVotes, releaseVotes } from './held-votes.ts'
 interface Request {
   readonly folder: string
   readonly root: { readonly keys: EcKeyPair; readonly text: string }
-  /** `HOST:PORT` at which another member accepts candidates. */
+  /** The `HOST:PORT` of another member's reception port, where its agent accepts candidates. */
   readonly from: string
-  /** For a new folder: the address of its key in a token. */
+  /** If the folder must be created: the PKCS#11 address of the new node key in an HSM. */
   readonly nodeKey?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
-  /** Keys from a backup. One of them serves if the log has no copy of the key of the node. */
+  /** Node keys from a backup. They are the fallback if the alliance log has no encrypted copy of the node key. */
   readonly knownKeys?: readonly EcKeyPair[]
-  /** The folder exists, but on another machine than the log says. */
+  /** True if the folder exists, but on another machine than the alliance log names. */
   readonly isMoved?: boolean
 }
 
-/** Creates the folder if it is lost too. Resolves with the old key if a stopped group needs it; otherwise the node has a new one. */
+/**
+ * Gives the organisation a working node key, and recreates its folder if that is lost too. Normally the node gets a new
+ * key, and the result is `undefined`. If a stopped group cannot continue without the old key, restores that key and
+ * resolves with it.
+ */
 export async function recoverFromMember(
   request: Request,
   parts: OrganisationParts,
@@ -80,7 +84,10 @@ export async function recoverFromMember(
   }
 }
 
-/** Returns `undefined` if every group can replace the node without its old key. */
+/**
+ * Returns the lost node key if a stopped group needs it, and throws if there is no copy. Returns `undefined` if every
+ * group can replace the node without it.
+ */
 function keyForStoppedGroups(
   { stopped, keyCopy, member }: Membership,
   { root, knownKeys = [] }: Request,
@@ -108,7 +115,7 @@ async function createFolder(
     isGuomi,
     origin: ORIGIN,
   }
-  // A wrong address must leave no folder behind.
+  // Check the key's address first, so that a wrong one leaves no folder behind.
   openTokenKeys(request, settings)
   const certificate = parseCertificate(fromHex(member.authority))
   const own = { authority: { certificate, signer: ecSigner(root.keys) }, keyPem: root.text }

@@ -1,8 +1,8 @@
 /**
- * Keeps a node with a restored key and without its votes from voting a second time on a block.
- *
- * A group that needs every sealer is safe, because the other sealers still know their votes. In a larger group the node
- * stays silent until it has a new key, or until the group has committed the last block on which it may have voted.
+ * Prevents double voting by a node that has its old key back, but has lost the record of its votes.
+ * A group that needs every sealer is safe, because the other sealers still know their votes. In a larger group, the
+ * node is put on hold: it does not vote until it has a new key, or until the group has committed the last block on
+ * which it may have voted.
  * @module
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
@@ -17,10 +17,13 @@ import { ProbeFailedError } from '@bcos-ts/shell'
 import { filesOf } from '../settings.ts'
 import type { Membership } from './ask-members.ts'
 
-/** No chain reaches this height. */
+/** A height that no chain reaches. A hold until this height lasts until the node gets a new key. */
 const NEVER = 999_999_999_999_999
 const POLL_MS = 500
-/** Longer than the node waits for a block that a member has only claimed. */
+/**
+ * Give up after this long without a new block. It is longer than the node itself waits for a block that a peer only
+ * claims to have.
+ */
 const STALLED_MINUTES = 12
 
 function dataPathOf(folder: string): string {
@@ -31,7 +34,7 @@ function dataPathOf(folder: string): string {
 const votesOf = (folder: string, group: number): string =>
   votesFolder(join(dataPathOf(folder), `group${group}`), 'pbft')
 
-/** The node does not vote in a group before it has the height in this file. */
+/** The file that puts the node on hold in a group: the node does not vote until it reaches the height in this file. */
 const holdFileOf = (folder: string, group: number): string =>
   join(votesOf(folder, group), LOST_VOTES_FILE)
 
@@ -41,7 +44,10 @@ export const sealerFilesOf = (folder: string, group: number): SoleSealerFiles =>
 export const hasVotes = (folder: string, group: number): boolean =>
   existsSync(votesOf(folder, group))
 
-/** Call it when the stopped node has got its old key back. */
+/**
+ * Puts the node on hold in the groups whose votes it has lost. Call this after restoring its old key, while it is
+ * stopped.
+ */
 export function holdLostVotes(
   folder: string,
   {
@@ -56,7 +62,9 @@ export function holdLostVotes(
       sealerFilesOf(folder, group).beginRecovery(0)
 }
 
-/** The node does not vote in a group before that has this height. It reads this at its next start. */
+/**
+ * Stops the node from voting in `group` until the chain has reached `height`. Takes effect at the node's next start.
+ */
 export function holdVotes(folder: string, group: number, height: number): void {
   waitFor(votesOf(folder, group), height)
 }
@@ -67,7 +75,10 @@ interface Fetching {
   readonly timers?: Timers
 }
 
-/** Waits until the node seals these groups again. Throws `CLI_PROBE_FAILED` when no blocks arrive, and the hold then stays. */
+/**
+ * Waits until the node, as the only sealer of these groups, has fetched the other members' blocks and may seal again.
+ * Throws `CLI_PROBE_FAILED` if no blocks arrive, and the node then stays on hold.
+ */
 export async function untilHoldsEnd(
   folder: string,
   groups: readonly number[],
@@ -95,7 +106,7 @@ export async function untilHoldsEnd(
   }
 }
 
-/** The groups that have a data folder. */
+/** Lists the numbers of the groups that have a data folder on this node. */
 export function storedGroups(folder: string): readonly number[] {
   const data = dataPathOf(folder)
   return (existsSync(data) ? readdirSync(data) : [])
@@ -103,7 +114,7 @@ export function storedGroups(folder: string): readonly number[] {
     .map(Number)
 }
 
-/** The groups in which the node waits for a new key. */
+/** Lists the groups in which the node is on hold until it gets a new key. */
 export function heldGroups(folder: string): readonly number[] {
   return storedGroups(folder).filter((group) => {
     const file = holdFileOf(folder, group)
@@ -111,7 +122,10 @@ export function heldGroups(folder: string): readonly number[] {
   })
 }
 
-/** Call it when the stopped node has a new key, which has never voted. */
+/**
+ * Lifts the holds that wait for a new key. Call this while the node is stopped, after giving it a key that has never
+ * voted.
+ */
 export function releaseVotes(folder: string): void {
   for (const group of heldGroups(folder)) removeFile(holdFileOf(folder, group))
 }

@@ -1,5 +1,5 @@
 /**
- * The addresses of the other members, which a recovery asks. The node cannot tell them then, because it may be lost.
+ * Saves the other members' addresses in a file, so that a recovery can contact them even if the node is lost.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -8,13 +8,13 @@ import type { AllianceAgent } from '@bcos-ts/alliance/agent'
 import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
 interface KnownMembers {
-  /** The length of the log that named them. */
+  /** How many entries the alliance log had when these addresses were saved. */
   readonly entries: number
-  /** Where each accepts candidates, as `HOST:PORT`. */
+  /** Each member's reception port, where its agent accepts candidates, as `HOST:PORT`. */
   readonly addresses: readonly string[]
 }
 
-/** A damaged file names nobody. */
+/** Parses the saved addresses. A missing or damaged file gives an empty list. */
 export function parseKnownMembers(text: string | undefined): KnownMembers {
   try {
     const { entries, addresses }: KnownMembers = JSON.parse(text ?? '')
@@ -29,7 +29,10 @@ export function readKnownMembers(folder: string): KnownMembers {
   return parseKnownMembers(existsSync(file) ? readFileSync(file, 'utf8') : undefined)
 }
 
-/** A node that still fetches the log does not replace newer addresses. */
+/**
+ * Saves the other members' addresses if they have changed. Does nothing unless the agent's log is longer than at the
+ * last save, so that a node which is catching up cannot overwrite newer addresses.
+ */
 export function saveKnownMembers(
   folder: string,
   { state, self, entries }: Pick<AllianceAgent, 'state' | 'self' | 'entries'>,

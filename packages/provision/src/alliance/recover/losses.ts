@@ -32,7 +32,7 @@ import { type AllianceSettings, filesOf } from '../settings.ts'
 import { askMembers, type MembersAnswer } from './ask-members.ts'
 import { parseKnownMembers, readKnownMembers } from './known-members.ts'
 
-/** While this file exists, a recovery has not yet given the node its place again. */
+/** The marker file of an unfinished recovery. It exists until the node has a key and its roles again. */
 export const unfinishedFileOf = (folder: string): string => memberPath(folder, 'unfinishedRecovery')
 
 export interface Losses {
@@ -42,12 +42,12 @@ export interface Losses {
   readonly root: { readonly keys: EcKeyPair; readonly text: string }
   readonly isMachineLost: boolean
   readonly files: readonly LostFile[]
-  /** The file of the node key is lost, or the log names a later node. */
+  /** Whether the node's key file is lost, or outdated because the alliance log names a newer node. */
   readonly isNodeKeyLost: boolean
   readonly isFormerMember: boolean
-  /** Whether an agent has noted the other members, even if there are none. */
+  /** Whether an agent has ever saved the list of other members, even an empty one. */
   readonly knowsMembers: boolean
-  /** The addresses that were asked. */
+  /** The addresses of the members that were asked. */
   readonly asked: readonly string[]
   readonly members: MembersAnswer | undefined
 }
@@ -57,7 +57,10 @@ interface Request {
   readonly from?: string | undefined
 }
 
-/** Throws `CLI_USAGE` for the folder of another organisation, and `ALLIANCE_REFUSED` while the node runs elsewhere. */
+/**
+ * Compares the folder with the backup, and asks the other members. Throws `CLI_USAGE` if the folder belongs to another
+ * organisation, and `ALLIANCE_REFUSED` if the node is running elsewhere.
+ */
 export async function findLosses(
   backup: OpenBackup,
   { folder, from }: Request,
@@ -127,7 +130,8 @@ async function assertOwnFolder(
   const file = join(folder, certificate)
   const isIntact = existsSync(file) && !lost.some(({ entry }) => entry.path === certificate)
   const own = isIntact ? await textIn(backup, certificate) : undefined
-  // A certificate may be damaged in a way that still parses, but then the root key is the same.
+  // A differing certificate may only be damaged. It means another organisation only if the root key differs too, or is
+  // missing.
   const isKeyOther =
     !existsSync(file.replace(/crt$/, 'key')) ||
     lost.some(({ entry }) => entry.path === certificate.replace(/crt$/, 'key'))
@@ -138,7 +142,10 @@ async function assertOwnFolder(
     )
 }
 
-/** A node whose files are damaged still has its process. */
+/**
+ * Whether the node is running on this machine. Also checks its process id, because a node with damaged files can still
+ * be running.
+ */
 async function isRunningHere(folder: string): Promise<boolean> {
   try {
     const files = readNodeFiles(filesOf(folder).config)
@@ -154,7 +161,10 @@ async function isRunningHere(folder: string): Promise<boolean> {
   }
 }
 
-/** Without another member, only the old agent itself can tell that its machine still runs. */
+/**
+ * Throws if this organisation's agent still answers at its old address. If no other member is reachable, this is the
+ * only way to detect that the old machine is still running.
+ */
 async function assertAgentGone(
   { host, ports }: AllianceSettings,
   keys: EcKeyPair,
@@ -162,7 +172,7 @@ async function assertAgentGone(
 ): Promise<void> {
   const address = endpointOf({ host, port: ports.reception })
   const answer = await askMembers([address], keys, parts).catch((error: unknown) => {
-    // Another organisation may have this address by now.
+    // Treat a refusal as "gone", because another organisation may have this address by now.
     if (!isBcosError(error)) throw error
     return undefined
   })
@@ -172,7 +182,7 @@ async function assertAgentGone(
     )
 }
 
-/** Whether the key does not fit the id of the node, or the log names another node. */
+/** Whether the node key is damaged, or does not match the node id that the alliance log (or else the id file) names. */
 async function isKeyUnusable(
   folder: string,
   settings: AllianceSettings,
@@ -186,7 +196,7 @@ async function isKeyUnusable(
       (existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId)
     return wanted !== nodeId && wanted !== preparedNodeId(folder, settings)
   } catch (error) {
-    // Other failures concern files that come back, or the key manager.
+    // Only a damaged key counts. Other failures concern files that will be restored, or the key manager.
     return isBcosError(error) && /^CRYPTO_(?!KEY_MODULE)|^NODE_KEY_ENCRYPTED$/.test(error.code)
   }
 }

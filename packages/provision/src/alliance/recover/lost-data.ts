@@ -1,5 +1,6 @@
 /**
- * Decides where the lost data of each group come from, and restores those of the backup.
+ * Decides for each group whether its lost blocks are restored from the backup or fetched from other members, and
+ * restores those that come from the backup.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -29,11 +30,14 @@ import type { BlockOfMember, MembersAnswer, Membership } from './ask-members.ts'
 import { openNodeData } from './backups.ts'
 import { hasVotes, sealerFilesOf } from './held-votes.ts'
 
-/** Where the blocks of the groups that other members run come from. By default, from the backup if a member confirms it. */
+/**
+ * Chooses the source of lost blocks in groups that other members also run. By default they come from the backup, if a
+ * member confirms its last block.
+ */
 export interface BlockChoice {
-  /** From the backup, also if no member confirms it or it lacks the history of state. */
+  /** Restores blocks from the backup even if no member confirms it, or it lacks the state history. */
   readonly blocksFromBackup?: boolean | undefined
-  /** From the other members. The node executes all of them. */
+  /** Fetches the blocks from the other members instead. The node must then execute all of them again. */
   readonly blocksFromMembers?: boolean | undefined
 }
 
@@ -84,7 +88,8 @@ export async function findLostData(run: Run): Promise<LostData> {
     )
       groups.push({ group, blocks })
   }
-  // A database server loses the votes with the blocks. Votes in the folder are then from before a move.
+  // A database server stores the votes with the blocks, so both are lost together. Votes in the folder are then stale:
+  // they date from before the move to the server.
   const hasLostVotes = groups.some(
     ({ group, blocks }) =>
       blocks !== 'intact' &&
@@ -103,7 +108,7 @@ function remedyFor(
   return mayFetch && isEmpty ? 'restoreOrFetch' : 'restore'
 }
 
-/** The node must be stopped. */
+/** Restores the lost blocks, indexes and documents that {@link findLostData} found. The node must be stopped. */
 export async function restoreData(run: Run, { node, groups }: LostData): Promise<void> {
   const { backup, onProgress, onReport } = run
   for (const { group, blocks } of groups) {
@@ -139,7 +144,7 @@ async function storedRoles(node: NodeFolder, groupId: number): Promise<Roles> {
   }
 }
 
-/** What the stored blocks show while no member answers. */
+/** The fallback when no member answers: assume that other members run the group if it has observers. */
 const unanswered = (groupId: number, observers: readonly string[]): Witnesses['found'] => ({
   continuing: [],
   sealedAlone: [],
@@ -153,8 +158,9 @@ const answersAbout = async (
 ): Promise<readonly BlockOfMember[]> => (await losses.members?.blockHashes(groupId, block)) ?? []
 
 /**
- * A node that seals alone, today or at the block from which it starts, could replace later blocks before it has heard of them.
- * So it waits for the other members, also if none of them answers now. Returns whether it is such a node.
+ * Puts the node on hold if it is the group's only sealer, now or at the block from which it restarts. Such a node could
+ * otherwise overwrite later blocks before it learns of them. So it waits for the other members, even if none answers
+ * now. Returns whether the node is the only sealer.
  */
 function holdIfAlone(
   run: Run,
@@ -167,7 +173,7 @@ function holdIfAlone(
     sealedAlone = [],
     shared,
   } = run.losses.members?.found ?? unanswered(groupId, observers)
-  // In a group that continues without it, the node waits for a new key.
+  // No such hold is needed in a group that continues without this node, where it waits for a new key instead.
   if (continuing.includes(groupId) || run.losses.isFormerMember) return false
   if (!sealedAlone.includes(groupId) && sealers.join() !== ownNodeId(run)) return false
   const reported = Math.max(0, ...answers.map(({ height }) => height))
@@ -187,12 +193,12 @@ async function restoreAndHold(
   const { groupId } = group.genesis
   const last = lastBlockOf(run.backup, groupId)
   const answers = await answersAbout(run, groupId, last?.height ?? 0)
-  // A member that is behind the backup answers only about an earlier block.
+  // Also ask about block 0, to learn the height of members that are behind the backup and so gave no answer above.
   const heights = [...answers, ...(await answersAbout(run, groupId, 0))]
   beginRestore(group)
-  // A reboot can start the node before this command is repeated.
+  // Set the hold before restoring, because after an interruption a reboot could start the node.
   holdIfAlone(run, groupId, heights, group.genesis)
-  // The blocks of an interrupted restore stay, because the node may have added to them.
+  // Resume an interrupted restore without replacing its blocks, because the node may have added new ones since.
   if (blocks === 'intact') await resumeLedger(run, group, chainSourceOf(node, undefined))
   const isConfirmed = answers.length > 0 && answers.every(({ hash }) => hash === last?.hash)
   const canFetch = blocks === 'restoreOrFetch' && (isConfirmed || !prefersBackup(run, groupId))
@@ -203,12 +209,18 @@ async function restoreAndHold(
   endRestore(group)
 }
 
-/** The only sealer commits without the other members, so its backup may have blocks that none of them has. */
+/**
+ * Whether to prefer the backup because this node is the group's only sealer. Such a node commits without the other
+ * members, so its backup may have blocks that they lack.
+ */
 const prefersBackup = ({ losses, request }: Run, groupId: number): boolean =>
   request.blocksFromMembers !== true &&
   losses.members?.found.sealedAlone?.includes(groupId) === true
 
-/** Resolves with whether it has restored the blocks. */
+/**
+ * Restores a group's blocks from the backup, or leaves them for the node to fetch from other members. Resolves with
+ * whether it restored them.
+ */
 async function restoreOrFetch(
   run: Run,
   group: StoredGroup,
@@ -230,7 +242,8 @@ async function restoreOrFetch(
     if ((await restoreLedger(run, group, { self: ownNodeId(run), canFetch })) === undefined)
       return leaveToNode('the backup lacks its history of state or its index')
   } catch (error) {
-    // A database server may have a part of the rows by now, which only another restore replaces.
+    // Do not fall back to fetching with a database server: it may hold some rows now, which only a new restore
+    // replaces.
     if (!canFetch || !isBcosError(error) || group.storage.remote !== undefined) throw error
     return leaveToNode(`those of the backup cannot be used (${error.message})`)
   }
@@ -238,7 +251,10 @@ async function restoreOrFetch(
   return true
 }
 
-/** The hash of the last block covers all earlier ones. A member that denies it falsely only makes the recovery slower. */
+/**
+ * Returns the reason not to use the backup's blocks, or `undefined` if members confirm its last block, whose hash
+ * covers all earlier ones. A member that lies about the hash only makes the recovery slower.
+ */
 function objectionTo(
   last: Pick<BlockOfMember, 'height' | 'hash'>,
   answers: readonly BlockOfMember[],

@@ -14,7 +14,10 @@ import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 
 type Place = Pick<AllianceSettings, 'host' | 'isLocalHost' | 'ports'>
 
-/** The former address stays, unless it belonged to the lost machine. Throws `CLI_USAGE`. */
+/**
+ * Chooses the host and ports after a recovery. Those not `given` stay as they were, unless the host was an address of
+ * the lost machine. Throws `CLI_USAGE`.
+ */
 export function placeAfter(
   former: Place,
   given: { readonly host?: string | undefined; readonly ports?: string | undefined },
@@ -27,7 +30,10 @@ export function placeAfter(
   })
 }
 
-/** `command` runs bcos-ts on this machine. */
+/**
+ * Writes a new host and ports into the organisation's settings and `config.ini`. Also rewrites the launcher to call
+ * `command`, which runs bcos-ts on this machine.
+ */
 export function moveFolder(folder: string, place: Place, command: readonly string[]): void {
   const former = readSettings(folder)
   const { config } = filesOf(folder)

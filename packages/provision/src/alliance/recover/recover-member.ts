@@ -54,21 +54,27 @@ const CHANNEL_WARNING =
 
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
-  /** @default the current folder if it is an organisation, and otherwise the name that the folder had */
+  /**
+   * The organisation's folder. @default the current folder if it is an organisation, and otherwise the name that the
+   * folder had
+   */
   readonly folder?: string | undefined
-  /** The address of the only member to ask. */
+  /** The address of a member to ask, instead of the addresses saved in the folder and the backup. */
   readonly from?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
   readonly nodeKey?: string | undefined
   readonly keyManager?: string | undefined
-  /** Every member has lost its machine, so none can be asked. */
+  /** Confirms that every member has lost its machine, so the recovery may continue although none answers. */
   readonly allLost?: boolean | undefined
-  /** A new folder that gets only the accounts and other keys of the owner. Nothing else is restored or started. */
+  /**
+   * A new folder into which only the member's account keys and other keys are extracted. Nothing else is restored or
+   * started.
+   */
   readonly keysTo?: string | undefined
 }
 
-/** `onReport` gets the lines for the user. */
+/** What a recovery needs from its caller. `onReport` receives each line of the report for the user. */
 export interface RecoverMemberParts extends OrganisationParts {
   readonly onReport: (line: string) => void
 }
@@ -80,7 +86,10 @@ interface Run extends RecoverMemberParts {
   readonly losses: Losses
 }
 
-/** Nothing changes before the whole backup was read and the members were asked. Throws `RECOVERY_…`, `CLI_…` and `ALLIANCE_…`. */
+/**
+ * Restores a member from its backups, and starts it. Nothing is changed until the whole backup has been read and the
+ * other members have been asked. Throws `RECOVERY_…`, `CLI_…` and `ALLIANCE_…`.
+ */
 export async function recoverMember(
   request: RecoverMemberRequest,
   parts: RecoverMemberParts,
@@ -133,7 +142,10 @@ async function restoreMember(
     )
 }
 
-/** Money that has crossed to another chain or group stays there when blocks are lost here. */
+/**
+ * Warns if the member has channels or links. Money that was sent to another chain or group stays there, even though the
+ * blocks that sent it are lost here.
+ */
 function warnOfCrossings({ folder, onReport }: Run): void {
   if (existsSync(memberPath(folder, 'relaySettings'))) onReport(CHANNEL_WARNING)
   if (hasLinkAccount(folder))
@@ -143,7 +155,7 @@ function warnOfCrossings({ folder, onReport }: Run): void {
 const hasAllFiles = ({ losses, backup, folder }: Run): boolean =>
   losses.files.length === 0 && backup.replacesGuards !== true && !isJournalLost(backup, folder)
 
-/** A node that will get another key must be gone for the other members too. */
+/** Stops the node and the agent. If the node is to get a new key, also waits until the other members see it offline. */
 async function stopNode({ folder, losses }: Run, needsKey: boolean): Promise<void> {
   if (needsKey) replaceFile(unfinishedFileOf(folder), '')
   await stopNodeAndAgent(folder)
@@ -171,10 +183,14 @@ async function usualFolder(backup: OpenBackup): Promise<string> {
   return basename(folderName)
 }
 
-/** Only the other members know whether the old node still runs, and which key it has. */
+/**
+ * Throws if there are other members and none answered. Only they know whether the old node is still running, and which
+ * key it has.
+ */
 function assertMembersAnswer({ losses, request }: Run): void {
   const { members, asked, config, isFormerMember } = losses
-  // The agent of an earlier release has noted no addresses, but the allow list of its node shows that there are others.
+  // An agent of an earlier release saved no addresses. A second entry in the node's allow list then shows that other
+  // members exist.
   const isAlone = asked.length === 0 && (losses.knowsMembers || !/^\s*cal\.1\s*=/m.test(config))
   if (members !== undefined || isFormerMember || isAlone || request.allLost === true) return
   const reason =
@@ -186,7 +202,10 @@ function assertMembersAnswer({ losses, request }: Run): void {
   )
 }
 
-/** Makes the remaining checks, and then writes the files. Resolves with whether the node gets another address. */
+/**
+ * Validates the remaining options, and then restores the member's files. Resolves with whether the node is on a new
+ * machine.
+ */
 async function restoreFolder(run: Run): Promise<boolean> {
   const { request, folder, backup, losses, onReport } = run
   const { isMachineLost, settings, files } = losses
@@ -234,7 +253,10 @@ async function warnIfPlainAgain({ folder, backup, onReport }: Run): Promise<void
     )
 }
 
-/** The file of a node key may be damaged in a way that only its use shows, and the backup may have taken that file. */
+/**
+ * Restores a lost node key from its encrypted copy. The key file in the backup may be damaged too, because some damage
+ * shows only when the key is used.
+ */
 function useKeyCopy({ folder, losses }: Run): void {
   if (losses.isMachineLost || !losses.isNodeKeyLost) return
   const file = keyCopyFile(folder)
@@ -288,7 +310,10 @@ function kindOf(
   return /^(?:keys|\.\.)?\//.test(path) && !path.endsWith('.pub') ? 'the key' : undefined
 }
 
-/** The node gets a new key, because the old one may be stolen, and its votes may be lost. */
+/**
+ * Gives the node a new key and its roles back. The old key is not reused, because it may be stolen and its votes may be
+ * lost.
+ */
 async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
   const { request, folder, backup, losses, onReport } = run
   const { members, root, isMachineLost } = losses
@@ -307,7 +332,7 @@ async function restoreSeat(run: Run, node: NodeFolder): Promise<void> {
   )
 }
 
-/** Nothing for a key that cannot be opened here, such as one in a lost HSM. */
+/** Opens a node key from the backup. Returns an empty list if it cannot be opened here, such as a key in a lost HSM. */
 function keyIn(text: string, { encryption }: NodeFolder): readonly EcKeyPair[] {
   try {
     return [openPrivateKey(readableKey(text, 'the backup', encryption?.files))]

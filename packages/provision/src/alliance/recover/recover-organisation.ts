@@ -35,25 +35,31 @@ import { heldGroups, holdLostVotes, holdVotes, untilHoldsEnd } from './held-vote
 import { readKnownMembers } from './known-members.ts'
 
 const POLL_MS = 500
-/** An agent reports problems while its node starts. Only later ones are shown. */
+/** The agent's problems are shown only after this long, because it always reports some while its node is starting. */
 const QUIET_MS = 30_000
-/** The agents of other members may have to send the list of nodes, and only documents need it. So this wait has an end. */
+/**
+ * The longest wait for groups to list the new node for documents. That may depend on other members' agents, and only
+ * documents need it, so the recovery does not wait for ever.
+ */
 const LISTING_MS = 60_000
 
 /** The options of `bcos-ts alliance recover`. */
 export interface RecoverRequest {
   readonly folder: string
-  /** File of the root key. Default: that in the folder. */
+  /** The file with the root key. By default, the one in the organisation's folder. */
   readonly key?: string | undefined
   /** Address of the new node key in a PKCS#11 token. */
   readonly nodeKey?: string | undefined
-  /** Address of another member. */
+  /** The address of another member, from which the alliance log is read. */
   readonly from?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
 }
 
-/** Resolves when the node has its roles again: with the reason, if it keeps its old key. Throws `CLI_…` and `ALLIANCE_…`. */
+/**
+ * Recovers a lost node key or folder, and resolves once the node has its roles again. The result is `undefined`, or the
+ * reason why the node had to keep its old key. Throws `CLI_…` and `ALLIANCE_…`.
+ */
 export async function recoverOrganisation(
   request: RecoverRequest,
   parts: OrganisationParts,
@@ -67,12 +73,15 @@ export async function recoverOrganisation(
 
 interface RecoveredNode {
   readonly folder: string
-  /** The lost key, if the node starts with it. */
+  /** The restored old key, if the node must start with it. `undefined` if the node already has a new key. */
   readonly old: EcKeyPair | undefined
   readonly isMoved: boolean
 }
 
-/** Starts a node that has a key again, and replaces an old one. Resolves as {@link recoverOrganisation} does. */
+/**
+ * Starts a recovered node, and waits until it has its roles. If it starts with its old key, revokes that key so that it
+ * gets a new one. Resolves with the reason if the node must keep the old key.
+ */
 export async function resumeNode(
   { folder, old, isMoved }: RecoveredNode,
   { clock, onProgress }: OrganisationParts,
@@ -86,7 +95,8 @@ export async function resumeNode(
   startOrganisation(folder)
   if (furtherNodeOf !== undefined)
     return 'a further node is replaced with "alliance remove-node" and "add-node"'
-  // The next steps write to the log in group 1, which makes no block while its sealer is held.
+  // Wait for group 1 first. The next steps write to the alliance log there, and it makes no block while its only sealer
+  // is on hold.
   await untilFetched(folder, [1], onProgress)
   await untilInGroups(folder, undefined, onProgress)
   if (old === undefined) return undefined
@@ -115,7 +125,10 @@ function clientOf(folder: string): Client {
   })
 }
 
-/** How far the node has fetched the first group in which it is behind. Empty if there is none, or the node does not say. */
+/**
+ * A suffix for a progress message, with the heights of the first group in which the node is behind. Empty if there is
+ * none, or the node does not answer.
+ */
 async function fetchProgress(folder: string): Promise<string> {
   const client = clientOf(folder)
   try {
@@ -132,7 +145,10 @@ async function fetchProgress(folder: string): Promise<string> {
   return ''
 }
 
-/** Waits until the running node has fetched these groups, if it is their only sealer. Throws as {@link untilHoldsEnd} does. */
+/**
+ * Waits until the running node has caught up in those of `groups` in which it is the only sealer. Throws like
+ * {@link untilHoldsEnd}.
+ */
 export async function untilFetched(
   folder: string,
   groups: readonly number[],
@@ -151,7 +167,10 @@ export async function untilFetched(
   }
 }
 
-/** A node that keeps its old key cannot have voted beyond the block after the highest one of its group. */
+/**
+ * Shortens the holds of a node that must keep its old key, and restarts it. The node cannot have voted beyond the block
+ * after its group's highest one, so it may vote again once that block is committed.
+ */
 async function voteAfterNextBlock(
   folder: string,
   onProgress: (text: string) => void,
@@ -211,7 +230,10 @@ async function recoverKey(
   return recoverOwnCopy(folder, root, parts)
 }
 
-/** Uses the copy of the node key in the folder, unless the members know a later node. The folder may come from an old backup. */
+/**
+ * Restores the node key from its encrypted copy in the folder. If the members know a newer node, as when the folder
+ * comes from an old backup, recovers from a member instead.
+ */
 async function recoverOwnCopy(
   folder: string,
   root: Awaited<ReturnType<typeof readRootKey>>,
@@ -223,7 +245,7 @@ async function recoverOwnCopy(
     decryptNodeKey(existsSync(file) ? readFileSync(file, 'utf8').trim() : '', root.keys)
   const members = await askKnownMembers(folder, root.keys, parts)
   if (open() === undefined) assertNextKey(folder, settings)
-  // A running agent could replace the key meanwhile.
+  // Stop the agent before reading the copy again, because a running agent could replace the key meanwhile.
   if ((members ?? open()) !== undefined) await stopNodeAndAgent(folder)
   const old = open()
   if (members !== undefined) {
@@ -242,7 +264,10 @@ async function recoverOwnCopy(
   return old
 }
 
-/** The log names neither a further node as the member, nor which of two twins is online. */
+/**
+ * Asks the members whose addresses are saved. Skips that for an additional node and for a twin, because the answer is
+ * about the member's first node, and cannot tell twins apart.
+ */
 async function askKnownMembers(
   folder: string,
   keys: EcKeyPair,
@@ -252,7 +277,7 @@ async function askKnownMembers(
     return undefined
   const members = await askMembers(readKnownMembers(folder).addresses, keys, parts).catch(
     (error: unknown) => {
-      // A member with an earlier release refuses, and the copy in the folder may still serve.
+      // Ignore a refusal, as from a member on an earlier release. The key copy in the folder may still work.
       if (!isBcosError(error)) throw error
       return undefined
     },
@@ -264,7 +289,10 @@ async function askKnownMembers(
   return members
 }
 
-/** A first node gets its root key back, if that is lost too. */
+/**
+ * Opens the root key, and checks that it belongs to this organisation. Writes it back to a first node's folder if it is
+ * missing there.
+ */
 async function ownRootKey({ folder, key: given }: RecoverRequest): ReturnType<typeof readRootKey> {
   const settings = readSettings(folder)
   const file = rootFileOf(folder, settings, 'key')
@@ -277,7 +305,10 @@ async function ownRootKey({ folder, key: given }: RecoverRequest): ReturnType<ty
   return root
 }
 
-/** The agent restarts when the node changes. `revoked` is a node that does not count. */
+/**
+ * Waits until the node has its agreed role in all groups, and tolerates restarts of the agent. `revoked` is the id of
+ * an old node, which must be replaced first.
+ */
 async function untilInGroups(
   folder: string,
   revoked: string | undefined,
