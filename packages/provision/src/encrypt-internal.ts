@@ -1,5 +1,6 @@
 /**
- * The encryption of a whole member, for the other packages of bcos-ts. It can change in any release.
+ * The encryption of a member's whole folder. Only for the other packages of bcos-ts: this entry can change in any
+ * release.
  * @module
  */
 export { encryptMember } from './alliance/encrypt/encrypt-member.ts'

@@ -1,5 +1,5 @@
 /**
- * The vote with which a running group switches an extension on.
+ * The commands that enable an extension in a running group: propose it, collect signatures, and apply it.
  * @module
  */
 export type { SignedProposal } from './extension/proposal-file.ts'

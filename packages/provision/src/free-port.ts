@@ -11,14 +11,14 @@ export function listenObstacle(host: string, port: number): Promise<string | und
   })
 }
 
-/** Whether this process could listen there now. */
+/** Whether this process could listen on `host:port` now. */
 export async function isFree(host: string, port: number): Promise<boolean> {
   return (await listenObstacle(host, port)) === undefined
 }
 
 /**
- * Reserves all of these TCP ports or none, until the signal aborts. The lock of a port is the UDP port with its number,
- * so a node can listen while the lock is held, and the end of this process releases it.
+ * Reserves all of these TCP ports or none, until `signal` aborts. A reservation binds the UDP port with the same number
+ * as a lock. So a node can still listen on the TCP port, and the lock is released when this process ends.
  */
 export async function reserve(
   host: string,

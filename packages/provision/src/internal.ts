@@ -1,5 +1,5 @@
 /**
- * For the other packages of bcos-ts. It can change in any release.
+ * Exports that only the other packages of bcos-ts use. This entry can change in any release.
  * @module
  */
 export { assignGroup } from './alliance/assign-group.ts'

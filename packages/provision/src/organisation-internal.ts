@@ -1,5 +1,6 @@
 /**
- * The ports and the names of an organisation, for the other packages of bcos-ts. It can change in any release.
+ * Helpers for an organisation's ports, group names, agent and service. Only for the other packages of bcos-ts: this
+ * entry can change in any release.
  * @module
  */
 export { closePorts, isEveryAddress } from './alliance/close-ports.ts'

@@ -30,15 +30,15 @@ export const STAY_YOUNG = '--no-allocation-site-pretenuring --no-minor-gc-task'
 export const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=300'
 
 /**
- * A Node option for the start: size of each young generation half in MiB. The default of 16 MiB, allocated three times,
- * exceeds the processor's cache and increases the memory use.
+ * A Node.js start option that sets the size of each half of the young generation, in MiB. The default of 16 MiB is
+ * allocated three times, which exceeds the processor's cache and uses more memory.
  */
 export const YOUNG_ROOM = '--max-semi-space-size=8'
 
 /**
- * Variables of glibc's allocator for the start; other systems ignore them. By default each thread has its own heap, and
- * freed memory is not shared. After large blocks were freed, further large ones come from the heap, where long-lived
- * data prevent their release.
+ * Environment variables that reduce the memory held by glibc's allocator. Other systems ignore them. By default each
+ * thread has its own heap, so freed memory is not shared. And once large blocks have been freed, glibc takes later ones
+ * from the heap, where long-lived data prevent their release.
  */
 export const ALLOCATOR: Readonly<Record<string, string>> = {
   MALLOC_ARENA_MAX: '1',
@@ -46,7 +46,7 @@ export const ALLOCATOR: Readonly<Record<string, string>> = {
   MALLOC_TRIM_THRESHOLD_: '1048576',
 }
 
-/** The environment of a node's process. Existing variables take precedence. */
+/** Returns the environment for a node's process: `own` plus the memory settings. Variables in `own` take precedence. */
 export function nodeEnvironment(own: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...ALLOCATOR, ...own, NODE_OPTIONS: `${YOUNG_ROOM} ${own['NODE_OPTIONS'] ?? ''}`.trim() }
 }

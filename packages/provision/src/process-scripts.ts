@@ -7,10 +7,13 @@ import { ALLOCATOR } from './process-options.ts'
 
 export const HALF_A_SECOND = 'sleep 0.5 2>/dev/null || sleep 1'
 
-/** Of a start script whose process runs, but is not ready yet. */
+/** The exit code of a start script whose process is running, but not ready yet. */
 export const EXIT_STILL_STARTING = 3
 
-/** The shell function that gives files of root to the owner of the current folder, who could not write them otherwise. */
+/**
+ * A shell function that, when run as root, gives root's new files to the owner of the current folder, who could not
+ * write them otherwise.
+ */
 export const KEEP_OWNER = `keep_owner() {
     [ "$(id -u)" = 0 ] || return 0
     owner=$(ls -nd . | awk '$3 != 0 { print $3 ":" $4 }')
@@ -18,19 +21,22 @@ export const KEEP_OWNER = `keep_owner() {
 }`
 
 export interface BackgroundProcess {
-  /** Its name in messages, as the shell reads it. */
+  /** The process's name in the scripts' messages. The shell expands it, so it may be an expression. */
   readonly name: string
   readonly pidFile: string
-  /** A file in its folder that its command line names. */
+  /** A file in the process's folder whose path appears in its command line. The scripts recognise the process by it. */
   readonly file: string
-  /** Shell functions that replace find_other and is_starting. */
+  /**
+   * Definitions of the shell functions `find_other` (finds a process that another program started) and `is_starting`.
+   * By default both are false.
+   */
   readonly functions?: string
 }
 
 /**
- * Changes to the folder of the process, which is `place` after that of the script. Sets name, folder and the functions
- * is_running and is_starting. A process id alone proves nothing: after a restart of the machine it may belong to another
- * process, so the command line must name this one.
+ * Returns the first lines of a process's scripts. They change to its folder (the script's folder plus `place`), set
+ * `name` and `folder`, and define `is_running` and `is_starting`. `is_running` also checks the command line, because
+ * after a reboot the process id may belong to another program.
  */
 export function processPrelude(process: BackgroundProcess, place = ''): string {
   const { name, pidFile, file, functions = NO_OTHER_STARTS } = process
@@ -60,12 +66,15 @@ is_starting() { false; }
 
 export interface StartSteps {
   readonly remark: string
-  /** Lines before the start. */
+  /** Shell lines to run before the process is started. */
   readonly prepare: string
   readonly command: string
-  /** Condition of the shell that holds when the process is ready. The function output prints what it has said. */
+  /**
+   * A shell condition that is true once the process is ready. It can call `output`, which prints the process's output
+   * so far.
+   */
   readonly isReady: string
-  /** How long the script waits for that, unless BCOS_TS_START_SECONDS says otherwise. */
+  /** How long the script waits for the process to be ready, unless BCOS_TS_START_SECONDS overrides it. */
   readonly seconds: number
 }
 
@@ -105,7 +114,7 @@ exit 1
 `
 }
 
-/** The shell function that ends a start script whose process needs more time. */
+/** A shell function that reports that the process is still starting, and exits with {@link EXIT_STILL_STARTING}. */
 export const STILL_STARTING: string = `still_starting() {
     echo " $name is still starting pid=$pid; run this script again to see whether it is ready"
     newest=$(ls -t log/*.log 2>/dev/null | head -n 1)
@@ -113,7 +122,10 @@ export const STILL_STARTING: string = `still_starting() {
     exit ${EXIT_STILL_STARTING}
 }`
 
-/** A loop that only ends, without ending the script, when the process has gone. */
+/**
+ * Returns a shell loop that waits for a started process. It exits the script if the process is ready or the time is up.
+ * The lines after the loop run only if the process has died.
+ */
 export function waitForStart({
   isAlive,
   isReady,
@@ -133,18 +145,24 @@ done
 
 const NOT_RUNNING = '    echo " $name does not run"\n'
 
-/** The file of a crashed process goes too, so that `bcos-ts autostart` does not start it after a stop. */
+/**
+ * The line of a stop script that removes a crashed process's pid file, so that `bcos-ts autostart` does not restart it
+ * after the stop.
+ */
 function forgetCrash(pidFile: string): string {
   return `    [ -n "$hidden" ] || rm -f ${pidFile} 2>/dev/null\n`
 }
 
-/** The text of a stop script of an earlier release, with the line that removes the file of a crashed process. */
+/** Adds the line that removes a crashed process's pid file to a stop script of an earlier release, which lacks it. */
 export function withForgottenCrash(script: string, pidFile: string): string {
   const line = forgetCrash(pidFile)
   return script.includes(line) ? script : script.replace(NOT_RUNNING, () => NOT_RUNNING + line)
 }
 
-/** `leftovers`: files that the process leaves behind. */
+/**
+ * Returns a script that stops a background process and waits for its end. It also removes `leftovers`, the files that
+ * the process leaves behind.
+ */
 export function stopProcessScript(
   stopped: BackgroundProcess,
   { remark, leftovers = [] }: { readonly remark: string; readonly leftovers?: readonly string[] },
@@ -181,7 +199,7 @@ echo " $name stopped$other"
 `
 }
 
-/** Exports the variables of the allocator, unless the user has set them. */
+/** Returns shell lines that export the variables of {@link ALLOCATOR}, unless the user has set them. */
 export function allocatorLines(): string {
   return Object.entries(ALLOCATOR)
     .map(([name, value]) => `export ${name}="\${${name}:-${value}}"`)

@@ -1,5 +1,6 @@
 /**
- * How commands and the agent find the service of a member. It loads little. It can change in any release.
+ * What commands and the agent need to find a member's service. This entry imports little, so it loads fast. It can
+ * change in any release.
  * @module
  */
 export { readServiceStatus, writeServiceStatus } from './alliance/agent-status.ts'

@@ -13,9 +13,9 @@ import { type Machine, unitFolderOf, userOf } from './machine.ts'
 import { unitNameOf, type UnitScope, unitText, watchCommand } from './unit.ts'
 import { PARTS } from './watch.ts'
 
-/** Variables that node and agent may need, and that a unit does not inherit. */
+/** Matches environment variables that the node and the agent may need, but that a systemd unit does not inherit. */
 const NEEDED_VARIABLE = /^(?:BCOS_TS_|SOFTHSM2_CONF$|AWS_|NODE_EXTRA_CA_CERTS$)/
-/** The only variable on which a unit can rely. */
+/** The default `PATH` of a systemd unit. The launcher is tested with only this variable set. */
 const UNIT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 interface Unit {
@@ -39,7 +39,7 @@ function unitOf(given: string, machine: Machine): Unit {
   }
 }
 
-/** The unit that {@link installAutostart} would write, and its path. Throws `CLI_USAGE`. */
+/** Returns the text and path of the systemd unit that {@link installAutostart} would write. Throws `CLI_USAGE`. */
 export function planAutostart(
   given: string,
   machine: Machine,
@@ -48,7 +48,10 @@ export function planAutostart(
   return { file, text: unitText(folder, scope, statSync(folder).uid) }
 }
 
-/** Enables and starts the unit, and returns the lines to show. Running processes are not restarted. Throws `CLI_…`. */
+/**
+ * Writes, enables and starts the organisation's systemd unit, and returns the lines to show to the user. Processes that
+ * are already running are not restarted. Throws `CLI_…`.
+ */
 export function installAutostart(given: string, machine: Machine): readonly string[] {
   const { folder, name, file, scope, systemctl } = unitOf(given, machine)
   const { text } = planAutostart(folder, machine)
@@ -83,7 +86,10 @@ export function installAutostart(given: string, machine: Machine): readonly stri
   ]
 }
 
-/** Leaves the processes running, because a small group stops without them. Returns the lines to show. Throws `CLI_…`. */
+/**
+ * Disables and removes the organisation's systemd unit, and returns the lines to show to the user. The processes keep
+ * running, because a small group would stop without them. Throws `CLI_…`.
+ */
 export function removeAutostart(given: string, machine: Machine): readonly string[] {
   const { folder, name, file, systemctl } = unitOf(given, machine)
   if (!existsSync(file)) {
@@ -101,15 +107,15 @@ export function removeAutostart(given: string, machine: Machine): readonly strin
   ]
 }
 
-/** Whether the units of a user start without a login. */
+/** Whether systemd starts this user's units at boot, without a login ("lingering"). */
 export function isLingering(machine: Machine, user: string): boolean {
   return existsSync(join(machine.root, 'var/lib/systemd/linger', user))
 }
 
 function assertPossible(folder: string, machine: Machine): void {
-  // The test of sd_booted(3).
+  // Detect systemd in the same way as sd_booted(3).
   if (!existsSync(join(machine.root, 'run/systemd/system'))) {
-    // In a crontab, a percent sign ends the command.
+    // Escape percent signs, which end the command in a crontab.
     const line = watchCommand(folder)
       .map((word) => (/^[\w/.-]+$/.test(word) ? word : quote(word)))
       .join(' ')
@@ -133,7 +139,10 @@ function assertPossible(folder: string, machine: Machine): void {
   }
 }
 
-/** The script of an earlier release keeps the file of a crashed process, which would then be started after a stop. */
+/**
+ * Updates a stop script of an earlier release so that it also removes the pid file of a crashed process. Otherwise the
+ * watcher would restart that process after an intended stop.
+ */
 function updateStopScript(script: string, pidFile: string): void {
   const before = existsSync(script) ? readFileSync(script, 'utf8') : ''
   const after = withForgottenCrash(before, pidFile)

@@ -1,5 +1,5 @@
 /**
- * The web console as a process of a member, which starts and stops with its node and its agent.
+ * The managed web console: a background process of a member that starts and stops with its node and its agent.
  * @module
  */
 import { readFileSync } from 'node:fs'
@@ -21,7 +21,7 @@ const ANSWER_MS = 10_000
 
 type Paths = { readonly [TName in (typeof PATHS)[number]]?: string }
 
-/** The options of `bcos-ts web` that a member keeps. */
+/** The options of `bcos-ts web` that are saved for the managed web console. */
 export interface ConsoleSettings extends Paths {
   readonly host: string
   readonly port: string
@@ -33,25 +33,31 @@ export interface ConsoleSettings extends Paths {
 const mapPaths = (paths: Paths, change: (path: string) => string): Paths =>
   Object.fromEntries(PATHS.flatMap((name) => (paths[name] ? [[name, change(paths[name])]] : [])))
 
-/** `undefined` if the member keeps no console. Throws `CLI_FILE_UNREADABLE`. */
+/**
+ * Reads the saved options of the managed web console, or returns `undefined` if the member has none. Throws
+ * `CLI_FILE_UNREADABLE`.
+ */
 export function keptConsoleOf(folder: string): ConsoleSettings | undefined {
   const options = keptOptionsOf<ConsoleSettings>(folder, CONSOLE)
   return options && { ...options, ...mapPaths(options, (path) => resolve(folder, path)) }
 }
 
-/** Starts the console with these settings, now and with every start of the member. If that fails, the former settings stay. */
+/**
+ * Starts the web console with these settings, now and at every start of the member. If it fails to start, the previous
+ * settings stay.
+ */
 export async function keepConsole(folder: string, settings: ConsoleSettings): Promise<void> {
   const { host, port, allowHost, otherUrl, trustedProxy } = settings
   const paths = mapPaths(settings, (path) => pathFromMember(folder, path))
   await keepProcess(folder, CONSOLE, { host, port, allowHost, otherUrl, trustedProxy, ...paths })
 }
 
-/** Stops the console for good. */
+/** Stops the managed web console, and no longer starts it with the member. */
 export function dropConsole(folder: string): Promise<void> {
   return dropProcess(folder, CONSOLE)
 }
 
-/** The link that logs in to the kept console, or `undefined` if that does not answer. */
+/** Returns the login link of the managed web console, or `undefined` if the console does not answer. */
 export async function linkOfConsole(folder: string): Promise<string | undefined> {
   try {
     const link = readFileSync(memberPath(folder, 'consoleLink'), 'utf8').trim()
@@ -59,7 +65,7 @@ export async function linkOfConsole(folder: string): Promise<string | undefined>
     await (await fetch(new URL('metrics', link), init)).arrayBuffer()
     return link
   } catch {
-    // A console that has crashed leaves its file, and one that was stopped does not.
+    // The console is not running: a stopped one has no link file, and a crashed one does not answer.
     return undefined
   }
 }

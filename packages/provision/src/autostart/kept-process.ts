@@ -1,5 +1,6 @@
 /**
- * A further process of a member, which starts and stops with its node and its agent.
+ * A managed process: an optional background process of a member, such as the web console or the relay, that starts and
+ * stops with its node and its agent.
  * @module
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
@@ -11,30 +12,36 @@ import { runScript } from '../alliance/keys/next-node.ts'
 import { readJson } from '../alliance/settings.ts'
 import { startProcessScript, stopProcessScript } from '../process-scripts.ts'
 
-/** The settings of a process that is not kept. */
+/** The content of the settings file of a process that is switched off. Its start script then does nothing. */
 const NONE = '{}\n'
 
 export interface KeptProcess {
-  /** Its name in the messages of its scripts, and that of the file with its process id. */
+  /** The process's name in the messages of its scripts, and the base name of its pid file. */
   readonly name: string
   readonly title: string
-  /** The command of bcos-ts that has the options `--keep`, `--no-keep` and `--kept`. */
+  /** The bcos-ts command that runs the process. It must have the options `--keep`, `--no-keep` and `--kept`. */
   readonly command: string
   readonly place: 'keptConsole' | 'keptRelay'
   readonly settings: 'consoleSettings' | 'relaySettings'
-  /** A condition of the shell. */
+  /** A shell condition that is true once the process is ready. */
   readonly isReady: string
-  /** Files that the process leaves behind. */
+  /** Files that the process leaves behind, which its scripts remove. */
   readonly leftovers: readonly string[]
 }
 
-/** `undefined` if the member does not keep the process. Throws `CLI_FILE_UNREADABLE`. */
+/**
+ * Reads the saved options of a managed process, or returns `undefined` if it is switched off. Throws
+ * `CLI_FILE_UNREADABLE`.
+ */
 export function keptOptionsOf<TOptions>(folder: string, kept: KeptProcess): TOptions | undefined {
   const file = memberPath(folder, kept.settings)
   return existsSync(file) ? readJson<{ readonly options?: TOptions }>(file).options : undefined
 }
 
-/** Starts the process with these options, now and with every start of the member. If that fails, the former options stay. */
+/**
+ * Starts a managed process with these options, now and at every start of the member. If it fails to start, the previous
+ * options stay.
+ */
 export async function keepProcess(
   folder: string,
   kept: KeptProcess,
@@ -48,13 +55,16 @@ export async function keepProcess(
   try {
     await startWith(folder, kept, after)
   } catch (error) {
-    // The first error says what the operator must correct.
+    // Go back to the previous options. Ignore a second failure, because the first error is the one to correct.
     if (before !== after) await startWith(folder, kept, before).catch(() => {})
     throw error
   }
 }
 
-/** Stops the process for good. Its files stay, because backups would report them as lost. */
+/**
+ * Stops a managed process, and no longer starts it with the member. Its files stay, or backups would report them as
+ * lost.
+ */
 export async function dropProcess(folder: string, kept: KeptProcess): Promise<void> {
   if (existsSync(memberPath(folder, kept.settings))) await startWith(folder, kept, NONE)
 }

@@ -1,5 +1,5 @@
 /**
- * The relay as a process of a member, which starts and stops with its node and its agent.
+ * The managed relay: a background process of a member that starts and stops with its node and its agent.
  * @module
  */
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
@@ -9,7 +9,7 @@ import { runScript } from '../alliance/keys/next-node.ts'
 import { dropProcess, keepProcess, type KeptProcess, keptOptionsOf } from './kept-process.ts'
 import { isProcessOf } from './watch.ts'
 
-/** What a kept relay prints when it has read its settings and keys. */
+/** What the managed relay logs once it has read its settings and keys. Its start script waits for this text. */
 export const RELAY_RUNS = 'The relay runs'
 
 const RELAY: KeptProcess = {
@@ -22,28 +22,33 @@ const RELAY: KeptProcess = {
   leftovers: [],
 }
 
-/** The options of `bcos-ts relay start` that a member keeps. */
+/** The options of `bcos-ts relay start` that are saved for the managed relay. */
 interface RelayOptions {
   readonly metrics?: string | undefined
 }
 
-/** `undefined` if the member keeps no relay. Throws `CLI_FILE_UNREADABLE`. */
+/**
+ * Reads the saved options of the managed relay, or returns `undefined` if the member has none. Throws
+ * `CLI_FILE_UNREADABLE`.
+ */
 export function keptRelayOf(folder: string): RelayOptions | undefined {
   return keptOptionsOf<RelayOptions>(folder, RELAY)
 }
 
-/** Starts the relay, now and with every start of the member. One that runs is restarted, so that it reads its chains again. */
+/**
+ * Starts the relay, now and at every start of the member. A running relay is restarted, so that it reloads its chains.
+ */
 export async function keepRelay(folder: string, options: RelayOptions): Promise<void> {
   if (isRelayRunning(folder)) await runScript(join(memberPath(folder, 'keptRelay'), 'stop.sh'))
   await keepProcess(folder, RELAY, options)
 }
 
-/** Stops the relay for good. */
+/** Stops the managed relay, and no longer starts it with the member. */
 export function dropRelay(folder: string): Promise<void> {
   return dropProcess(folder, RELAY)
 }
 
-/** Whether the process of the kept relay exists. */
+/** Whether the process of the member's managed relay is running. */
 export function isRelayRunning(folder: string): boolean {
   const place = memberPath(folder, 'keptRelay')
   const file = join(place, 'relay.pid')

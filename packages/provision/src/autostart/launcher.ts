@@ -1,5 +1,6 @@
 /**
- * Keeps the launcher of a folder at the release that runs there, so that an upgrade outlasts the next reboot.
+ * Updates a folder's launcher, the script `bcos-ts` through which its other scripts call the program. It then names the
+ * release that last ran there, so an upgrade survives the next reboot.
  * @module
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
@@ -8,7 +9,10 @@ import { replaceFile } from '@bcos-ts/common/internal/files'
 import { LAUNCHER, launcherCall } from '../build-chain/scripts.ts'
 
 const PATH = String.raw`'/(?:[^']|'\\'')*'`
-/** A call of Node.js and one file, as every release has written it. An operator has chosen any other call. */
+/**
+ * Matches the part of a generated launcher that calls Node.js with one file, in the form that every release has
+ * written. A launcher that does not match was edited by an operator, and is left alone.
+ */
 const GENERATED_CALL = new RegExp(
   String.raw`^missing=\nfor part in (${PATH} (${PATH})); do\n[^]*?^    exec \1 "\$@"\n[^]*?^exit 127\n`,
   'm',
@@ -21,13 +25,16 @@ function launcherText(folder: string): string {
   return stats?.isFile() === true && stats.size < SCRIPT_BYTES_MAX ? readFileSync(file, 'utf8') : ''
 }
 
-/** The main file of the release that the scripts of a folder start. `undefined` for a launcher that an operator has written. */
+/** The path of the main file that a folder's launcher runs. `undefined` if an operator has edited the launcher. */
 export function launchedProgram(folder: string): string | undefined {
   const quoted = GENERATED_CALL.exec(launcherText(folder))?.[2]
   return quoted?.slice(1, -1).replaceAll(String.raw`'\''`, "'")
 }
 
-/** Returns whether the launcher has changed. Only its owner changes it, who may be unable to read the program of another user. */
+/**
+ * Points the folder's launcher at `command`, and returns whether that changed it. Does nothing unless this user owns
+ * the launcher, because its owner may be unable to read another user's installation.
+ */
 export function updateLauncher(folder: string, command: readonly string[]): boolean {
   const before = launcherText(folder)
   const after = before.replace(GENERATED_CALL, () => launcherCall(command))

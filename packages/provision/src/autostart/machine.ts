@@ -1,5 +1,5 @@
 /**
- * The places and programs with which a machine starts services.
+ * Access to the machine's users, systemd folders and system programs, behind an interface that tests can replace.
  * @module
  */
 import { spawnSync } from 'node:child_process'
@@ -18,17 +18,17 @@ export interface MachineUser {
 export interface Machine {
   /** The folder that contains `etc`, `run` and `var`. */
   readonly root: string
-  /** The user who runs the command. */
+  /** The id of the user who runs the command. */
   readonly uid: number
   readonly environment: Readonly<Record<string, string | undefined>>
-  /** Runs a program, by default as the present user. A program that is missing counts as failed. */
+  /** Runs a program, by default as the current user. A missing program gives `isOk: false`. */
   run(
     words: readonly string[],
     user?: { readonly uid: number; readonly gid: number },
   ): { readonly isOk: boolean; readonly output: string }
 }
 
-/** The machine of this process. */
+/** The real {@link Machine} on which this process runs. */
 export function thisMachine(): Machine {
   return {
     root: '/',
@@ -43,14 +43,14 @@ export function thisMachine(): Machine {
   }
 }
 
-/** A user without an entry in the database of users is named by its number. */
+/** Looks up a user's name and home folder. A user without an entry in `passwd` is named by the numeric id. */
 export function userOf(machine: Machine, uid: number): MachineUser {
   const { isOk, output } = machine.run(['getent', 'passwd', String(uid)])
   const fields = isOk ? output.split(':') : []
   return { name: fields[0] ?? String(uid), home: fields[5] ?? homedir() }
 }
 
-/** The folder with the units of the system, or with those of a user. */
+/** The folder with the systemd units of the user `uid`, or with the system's units if `uid` is omitted. */
 export function unitFolderOf(machine: Machine, uid?: number): string {
   if (uid === undefined) return join(machine.root, 'etc/systemd/system')
   const own = uid === machine.uid ? machine.environment['XDG_CONFIG_HOME'] : undefined

@@ -1,5 +1,5 @@
 /**
- * The systemd unit of an organisation. The rules of quoting are those of systemd.syntax(7) and systemd.service(5).
+ * Generates the systemd unit of an organisation. Quoting follows systemd.syntax(7) and systemd.service(5).
  * @module
  */
 import { createHash } from 'node:crypto'
@@ -16,21 +16,30 @@ export const TARGETS: Readonly<Record<UnitScope, string>> = {
   user: 'default.target',
 }
 
-/** The name differs for each folder, so that twins and further nodes can share a machine. `folder` is a real path. */
+/**
+ * The unit's name, derived from the folder so that twins and additional nodes can share a machine. `folder` must have
+ * its symbolic links resolved.
+ */
 export function unitNameOf(folder: string): string {
   return `bcos-ts-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}.service`
 }
 
-/** The command line that runs a member, and restarts its processes after a crash. Release 0.2.0 knows `run` only by this name. */
+/**
+ * The command line that runs a member, and restarts its processes after a crash. It uses `autostart --watch` instead of
+ * `run`, because release 0.2.0 knows only that form.
+ */
 export function watchCommand(folder: string): readonly string[] {
   return ['/bin/sh', join(folder, LAUNCHER), 'autostart', folder, '--watch']
 }
 
-/** `folder` is a real path, and `uid` that of its owner. Throws `CLI_USAGE`. */
+/**
+ * Returns the text of the unit file. `folder` must have its symbolic links resolved, and `uid` is its owner. Throws
+ * `CLI_USAGE`.
+ */
 export function unitText(folder: string, scope: UnitScope, uid: number): string {
   if (/\p{Cc}/u.test(folder))
     throw new UsageError('autostart', 'the path has a control character; rename the folder')
-  // The manager of a user has no target for the network. There, a start that fails is repeated.
+  // Only system units can wait for the network. A user unit relies on being restarted if its start fails.
   const order =
     scope === 'system'
       ? [

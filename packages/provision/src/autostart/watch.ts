@@ -1,8 +1,7 @@
 /**
- * Starts node, agent, web console and relay of an organisation, and starts them again after a crash.
- *
- * `start.sh` writes a file with the process id, and only `stop.sh` removes it. So a file without its process means a crash
- * or a failed start, and no file means that a person, a command or the agent has stopped the process on purpose.
+ * Starts an organisation's node, agent, web console and relay, and restarts them after a crash.
+ * `start.sh` writes a pid file, and only `stop.sh` removes it. So a pid file without its process means a crash or a
+ * failed start. No pid file means that a person, a command or the agent has stopped the process on purpose.
  * @module
  */
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
@@ -12,25 +11,34 @@ import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { runScript } from '../alliance/keys/next-node.ts'
 import { filesOf } from '../alliance/settings.ts'
 
-/** The folders of the processes, and their files with the process id. */
+/** The processes that every member has: the folder and the pid file of each. */
 export const PARTS: readonly (readonly [folder: string, pidFile: string])[] = [
   [MEMBER_FOLDER.node.path, 'node.pid'],
   [MEMBER_FOLDER.agent.path, 'agent.pid'],
 ]
 
-/** A recovery may add a key manager, and `--keep` adds the console or the relay, also while the member runs. */
+/**
+ * Processes that a member may have, and may gain while it is running: a recovery can add a key manager, and `--keep`
+ * adds the web console or the relay.
+ */
 const OPTIONAL_PARTS: typeof PARTS = [
   ['key-manager', 'key-manager.pid'],
   [MEMBER_FOLDER.keptConsole.path, 'web.pid'],
   [MEMBER_FOLDER.keptRelay.path, 'relay.pid'],
 ]
 const CHECK_MS = 2000
-/** `stop.sh` removes the file up to a second after the end of the process, so one check proves nothing. */
+/**
+ * How many checks in a row must find a process gone before it is restarted. One is not enough, because `stop.sh`
+ * removes the pid file up to a second after the process ends.
+ */
 const CHECKS_MIN = 2
-/** The pause after each failed start is twice as long, up to this many checks. */
+/** The longest pause before a restart, counted in checks. The pause doubles after each failed start. */
 const CHECKS_MAX = 16
 
-/** `start` returns at once, and a start that fails is repeated. `stop` stops all processes. */
+/**
+ * Returns a supervisor for the organisation's processes. Its `start` returns at once, and retries failed starts in the
+ * background. Its `stop` stops all processes.
+ */
 export function watchOrganisation(given: string, timers: Timers, logger: Logger): Startable {
   const folder = realpathSync(given)
   const watch = (parts: typeof PARTS): readonly ProcessWatcher[] =>
@@ -49,7 +57,7 @@ export function watchOrganisation(given: string, timers: Timers, logger: Logger)
     stop: async () => {
       cancel?.()
       await runScript(filesOf(folder).stopAll)
-      // A start that was under way may have created its process only now.
+      // A start script that was still running may create its process after that stop. So wait for it, and stop again.
       const launches = watchers.flatMap(({ launching }) => launching ?? [])
       if (launches.length === 0) return
       await Promise.all(launches)
@@ -59,7 +67,7 @@ export function watchOrganisation(given: string, timers: Timers, logger: Logger)
 }
 
 class ProcessWatcher {
-  /** The run of `start.sh` that has not ended. */
+  /** Set while `start.sh` is running. Resolves when it ends. */
   launching: Promise<void> | undefined
   readonly #folder: string
   readonly #pidFile: string
@@ -105,9 +113,9 @@ class ProcessWatcher {
   }
 }
 
-/** Whether the process with this id was started by the script in `place`. */
+/** Whether the process `pid` is running, and was started by the script in the folder `place`. */
 export function isProcessOf(place: string, pid: string): boolean {
-  // The id may belong to another process by now.
+  // Check the command line too, because the id may have been reused by another program.
   if (existsSync('/proc/self'))
     return textOf(`/proc/${pid}/cmdline`)?.includes(`${place}/`) === true
   try {
@@ -122,7 +130,7 @@ function textOf(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8')
   } catch {
-    // The file has gone with its process.
+    // The file does not exist, because its process has ended or was stopped.
     return undefined
   }
 }

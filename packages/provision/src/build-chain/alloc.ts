@@ -1,5 +1,6 @@
 /**
- * Reads the accounts of another chain: the genesis of geth or Besu, the state of anvil, or a plain object by address.
+ * Parses the file of `--alloc`, with accounts to import from an Ethereum chain. It can be a genesis file of geth or
+ * Besu, a state dump of anvil, or a plain object keyed by address.
  * @module
  */
 import { bareHex, fromHex, isHex, messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
@@ -15,7 +16,7 @@ function numberOf(value: unknown, name: string): bigint {
   throw refusal(`${name} is not a whole number in quotes, such as "1000" or "0x3e8"`)
 }
 
-/** Slots and their values are hexadecimal, also without `0x`. */
+/** Parses a storage slot or its value. Both are always hexadecimal, with or without `0x`. */
 function wordOf(value: unknown, name: string): bigint {
   if (typeof value === 'string' && /^(?:0x)?[\da-f]{1,64}$/i.test(value))
     return BigInt(`0x${bareHex(value)}`)
@@ -31,7 +32,7 @@ function entriesOf(text: string): readonly (readonly [string, unknown])[] {
   }
 }
 
-/** Balances are in wei. Throws `CLI_USAGE`. */
+/** Parses the accounts in an `--alloc` file, with their balances in wei. Throws `CLI_USAGE`. */
 export function parseAlloc(
   text: string,
 ): readonly (GenesisAccount & { readonly balance: bigint })[] {

@@ -18,7 +18,7 @@ export interface Authorities {
   readonly channel: ReadonlyMap<string, ChannelAuthority>
 }
 
-/** New authorities for a new chain. */
+/** Creates the certificate authorities of a new chain and of its agencies. */
 export async function makeAuthorities(
   places: readonly NodePlace[],
   settings: ChainSettings,
@@ -39,7 +39,7 @@ export async function makeAuthorities(
   }
 }
 
-/** New keys and certificates for a node or an SDK, for every set that the chain uses. */
+/** Creates the keys and certificates of a node or an SDK, of each kind that the chain uses: secp256k1, SM2 and RSA. */
 export async function makeCredentials(
   { standard, guomi, channel }: Authorities,
   { name, agency }: Pick<NodePlace, 'name' | 'agency'>,

@@ -3,18 +3,23 @@ import { certCnf, gmcertCnf, sm2Parameters } from './openssl-files.ts'
 import type { ChannelAuthority, KeyedAuthority, Pki } from './pki.ts'
 import { dataFile, type PlannedFile, secretFile, within } from './planned-file.ts'
 
-/** Prefix `gm` for files on SM2. */
+/** The prefix of key and certificate file names: `gm` for SM2, otherwise empty. */
 export function filePrefix({ curve }: Pick<Pki, 'curve'>): string {
   return curve === 'sm2' ? 'gm' : ''
 }
 
-/** `cert.cnf`, or `gmcert.cnf` with the curve's file. */
+/**
+ * Plans the configuration for openssl: `cert.cnf`, or for SM2 `gmcert.cnf` and the file with the curve's parameters.
+ */
 export function opensslFiles({ curve }: Pick<Pki, 'curve'>): readonly PlannedFile[] {
   if (curve === 'secp256k1') return [dataFile('cert.cnf', certCnf())]
   return [dataFile('gmcert.cnf', gmcertCnf()), dataFile('gmsm2.param', sm2Parameters())]
 }
 
-/** `cert/` or `gmcert/`: the chain CA and its agencies. The key of a given CA is not copied. */
+/**
+ * Plans the folder `cert/` or `gmcert/`, with the chain CA and its agencies. The key of a CA that the user supplied is
+ * not copied.
+ */
 export function authorityFiles(pki: Pki): readonly PlannedFile[] {
   const prefix = filePrefix(pki)
   const agencies = [...pki.agencies].flatMap(([name, agency]) =>
@@ -31,12 +36,12 @@ export function authorityFiles(pki: Pki): readonly PlannedFile[] {
   ])
 }
 
-/** The trusted certificate of the nodes. */
+/** Plans a file with the root certificate that the nodes trust. */
 export function anchorFile(pki: Pki, path: string): PlannedFile {
   return dataFile(path, certificatesToPem(pki.anchor))
 }
 
-/** `cert/agency/channel`: the RSA CA of an agency. */
+/** Plans the folder `cert/AGENCY/channel`, with the agency's RSA authority for connections of SDKs. */
 export function channelAuthorityFiles(
   agencyName: string,
   authority: ChannelAuthority,
@@ -68,14 +73,14 @@ function keyFiles(
   return keyPem === undefined ? [] : [secretFile(path, keyPem)]
 }
 
-/** `ca.srl`, which openssl continues: the last serial number of the chain CA. */
+/** Plans `ca.srl`, with the last serial number that the chain CA issued, so that openssl can continue from it. */
 function serialFiles({ curve, agencies }: Pki): readonly PlannedFile[] {
   const last = [...agencies.values()].at(-1)
   if (curve === 'sm2' || last === undefined) return []
   return [dataFile('ca.srl', `${serialText(last.certificate.serialNumber)}\n`)]
 }
 
-/** Upper-case hexadecimal digits, two for each byte. */
+/** Formats a serial number as openssl does: upper-case hexadecimal, two digits for each byte. */
 export function serialText(serialNumber: bigint): string {
   const digits = serialNumber.toString(16).toUpperCase()
   return digits.length % 2 === 0 ? digits : `0${digits}`

@@ -18,28 +18,28 @@ import { tarGzip } from './tar.ts'
 
 /** A node of a planned chain. */
 export interface PlannedNode extends NodePlace {
-  /** 128 lower-case hexadecimal digits. */
+  /** The node's public key, as 128 lower-case hexadecimal digits. */
   readonly nodeId: string
 }
 
 /** The files and nodes of a new chain, not yet written. */
 export interface ChainPlan {
-  /** The paths determine the folders. */
+  /** All files to write. Folders are implied by their paths. */
   readonly files: readonly PlannedFile[]
   readonly nodes: readonly PlannedNode[]
   /** @deprecated Always empty. */
   readonly warnings: readonly string[]
 }
 
-/** A place and its keys. */
+/** A node of the new chain: its address and folder, and its keys. */
 interface Member {
   readonly place: NodePlace
   readonly credentials: Credentials
 }
 
 /**
- * Creates keys and certificates, and plans the files of a chain like `build_chain.sh` (protocol/files §9). Deterministic
- * apart from the random source and the RSA keys, which `options` can provide. Throws `CLI_USAGE` or
+ * Creates keys and certificates, and plans the files of a chain like `build_chain.sh` (protocol/files §9). The result
+ * is deterministic if `options` supplies the random source and the RSA keys. Throws `CLI_USAGE` or
  * `PROTOCOL_UNSUPPORTED_VERSION`.
  */
 export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
@@ -77,7 +77,7 @@ function authorityTree({ standard, guomi, channel }: Authorities): readonly Plan
   ]
 }
 
-/** The folder of a host, and its archive. */
+/** Plans the folder of one host, with its nodes, scripts and SDK files, and its archive if one is wanted. */
 async function hostFiles(
   host: string,
   chain: {
@@ -88,10 +88,10 @@ async function hostFiles(
 ): Promise<readonly PlannedFile[]> {
   const { members, authorities, settings } = chain
   const here = members.filter(({ place }) => place.host === host)
-  // The SDK files of a host belong to its first agency.
+  // The host's SDK certificate is issued by the agency of its first node.
   const agency = here[0]?.place.agency ?? ''
   const sdk = sdkFiles(await makeCredentials(authorities, { name: 'sdk', agency }, 'sdk', settings))
-  // What the scripts of these nodes call.
+  // The file through which the scripts of these nodes start bcos-ts: a Compose file or the launcher.
   const starter = ([first]: readonly Member[], folders?: readonly string[]): PlannedFile =>
     settings.hasContainers && first !== undefined
       ? dataFile(COMPOSE_FILE, composeText(nodeIdOf(first.credentials), folders))
@@ -111,7 +111,7 @@ async function hostFiles(
   )
   const files = [...within(host, shared), ...nodes]
   if (!settings.hasArchives && !settings.isDeployment) return files
-  // The archive contains the private keys of the host.
+  // Make the archive readable only by its owner, because it contains the host's private keys.
   return [...files, secretFile(`${host}.tar.gz`, tarGzip(files, settings.nowMs))]
 }
 
@@ -139,7 +139,7 @@ function memberFiles(
     configIni: nodeIni(place, all, settings),
     genesis: new Map(genesis),
     storage: settings.storage,
-    // Before 2.6, an observer cannot tell which peers have proofs.
+    // Use the settings for C++ sealers on chains before 2.6 too, where an observer cannot tell which peers have proofs.
     hasCppMembers: settings.hasCppMembers || !versionRules(settings.supportedVersion).statusHasTime,
     launcher: settings.hasContainers
       ? undefined

@@ -8,16 +8,16 @@ import { RUNNING } from './find-node.ts'
 
 export const COMPOSE_FILE = 'compose.yaml'
 
-/** The service of a node that has its own Compose file. */
+/** The name of the Compose service if a node has a Compose file of its own. */
 const ONLY_SERVICE = 'node'
 
 /**
- * A Compose file for the nodes in these subfolders, or for the node of its own folder. The id of one node names the
- * project, because the folders of different chains have equal names.
+ * Returns a Compose file for the nodes in the subfolders `folders`, or for the single node in its own folder. The
+ * project is named after a node id, because different chains have folders with the same names.
  */
 export function composeText(nodeId: string, folders?: readonly string[]): string {
   const services = folders?.map(serviceText) ?? [serviceText(undefined)]
-  // The private keys are only readable for their owner.
+  // Run the containers as the current user, because only the owner can read the private keys.
   const owner = `${process.getuid?.() ?? 0}:${process.getgid?.() ?? 0}`
   return `# Start with "docker compose up -d" or with the scripts. Make the image in a clone of bcos-ts: docker build -t bcos-ts .
 name: bcos-${nodeId.slice(0, 8)}
@@ -35,7 +35,7 @@ services:
 ${services.join('')}`
 }
 
-/** One entry of `services`, which is the last section of the file. */
+/** Returns one node's entry under `services`. That is the Compose file's last section, so an entry can be appended. */
 export function serviceText(folder: string | undefined): string {
   return `  ${folder ?? ONLY_SERVICE}:
     <<: *node
@@ -44,7 +44,10 @@ export function serviceText(folder: string | undefined): string {
 `
 }
 
-/** Like `processPrelude`, and sets the function compose. */
+/**
+ * Returns the first lines of a container node's scripts. Like `processPrelude`, they change to the node's folder and
+ * define `is_running` and `is_starting`. They also define `compose`.
+ */
 export function containerPrelude(place = ''): string {
   return `cd "$(dirname "$0")${place}" || exit 1
 name=$(basename "$(pwd -P)")

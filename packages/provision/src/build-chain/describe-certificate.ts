@@ -11,7 +11,7 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
   '1.2.840.113549.1.1.11': 'sha256WithRSAEncryption',
 }
 
-/** The fields of a certificate as names and texts. */
+/** Lists the fields of a certificate for display, as pairs of label and text. */
 export function describeCertificate(
   certificate: Certificate,
 ): readonly (readonly [string, string])[] {
@@ -37,7 +37,7 @@ export function describeCertificate(
   ]
 }
 
-/** Whether a certificate and those above it form a valid chain at this time, as a sentence. */
+/** Returns a sentence that says whether `leaf` and its issuers `above` form a valid chain at `nowMs`. */
 export function describeChain(
   leaf: Certificate,
   above: readonly Certificate[],

@@ -1,5 +1,5 @@
 /**
- * The extension `ethereum` in a new chain.
+ * Parses, checks and writes the settings of the extension `ethereum` for a new chain.
  * @module
  */
 import { to0x } from '@bcos-ts/common'
@@ -12,7 +12,10 @@ import { parseAlloc } from './alloc.ts'
 const DECIMALS = 18
 const BALANCE = /^(?:0x)?([0-9a-f]{40}):(\d{1,50})(?:\.(\d{1,18})|(wei))?$/
 
-/** Reads `--ethereum` and `--balance`, whose amounts are coins of 10^18 wei unless they end with `wei`. `alloc` is the text of `--alloc`. Throws `CLI_USAGE`. */
+/**
+ * Parses `--ethereum`, `--balance`, and `alloc`, the content of the `--alloc` file. Amounts of `--balance` are coins of
+ * 10^18 wei, unless they end with `wei`. Throws `CLI_USAGE`.
+ */
 export function parseEthereum(
   flags: {
     readonly ethereum?: string
@@ -40,7 +43,8 @@ export function parseEthereum(
     ({ nonce, code, storage }) => nonce > 0n || code.length + storage.length > 0,
   )
   const start = { chainId, balances: [...balances], ...(accounts.length > 0 && { accounts }) }
-  // Refuses now what each node would refuse at its start.
+  // Compute a genesis hash only to validate the accounts, so that this command fails instead of every node at its
+  // start.
   genesisHash(
     {
       ...GENESIS_DEFAULTS,
@@ -66,7 +70,7 @@ function parseBalance(text: string): readonly [string, bigint] {
   return [account, BigInt(`${units}${wei === undefined ? fraction.padEnd(DECIMALS, '0') : ''}`)]
 }
 
-/** Throws `CLI_USAGE` for a chain that cannot have the extension. */
+/** Throws `CLI_USAGE` if a chain with these settings cannot have the extension `ethereum`. */
 export function assertFitsEthereum(chain: {
   readonly isGuomi: boolean
   readonly isFreeStorage: boolean
@@ -83,7 +87,10 @@ export function assertFitsEthereum(chain: {
   if (obstacle !== undefined) throw new UsageError('ethereum', obstacle)
 }
 
-/** Each group has its own chain id, so that no signature is valid in two. Throws `CLI_USAGE`. */
+/**
+ * Returns the Ethereum settings of one group. Chain ids count up with the group id, so that no signed transaction is
+ * valid in two groups. Throws `CLI_USAGE`.
+ */
 export function ethereumOfGroup(ethereum: EthereumGenesis, groupId: number): EthereumGenesis {
   const chainId = ethereum.chainId + groupId - 1
   if (chainId > ETHEREUM_CHAIN_ID_MAX) {
@@ -98,7 +105,7 @@ export function ethereumOfGroup(ethereum: EthereumGenesis, groupId: number): Eth
 const numbered = (key: string, values: readonly string[]): readonly string[] =>
   values.map((value, index) => `${key}.${index}=${value}`)
 
-/** The lines of a new group in `[extensions]`. */
+/** Returns the lines for the extension `ethereum` in the section `[extensions]` of a genesis file. */
 export function ethereumKeys({
   chainId,
   balances,

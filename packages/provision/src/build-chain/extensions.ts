@@ -25,7 +25,7 @@ import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 
 const ADDRESS_BYTES = 20
 
-/** The settings of the extensions that have some. */
+/** The parameters of those extensions that need more than an on/off switch. */
 interface ExtensionSettings {
   readonly closed: GenesisParameters['closed']
   readonly ethereum: EthereumGenesis | undefined
@@ -43,7 +43,7 @@ interface ChainChoices {
   readonly hasCppMembers: boolean
 }
 
-/** The end of a genesis file. It is empty for a group without extensions. */
+/** Returns the section `[extensions]`, to be appended to a genesis file. Empty for a group without extensions. */
 export function extensionsSection(
   extensions: ReadonlySet<ExtensionName>,
   { closed, ethereum, terms }: ExtensionSettings,
@@ -66,7 +66,7 @@ ${members.map((member, index) => `    member.${index}=${member}`).join('\n')}
 `
 }
 
-/** A group of an alliance starts without balances. */
+/** Returns the extension parameters for a group of an alliance. Such a group starts without Ethereum balances. */
 export function settingsOfAllianceGroup(group: {
   readonly closed?: GenesisParameters['closed']
   readonly ethereumChainId?: number | undefined
@@ -76,7 +76,10 @@ export function settingsOfAllianceGroup(group: {
   return { closed, terms, ethereum: chainId === undefined ? undefined : { chainId, balances: [] } }
 }
 
-/** The section for one group of `build-chain`. In a closed group, `owners` has the account behind each of its sealers. */
+/**
+ * Returns the section `[extensions]` for one group of `build-chain`. For a closed group, `owners` lists the account of
+ * each sealer's organisation.
+ */
 export function sectionOfChain(
   settings: ChainChoices,
   groupId: number,

@@ -5,12 +5,12 @@
  */
 import type { BackgroundProcess } from '../process-scripts.ts'
 
-/** What a node prints when it serves clients (protocol/files §5), as a pattern of grep. */
+/** A grep pattern for the line that a node prints once it serves clients (protocol/files §5). */
 export const RUNNING: string = String.raw`is running\.\.\.`
 
 /**
- * Reads the arguments of a process, one on each line, and prints the configuration file if they are those of a node.
- * Editors, shells and other commands of bcos-ts may name the same file.
+ * An awk program that reads a process's arguments, one per line, and prints its configuration file if the process is a
+ * node. The file name alone is not enough, because editors, shells and other bcos-ts commands may name it too.
  */
 const CONFIG_OF_ARGUMENTS = String.raw`
     function base(path) { sub(/.*\//, "", path); return path }

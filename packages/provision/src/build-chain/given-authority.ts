@@ -15,8 +15,9 @@ import { readBytes, readPemText, UnreadableFileError, UsageError } from '@bcos-t
 import type { GivenAuthority } from './options.ts'
 
 /**
- * Reads a chain CA: `ca.crt` and `ca.key`, and `root.crt` for an intermediate CA; with the prefix `gm` on SM2. Outside of
- * SM2, its key may also be one of RSA or of another curve. Throws {@link UsageError} or {@link UnreadableFileError}.
+ * Reads an existing chain CA from `folder`: `ca.crt`, `ca.key`, and `root.crt` if it is an intermediate CA. For SM2,
+ * the names have the prefix `gm`. For secp256k1, the CA's own key may also be RSA or on another curve. Throws
+ * {@link UsageError} or {@link UnreadableFileError}.
  */
 export async function readGivenAuthority(
   folder: string,
@@ -45,7 +46,7 @@ export async function readGivenAuthority(
   }
   const authority = { certificate, signer }
   if (equalBytes(certificate.issuer.der, certificate.subject.der)) return { authority }
-  // The root may also follow in ca.crt.
+  // Without root.crt, look for the root certificate among the others in ca.crt.
   const file = place(existsSync(place('root.crt')) ? 'root.crt' : 'ca.crt')
   const trust = (await readCertificates(file)).filter(
     ({ der }) => !equalBytes(der, certificate.der),
@@ -55,7 +56,10 @@ export async function readGivenAuthority(
   return { authority, ...(root && { root }) }
 }
 
-/** The key of an authority. Throws {@link UnreadableFileError}. */
+/**
+ * Opens an authority's private key from a PEM file or an HSM, and asks for its password if it has one. Throws
+ * {@link UnreadableFileError}.
+ */
 export async function readSigner(
   file: string,
   askPassword?: (file: string) => Promise<string>,
@@ -75,7 +79,7 @@ export async function readSigner(
 /** Whether a key in PEM is encrypted, in the form of PKCS#8 or in the older one of OpenSSL. */
 export const hasPassword = (pem: string): boolean => /ENCRYPTED PRIVATE KEY|DEK-Info:/.test(pem)
 
-/** Throws {@link UnreadableFileError}. */
+/** Reads all certificates in a file, of which there must be at least one. Throws {@link UnreadableFileError}. */
 export async function readCertificates(
   file: string,
 ): Promise<readonly [Certificate, ...Certificate[]]> {
@@ -83,7 +87,7 @@ export async function readCertificates(
   return parsed(file, () => certificatesOfFile(bytes))
 }
 
-/** Adds the file name to errors about its content. */
+/** Runs `parse`, and converts its errors into an `UnreadableFileError` that names `file`. */
 export function parsed<T>(file: string, parse: () => T): T {
   try {
     return parse()

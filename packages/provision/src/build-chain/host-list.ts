@@ -20,7 +20,7 @@ export interface HostShare {
   readonly count: number
   readonly agency: string
   readonly groups: readonly number[]
-  /** First ports of these nodes, if they differ from those of the chain. */
+  /** The first ports of these nodes, if they differ from the chain's default ports. */
   readonly ports?: Ports
 }
 
@@ -30,10 +30,13 @@ const PORT_MIN = 1025
 const PORT_MAX = 65_535
 const COUNT = { min: 1, max: NODES_OF_HOST_MAX }
 
-/** Folder names that are reserved next to those of the hosts. */
+/** Names that a host may not have, because its folder would collide with the chain's certificate folders. */
 const RESERVED: ReadonlySet<string> = new Set(['cert', 'gmcert'])
 
-/** `ip:n,ip:n`: all nodes of one agency and in group 1. Throws {@link UsageError}. */
+/**
+ * Parses the value of `-l`, such as `ip:n,ip:n`. All nodes get the default agency and group 1. Throws
+ * {@link UsageError}.
+ */
 export function parseHostList(text: string): readonly HostShare[] {
   return itemsOf(text).map((part) => {
     const { host, count } = parseHost(part, '-l')
@@ -41,7 +44,10 @@ export function parseHostList(text: string): readonly HostShare[] {
   })
 }
 
-/** Lines `ip:n agency groups [p2p,channel,rpc]`. Ignores empty lines and `#` comments. Throws {@link UsageError}. */
+/**
+ * Parses the file of `-f`, whose lines are `ip:n agency groups [p2p,channel,rpc]`. Ignores empty lines and `#`
+ * comments. Throws {@link UsageError}.
+ */
 export function parseHostFile(text: string, file: string): readonly HostShare[] {
   const shares = text.split(/\r\n?|\n/).flatMap((line, index) => {
     const content = line.replace(/[#;；].*/, '').trim()
@@ -53,7 +59,7 @@ export function parseHostFile(text: string, file: string): readonly HostShare[] 
   return shares
 }
 
-/** `p2p,channel,rpc`. Throws {@link UsageError}. */
+/** Parses three ports in the form `p2p,channel,rpc`. Throws {@link UsageError}. */
 export function parsePorts(text: string, place: string): Ports {
   const numbers = itemsOf(text).map((part) =>
     parseCount(part, place, { min: PORT_MIN, max: PORT_MAX }),
@@ -68,16 +74,16 @@ export function parsePorts(text: string, place: string): Ports {
   return { p2p, channel, rpc }
 }
 
-/** Separated by commas or blanks. An empty text is one empty item, which its reader refuses. */
+/** Splits a text at commas or blanks. An empty text gives one empty item, so that the caller rejects it. */
 function itemsOf(text: string): readonly string[] {
   return text.match(/[^\s,，]+/g) ?? ['']
 }
 
-/** Like `build_chain.sh`, it ignores words after the ports. */
+/** Parses one line of a host file. Like `build_chain.sh`, it ignores anything after the ports. */
 function parseLine(content: string, place: string): HostShare {
   const [hostAndCount = '', agency, groups, ports] = content
     .replaceAll('，', ',')
-    // Three ports would be valid as groups too.
+    // Drop a stray comma between the groups and the three ports, which would otherwise be read as more groups.
     .replace(/,\s+(?=\d{4,5}(?:,\s*\d{4,5}){2}(?:\s|$))/, ' ')
     .replaceAll(/\s*,\s*/g, ',')
     .split(/\s+/)
@@ -92,7 +98,10 @@ function parseLine(content: string, place: string): HostShare {
   }
 }
 
-/** `ip`, `ip:n`, `[v6]`, `[v6]:n` or `v6:n`. In the last form the number follows the last colon, as in `build_chain.sh`. */
+/**
+ * Parses a host and its number of nodes: `ip`, `ip:n`, `[v6]`, `[v6]:n` or `v6:n`. In the last form the number follows
+ * the last colon, as in `build_chain.sh`.
+ */
 function parseHost(text: string, place: string): { readonly host: string; readonly count: number } {
   const [, before = '', digits = ''] = /^(.*)[:：]([^:\]]*)$/.exec(text) ?? []
   const hasCount = before !== '' && (isIPv6(before) || !isIPv6(text))
@@ -102,7 +111,10 @@ function parseHost(text: string, place: string): { readonly host: string; readon
   }
 }
 
-/** A host that can name a folder, without brackets. Throws {@link UsageError}. */
+/**
+ * Validates a host name or IP address, which also becomes a folder name. Removes the brackets of an IPv6 address.
+ * Throws {@link UsageError}.
+ */
 export function parseAddress(text: string, place: string): string {
   const v6 = text.replace(/^\[(.*)\]$/, '$1')
   if (isIPv6(v6)) return v6
@@ -117,7 +129,7 @@ export function parseAddress(text: string, place: string): string {
 }
 
 function checkAgency(name: string, place: string): string {
-  // Its folder lies beside the files of the chain's authority.
+  // Reject names that would collide with the chain CA's files, because the agency's folder lies beside them.
   if (/^(?:\.+|(?:ca|root)\.(?:crt|key|srl)|cert\.cnf)$/.test(name)) {
     throw new UsageError(place, `an agency may not have the name "${name}"`)
   }

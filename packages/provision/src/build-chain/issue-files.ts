@@ -6,23 +6,26 @@ import type { IssueSettings } from './pki.ts'
 import type { PlannedFile } from './planned-file.ts'
 import { readAgency } from './read-authorities.ts'
 
-/** Subject and issuer of a certificate. */
+/** The options for issuing the keys and certificates of a new node or SDK. */
 export interface IssueRequest {
   readonly role: 'node' | 'sdk'
   /** Common name of the certificate. */
   readonly name: string
-  /** Folder of a chain, or of an agency. */
+  /** The folder with the issuing authority: that of a chain, or of an agency. */
   readonly from: string
   readonly agency?: string | undefined
   readonly days: number
 }
 
-/** Clock and random source for new keys and certificates. */
+/** Settings for certificates that are valid for `days` from now, with the system's random source. */
 export function issueSettings(days: number): IssueSettings {
   return { days, nowMs: systemClock.nowMs(), random: systemRandom, newRsaKey: generateRsaKey }
 }
 
-/** The `conf` folder of a node without groups, or the folder of an SDK. Throws `CLI_USAGE` or `CLI_FILE_UNREADABLE`. */
+/**
+ * Creates keys and certificates, and plans them as a node's `conf` folder (without group files) or as an SDK's folder.
+ * Throws `CLI_USAGE` or `CLI_FILE_UNREADABLE`.
+ */
 export async function issueFiles({
   role,
   name,

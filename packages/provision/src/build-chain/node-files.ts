@@ -12,7 +12,7 @@ export interface ChannelSet {
   readonly identity: ChannelIdentity
 }
 
-/** A guomi certificate pair. */
+/** The two SM2 identities that national TLS needs: one for signing and one for encryption. */
 export interface GuomiPair {
   readonly pki: Pki
   readonly signing: Identity
@@ -35,16 +35,19 @@ export interface NodeContents {
   readonly configIni: string
   /** Text of `group.N.genesis` by group. */
   readonly genesis: ReadonlyMap<number, string>
-  /** Path of the bcos-ts command, relative to the node's folder, for its scripts; `undefined` in a container. */
+  /** The path of the launcher script, relative to the node's folder. `undefined` for a node in a container. */
   readonly launcher: string | undefined
 }
 
-/** The node id on the chain. */
+/** The node's id: its SM2 public key on a chain with national cryptography, and otherwise its secp256k1 key. */
 export function nodeIdOf({ identity, guomi }: Credentials): string {
   return (guomi?.signing ?? identity).nodeId
 }
 
-/** Each group of each node needs its own database. */
+/**
+ * The default name of a group's database on a server. It differs for each node and group, because they cannot share
+ * one.
+ */
 export function databaseName(nodeId: string, groupId: number): string {
   return `node_${nodeId.slice(0, 8)}_group${groupId}`
 }
@@ -55,7 +58,7 @@ export function nodeFiles(
   credentials: Credentials,
 ): readonly PlannedFile[] {
   const { configIni, genesis, launcher, storage } = contents
-  // MongoDB needs no user, so such a chain starts as it is.
+  // Name the database only for MongoDB, which needs no user name, so that such a chain starts without edits.
   const databaseOf = (groupId: number): string =>
     storage === 'mongodb' ? databaseName(nodeIdOf(credentials), groupId) : ''
   const groups = [...genesis].flatMap(([groupId, text]) => [
@@ -72,7 +75,10 @@ export function nodeFiles(
   ]
 }
 
-/** `conf/` of a node. On a guomi chain the set on secp256k1 is in `origin_cert`. */
+/**
+ * Plans the keys and certificates in a node's `conf/`. With national cryptography, the secp256k1 files go into
+ * `origin_cert`.
+ */
 export function nodeKeyFiles(credentials: Credentials): readonly PlannedFile[] {
   const { pki, identity, guomi, channel } = credentials
   const standard = [
@@ -96,7 +102,7 @@ function guomiNodeFiles(pair: GuomiPair): readonly PlannedFile[] {
   ]
 }
 
-/** `sdk/`: certificates for applications (protocol/channel §4). */
+/** Plans the folder `sdk/`, with the keys and certificates for applications (protocol/channel §4). */
 export function sdkFiles({ pki, identity, guomi, channel }: Credentials): readonly PlannedFile[] {
   const own =
     channel === undefined

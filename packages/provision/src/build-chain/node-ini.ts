@@ -2,7 +2,7 @@ import { isIPv6 } from 'node:net'
 import type { ChainSettings } from './options.ts'
 import type { NodePlace } from './places.ts'
 
-/** `host:port`, `[v6]:port`. */
+/** Formats an address as `host:port`, or `[host]:port` for IPv6. */
 export function endpointText(host: string, port: number): string {
   return isIPv6(host) ? `[${host}]:${port}` : `${host}:${port}`
 }

@@ -1,6 +1,6 @@
 /**
- * Files for issuing further certificates with the openssl command and the scripts of 2.x. This project does not read
- * them. The scripts require these section names.
+ * Configuration files with which operators can issue more certificates, using the openssl command or the scripts of
+ * 2.x. bcos-ts does not read them. Those scripts depend on the section names.
  * @module
  */
 const REQUEST = `# For the openssl command, to make further certificates of this chain.
@@ -27,7 +27,7 @@ organizationName_default = fisco-bcos
 organizationalUnitName = Kind: node, sdk or agency
 `
 
-/** `cert.cnf`: extensions of certificates on secp256k1 (protocol/files §10). */
+/** The text of `cert.cnf`, which sets the X.509 extensions of certificates on secp256k1 (protocol/files §10). */
 export function certCnf(): string {
   return `${REQUEST}
 # nodes and SDKs
@@ -41,7 +41,7 @@ basicConstraints = CA:TRUE
 `
 }
 
-/** `gmcert.cnf`: the same on SM2, where a node has a signing and an encryption certificate. */
+/** The text of `gmcert.cnf`, which sets the X.509 extensions of SM2 certificates, for signing and for encryption. */
 export function gmcertCnf(): string {
   const authority = `subjectKeyIdentifier = hash
 authorityKeyIdentifier = keyid
@@ -67,7 +67,7 @@ ${authority}
 ${authority}`
 }
 
-/** `gmsm2.param`: the curve SM2, 1.2.156.10197.1.301, as a file. */
+/** The text of `gmsm2.param`, which names the curve SM2 (1.2.156.10197.1.301) for openssl. */
 export function sm2Parameters(): string {
   return `-----BEGIN EC PARAMETERS-----
 BggqgRzPVQGCLQ==

@@ -29,15 +29,15 @@ export interface ChainOptions {
   readonly command: readonly string[]
   /** Milliseconds since 1970: start of the certificates' validity and time of the genesis block. */
   readonly nowMs: number
-  /** @default { p2p: 30300, channel: 20200, rpc: 8545 } */
+  /** The ports of the first node on each host. @default { p2p: 30300, channel: 20200, rpc: 8545 } */
   readonly ports?: Ports
-  /** @default '2.9.0' */
+  /** The chain's format version, which cannot be changed later. @default '2.9.0' */
   readonly supportedVersion?: string
-  /** @default 1 */
+  /** The value of `chain.id` in `config.ini`. @default 1 */
   readonly chainId?: number
-  /** @default 'pbft' */
+  /** The consensus algorithm of all groups. @default 'pbft' */
   readonly consensus?: ConsensusType
-  /** SM2, SM3 and SM4 instead of secp256k1, keccak256 and AES. */
+  /** Uses national cryptography (SM2, SM3 and SM4) instead of secp256k1, keccak256 and AES. */
   readonly isGuomi?: boolean
   /** SDKs connect with national TLS. Requires `isGuomi`. */
   readonly isGuomiChannel?: boolean
@@ -59,7 +59,7 @@ export interface ChainOptions {
    * @default true
    */
   readonly hasAgencies?: boolean
-  /** Creates node folders that can be moved separately. */
+  /** Makes each node's folder self-contained, so that it can be moved on its own. */
   readonly isDeployment?: boolean
   /** The nodes run in containers: creates a Compose file for each host, and scripts that use it. */
   readonly hasContainers?: boolean
@@ -72,30 +72,30 @@ export interface ChainOptions {
   readonly days?: number
   readonly isDebugLog?: boolean
   readonly hasStatistics?: boolean
-  /** @default true */
+  /** Whether nodes flush their log after each line. @default true */
   readonly isLogFlushed?: boolean
   readonly isFreeStorage?: boolean
-  /** C++ nodes will seal. Formats before 2.6 are always set up for them. */
+  /** Whether some sealers will be C++ nodes. Chains with a format before 2.6 are always set up for that. */
   readonly hasCppMembers?: boolean
   /** Switches the extension `ethereum` on. The chain id is that of group 1, and counts up with the group id. */
   readonly ethereum?: EthereumGenesis
-  /** Further extensions of every group. Those that they need are added, except for `closed_group`. */
+  /** Additional extensions for every group. Their prerequisites are added automatically, except for `closed_group`. */
   readonly extensions?: readonly OptionalExtension[]
-  /** Closes every group. These are the accounts of the owners of the nodes, one for each node, in the order of `hosts`. */
+  /** Makes every group a closed group. Lists the account of each node's owner, in the order of `hosts`. */
   readonly closedGroupMembers?: readonly Address[]
-  /** @default 'rocksdb' */
+  /** The storage engine of all groups. @default 'rocksdb' */
   readonly storage?: StorageType
   /** Copies the SDK's files into each node folder. */
   readonly copiesSdk?: boolean
   readonly chainCa?: GivenAuthority
   readonly guomiChainCa?: GivenAuthority
-  /** @default systemRandom */
+  /** The source of randomness for keys and serial numbers. @default systemRandom */
   readonly random?: RandomSource
-  /** @default generateRsaKey */
+  /** Generates the RSA keys for connections of SDKs. @default generateRsaKey */
   readonly newRsaKey?: () => Promise<RsaKey>
 }
 
-/** {@link ChainOptions} with all defaults. */
+/** {@link ChainOptions} with the defaults filled in. */
 export type ChainSettings = Required<Omit<ChainOptions, Optional>> & Pick<ChainOptions, Optional>
 
 type Optional =
@@ -137,7 +137,7 @@ export function chainSettings(options: ChainOptions): ChainSettings {
   const version = (options.supportedVersion ?? DEFAULTS.supportedVersion).replace(/^v/i, '')
   const given = { ...DEFAULTS, ...options, supportedVersion: version }
   const { hasRsaChannel } = versionRules(given.supportedVersion)
-  // Nodes of older chains do not use these certificates.
+  // Create no RSA certificates for older format versions, whose nodes do not use them.
   const settings = { ...given, isRsaChannel: given.isRsaChannel && hasRsaChannel }
   if (!settings.isGuomi && settings.isGuomiChannel) {
     throw new UsageError('-G', 'an SM channel needs an SM chain: give -g too')

@@ -21,7 +21,9 @@ import type { ChainSettings, GivenAuthority } from './options.ts'
 
 const CHAIN_NAME = 'chain'
 
-/** An authority and its key as text. Absent for a given authority. */
+/**
+ * A certificate authority with its private key as PEM. `keyPem` is `undefined` for an authority that the user supplied.
+ */
 export interface KeyedAuthority extends Authority {
   readonly keyPem: string | undefined
 }
@@ -30,11 +32,11 @@ export interface KeyedAuthority extends Authority {
 export interface Pki {
   readonly curve: Curve
   readonly chain: Pick<KeyedAuthority, 'certificate' | 'keyPem'>
-  /** Signs certificates of nodes and SDKs when there are no agencies. */
+  /** The chain CA as a signer, if there are no agencies and it signs the certificates of nodes and SDKs directly. */
   readonly direct: Authority | undefined
   /** The trusted certificate: the chain CA, or its root. */
   readonly anchor: Certificate
-  /** By name; empty when the chain CA signs node certificates. */
+  /** The agencies by name. Empty if the chain CA signs node certificates directly. */
   readonly agencies: ReadonlyMap<string, KeyedAuthority>
   readonly issue: IssueOptions
 }
@@ -42,7 +44,7 @@ export interface Pki {
 /** A key with its certificate. */
 export interface Identity {
   readonly certificate: Certificate
-  /** The certificate and all above it. */
+  /** The certificate followed by those of all its issuers, as PEM. */
   readonly chainPem: string
   readonly keyPem: string
   readonly nodeId: string
@@ -55,7 +57,7 @@ export function issueOptions({ nowMs, days, random }: IssueSettings): IssueOptio
   return { fromMs: nowMs, days, random }
 }
 
-/** The given or a new chain CA, and an agency for each name. */
+/** Creates the authorities for one curve: a chain CA, unless the settings supply one, and an agency for each name. */
 export function createPki(
   curve: Curve,
   agencyNames: readonly string[],
@@ -89,7 +91,7 @@ function keyless({ authority }: GivenAuthority): KeyedAuthority {
   return { ...authority, keyPem: undefined }
 }
 
-/** A new key and the certificate of a node or an SDK. */
+/** Generates a key for a node or an SDK, and issues its certificate. */
 export function issueIdentity(
   pki: Pki,
   agencyName: string,
@@ -100,7 +102,7 @@ export function issueIdentity(
   return { ...certified, keyPem: privateKeyToPem(keys), nodeId: toHex(keys.publicKey) }
 }
 
-/** A new certificate for a public key. */
+/** Issues a certificate for an existing public key, signed by the agency or, if there is none, by the chain CA. */
 export function certify(
   pki: Pki,
   agencyName: string,
@@ -119,7 +121,7 @@ export function certify(
   return { certificate, chainPem: certificatesToPem(certificate, ...above) }
 }
 
-/** The RSA authority of an agency for SDKs. */
+/** An agency's RSA authority, which signs the certificates for connections between SDKs and nodes. */
 export interface ChannelAuthority extends Authority {
   readonly keyPem: string
 }

@@ -7,7 +7,7 @@ export interface NodePlace {
   /** `node0`, `node1`, … on each host. */
   readonly name: string
   readonly host: string
-  /** Relative to the output folder, such as `127.0.0.1/node0`. */
+  /** The node's folder, relative to the output folder, such as `127.0.0.1/node0`. */
   readonly folder: string
   readonly agency: string
   readonly groups: readonly number[]
@@ -18,8 +18,8 @@ const NODES_MAX = 1000
 const PORT_MAX = 65_535
 
 /**
- * Numbers the nodes of each host. The ports of a node are the first ports plus its position among the nodes with the
- * same first ports on its host. Throws {@link UsageError} for invalid or duplicate ports.
+ * Gives each node a name, a folder and ports. Nodes on one host that share the same first ports get consecutive ones.
+ * Throws {@link UsageError} for invalid or duplicate ports.
  */
 export function placeNodes(settings: ChainSettings): readonly NodePlace[] {
   const total = settings.hosts.reduce((sum, { count }) => sum + count, 0)

@@ -10,7 +10,7 @@ export function dataFile(path: string, content: string | Uint8Array): PlannedFil
   return { path, content, mode: 0o644 }
 }
 
-/** A private key, readable only for its owner. */
+/** Plans a file that only its owner can read, such as a private key. */
 export function secretFile(path: string, content: string | Uint8Array): PlannedFile {
   return { path, content, mode: 0o600 }
 }
@@ -19,7 +19,7 @@ export function programFile(path: string, content: string | Uint8Array): Planned
   return { path, content, mode: 0o755 }
 }
 
-/** The same files in a subfolder. */
+/** Moves planned files into the subfolder `folder`. */
 export function within(folder: string, files: readonly PlannedFile[]): readonly PlannedFile[] {
   return files.map((file) => ({ ...file, path: `${folder}/${file.path}` }))
 }

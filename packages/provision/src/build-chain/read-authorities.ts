@@ -12,7 +12,7 @@ import { type ChannelAuthority, issueOptions, type IssueSettings, type Pki } fro
 /** Default agency name. */
 const AGENCY_DEFAULT = 'agency'
 
-/** An agency with its key, and its name. */
+/** An agency's name, and its authorities with their private keys, ready to sign. */
 export interface OpenAgency {
   readonly name: string
   readonly authorities: Authorities
@@ -42,7 +42,10 @@ export async function readAgency(
   }
 }
 
-/** `undefined` in a chain whose CA signs node certificates. */
+/**
+ * Finds the folder of the agency `wanted`, or of the only agency. Returns `undefined` if the chain has no agencies, and
+ * its CA signs node certificates directly.
+ */
 async function agencyFolder(
   folder: string,
   wanted: string | undefined,
@@ -127,7 +130,10 @@ async function readPki(
   }
 }
 
-/** The authority that signed the agency. It may have a root above it. */
+/**
+ * Reads the certificate of the chain CA that signed the agency. It differs from `anchor` if the chain CA is an
+ * intermediate one.
+ */
 async function chainCertificate(
   folder: string,
   name: string,

@@ -42,16 +42,19 @@ export interface RenewedCertificate {
 }
 
 export interface RenewRequest {
-  /** Folder of a node, an SDK or an agency. */
+  /** The folder whose certificates are renewed: that of a node, an SDK or an agency. */
   readonly folder: string
-  /** Folder of a chain, of an agency, or of the outside authority of an agency. */
+  /**
+   * The folder with the issuer's key: that of a chain, of an agency, or of the external authority that signed an
+   * agency.
+   */
   readonly from: string
-  /** @default the issuer of the certificates */
+  /** The name of the agency that signs. @default the issuer of the certificates */
   readonly agency?: string | undefined
   readonly days: number
-  /** For the certificates with which a node connects to others. @default `days` */
+  /** The validity in days of the certificates with which a node connects to other nodes. @default `days` */
   readonly p2pDays?: number | undefined
-  /** For an encrypted key of the chain's authority. */
+  /** Asks for the password if the key of the chain CA is encrypted. */
   readonly askPassword?: (file: string) => Promise<string>
 }
 
@@ -64,13 +67,16 @@ interface OwnCertificate {
   readonly file: string
   readonly leaf: Certificate
   readonly keyFile: string
-  /** `undefined` for an encrypted key. A node or an SDK only needs the public key, which is in its certificate. */
+  /**
+   * The private key, or `undefined` if it is encrypted. Renewing for a node or an SDK needs only the public key, which
+   * is in the certificate.
+   */
   readonly keyPem: string | undefined
 }
 
 /**
- * Replaces every certificate in the folder whose key is next to it. The old file is kept with the extension `.old`.
- * Throws `CLI_USAGE` or file errors, without any change.
+ * Renews every certificate in the folder whose key lies next to it. Each old file is kept with the extension `.old`.
+ * All certificates are issued before any is written. Throws `CLI_USAGE` or file errors.
  */
 export async function renewCertificates(
   request: RenewRequest,
@@ -110,7 +116,10 @@ async function ownCertificates(folder: string): Promise<readonly OwnCertificate[
   return found
 }
 
-/** The new certificate, and that of the authority next to it if it was renewed. */
+/**
+ * Issues the replacement for one certificate. For an RSA certificate, also replaces the `ca.crt` beside it if that is
+ * outdated.
+ */
 async function renew(own: OwnCertificate, request: RenewRequest): Promise<readonly NewFile[]> {
   const { file, leaf, keyFile, keyPem } = own
   const { subject, issuer, key } = leaf
@@ -153,7 +162,7 @@ function daysFor(file: string, { folder, days, p2pDays = days }: RenewRequest): 
   return dirname(file) === join(folder, 'conf') ? p2pDays : days
 }
 
-/** The chain CA signs agencies. */
+/** Issues a new certificate for an agency, signed by the chain CA in the folder `from`. */
 async function renewAgency(
   { leaf, keyFile, keyPem }: OwnCertificate,
   { from, days, askPassword }: RenewRequest,

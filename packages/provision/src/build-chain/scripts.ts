@@ -1,6 +1,6 @@
 /**
- * Scripts next to the nodes, for any POSIX shell (protocol/files §11). They work from any folder and after the chain was
- * moved.
+ * Generates the start, stop and helper scripts of nodes, for any POSIX shell (protocol/files §11). They work from any
+ * current folder, and after the chain's folder was moved.
  * @module
  */
 import { YOUNG_ROOM } from '../process-options.ts'
@@ -19,7 +19,7 @@ import { type PlannedFile, programFile, within } from './planned-file.ts'
 
 export const LAUNCHER = 'bcos-ts'
 
-/** Prints `config.ini` without the line ends of Windows and the zero bytes of UTF-16. */
+/** A shell function that prints `config.ini` without Windows line ends and without the zero bytes of UTF-16. */
 const CONFIG_TEXT = String.raw`export LC_ALL=C
 config_text() {
     tr -d '\r\000' <config.ini
@@ -30,7 +30,9 @@ export function quote(word: string): string {
   return `'${word.replaceAll("'", String.raw`'\''`)}'`
 }
 
-/** `bcos-ts` in a host's folder, the only file with the path of the program. */
+/**
+ * Returns the launcher, the script `bcos-ts` in a host's folder. It is the only file that contains the program's path.
+ */
 export function launcherScript(command: readonly string[]): string {
   return `#!/bin/sh
 # Calls bcos-ts: the program that BCOS_TS names, else the one that has last started a node here, else one on the PATH.
@@ -40,7 +42,7 @@ fi
 ${launcherCall(command)}`
 }
 
-/** The part of the launcher that names the program. */
+/** Returns the part of the launcher that runs `command`, with fallbacks in case its files have moved. */
 export function launcherCall(command: readonly string[]): string {
   return `missing=
 for part in ${command.map(quote).join(' ')}; do
@@ -59,7 +61,10 @@ exit 127
 `
 }
 
-/** An upgrade of Node.js may remove its folder. Version managers put the next one beside it, with its own global packages. */
+/**
+ * Returns the launcher's fallback for when an upgrade has removed the original Node.js. It tries other versions beside
+ * that one, where version managers install them, and then `node` on the PATH.
+ */
 function withOtherNodeJs([node = '', main = '', ...rest]: readonly string[]): string {
   if (!node.startsWith('/') || !main.startsWith('/') || rest.length > 0) return ''
   const onPath = `if [ -f ${quote(main)} ] && node ${quote(main)} --version >/dev/null 2>&1; then
@@ -81,7 +86,10 @@ home=$found
 ${onPath}`
 }
 
-/** The scripts of a node. `launcher` is the path of the command from its folder; `undefined` for a node in a container. */
+/**
+ * Plans the scripts of a node. `launcher` is the launcher's path from the node's folder, or `undefined` for a node in a
+ * container.
+ */
 export function nodeScripts(launcher: string | undefined): readonly PlannedFile[] {
   const inContainer = launcher === undefined
   const prelude = inContainer ? containerPrelude('/..') : processPrelude(NODE, '/..')
@@ -97,7 +105,7 @@ export function nodeScripts(launcher: string | undefined): readonly PlannedFile[
   ]
 }
 
-/** The scripts of a host. */
+/** Plans `start_all.sh` and `stop_all.sh` for a host's folder. */
 export function hostScripts(): readonly PlannedFile[] {
   return [
     programFile('start_all.sh', allScript('start')),
@@ -105,7 +113,7 @@ export function hostScripts(): readonly PlannedFile[] {
   ]
 }
 
-/** Additional environment variables of a node: see `nodeEnvironment`. */
+/** The shell lines that set a node's memory options. They match `nodeEnvironment` in `process-options.ts`. */
 function environmentLines(): string {
   return `export NODE_OPTIONS="${YOUNG_ROOM} $NODE_OPTIONS"\n${allocatorLines()}`
 }
@@ -124,7 +132,10 @@ function stopScript(): string {
   return stopProcessScript(NODE, { remark: 'Stops this node and waits until it has gone.' })
 }
 
-/** The `start_all.sh` of a member. */
+/**
+ * Returns the `start_all.sh` of an alliance member. It calls `bcos-ts run`, and starts the processes itself if the
+ * release lacks that command.
+ */
 export function startMemberScript(): string {
   return allScript(
     'start',
@@ -159,7 +170,10 @@ exit $code
 `
 }
 
-/** Creates a signal file for a running node (protocol/files §6) and waits until the node has removed it. */
+/**
+ * Returns a script that creates a signal file for a running node (protocol/files §6), and waits until the node has
+ * removed it.
+ */
 function signalScript(
   prelude: string,
   {

@@ -1,5 +1,6 @@
 /**
- * Creates archives in the ustar format (POSIX.1-1988) with gzip. nanotar would cut paths after 100 bytes without an error.
+ * Creates archives in the ustar format (POSIX.1-1988) with gzip. The library nanotar is not used, because it silently
+ * cuts paths after 100 bytes.
  * @module
  */
 import { gzipSync } from 'node:zlib'
@@ -67,7 +68,7 @@ function octal(value: number, digits: number): string {
   return `${Math.floor(value).toString(8).padStart(digits, '0')}\0`
 }
 
-/** A long path is split at a slash into two fields. */
+/** Splits a path of more than 100 bytes at a slash, into the header fields `prefix` and `name`. */
 function splitPath(path: string): { readonly prefix: string; readonly name: string } {
   if (path.length <= NAME_BYTES) return { prefix: '', name: path }
   const cut = path.indexOf('/', path.length - NAME_BYTES - 1)

@@ -21,11 +21,11 @@ export async function writeChain(
   { files }: Pick<ChainPlan, 'files'>,
   folder: string,
 ): Promise<void> {
-  // A shell leaves ~ as it is in quotes and after --output=.
+  // Expand ~ here, because a shell does not do so in quotes or after --output=.
   const target = resolve(folder.replace(/^~(?=\/)/, () => homedir()))
   await refuseExisting(target, folder)
   const parent = dirname(target)
-  // The topmost created folder, removed after a failure.
+  // Remember the topmost folder that this call creates, so that it can be removed after a failure.
   const madeParent = await makeFolderAsync(parent).catch(unwritable(folder))
   try {
     await makeAndMove(files, { parent, target, shown: folder })
@@ -38,7 +38,7 @@ export async function writeChain(
 interface Destination {
   readonly parent: string
   readonly target: string
-  /** The requested folder. */
+  /** The folder as the caller named it, for error messages. */
   readonly shown: string
 }
 
@@ -46,10 +46,11 @@ async function makeAndMove(files: ChainPlan['files'], to: Destination): Promise<
   const { parent, target, shown } = to
   const workshop = await mkdtemp(join(parent, `.${basename(target)}-`)).catch(unwritable(shown))
   try {
-    // A subfolder, because the temporary folder is private and the result is not.
+    // Write into a subfolder, because `mkdtemp` creates a private folder, and the result should have normal
+    // permissions.
     const made = join(workshop, basename(target))
     await writeFiles(files, made)
-    // Renaming would replace an empty folder that was created in the meantime.
+    // Check again, because the rename would silently replace an empty folder that was created in the meantime.
     await refuseExisting(target, shown)
     await moveFileAsync(made, target).catch(unwritable(shown))
   } finally {
@@ -73,7 +74,7 @@ async function writeFiles(files: ChainPlan['files'], folder: string): Promise<vo
     await writeFile(file, content, { mode, flag: 'wx' }).catch(unwritable(file))
     for (let above = dirname(file); !folders.has(above); above = dirname(above)) folders.add(above)
   }
-  // A disk commits syncs together if they arrive together.
+  // Sync many files concurrently, which lets the disk commit them together.
   const syncs = [
     ...files.map(
       ({ path }) =>

@@ -1,6 +1,6 @@
 /**
- * Finds the Ethereum chain ids of the groups of a node. One id belongs to one group, because an Ethereum transaction names
- * no group, and would run in each group with its id.
+ * Ensures that no two groups of a node have the same Ethereum chain id. An Ethereum transaction names no group, so it
+ * could otherwise be replayed in the other one.
  * @module
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
@@ -20,7 +20,7 @@ export interface ChainIdUse {
   readonly isProposed: boolean
 }
 
-/** Throws `CLI_PROBE_FAILED` when the proposal is for the id of another group. */
+/** Throws `CLI_PROBE_FAILED` if the proposed chain id is one that another group uses or has reserved. */
 export function assertOwnChainId(
   { group, proposal }: Pick<SignedProposal, 'group' | 'proposal'>,
   uses: readonly ChainIdUse[],
@@ -33,7 +33,7 @@ export function assertOwnChainId(
   )
 }
 
-/** The ids of the groups that run on the node of a client. */
+/** Lists the Ethereum chain ids of the groups that are running on the client's node. */
 export async function runningChainIds(client: Client): Promise<readonly ChainIdUse[]> {
   const uses: ChainIdUse[] = []
   for (const group of await client.node.getGroupList()) {
@@ -43,7 +43,10 @@ export async function runningChainIds(client: Client): Promise<readonly ChainIdU
   return uses
 }
 
-/** The ids of the groups of a folder, also of stopped and removed ones. Throws the errors of data that cannot be read. */
+/**
+ * Lists the Ethereum chain ids that these groups use or have reserved, even if they are stopped or removed. Throws if a
+ * group's data cannot be read.
+ */
 export async function chainIdsOf(
   groups: readonly StoredGroup[],
   client: Client,
@@ -53,7 +56,9 @@ export async function chainIdsOf(
   return uses
 }
 
-/** The chain id of a group, or else those of the signed proposals that have not lapsed. */
+/**
+ * Returns a group's chain id. If it has none yet, returns those of the unexpired proposals that this node has signed.
+ */
 export function usesOf(
   stored: StoredGroup,
   { chainId, height }: GroupExtensions,
@@ -64,7 +69,10 @@ export function usesOf(
   return open.map(({ value }) => ({ group, chainId: Number(value), isProposed: true }))
 }
 
-/** Records that the node signs this proposal. A signature cannot be withdrawn, so its id is taken until it lapses. */
+/**
+ * Records in `group.N.signed` that the node signs this proposal. A signature cannot be withdrawn, so the chain id stays
+ * reserved until the proposal expires.
+ */
 export function recordSigned(group: StoredGroup, { proposal }: SignedProposal): void {
   appendFileSync(recordOf(group), `${encodeExtensionProposal(proposal)}\n`, { flush: true })
   syncFolder(dirname(recordOf(group)))

@@ -5,7 +5,7 @@ import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/pr
 import { extensionNames, extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { Client } from '@bcos-ts/sdk'
 
-/** What the genesis and the votes of a group have switched on, and its size. */
+/** The extensions that a group has, from its genesis or by vote, with its height and number of sealers. */
 export interface GroupExtensions {
   readonly names: ReadonlySet<ExtensionName>
   readonly chainId: number | undefined
@@ -22,8 +22,8 @@ const IN_TEMPLATE: readonly ExtensionName[] = [
 ]
 
 /**
- * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws
- * the errors of data that cannot be read.
+ * Reads a group's extensions from the running node, or else from its stored data. Pass `client` if the node is running.
+ * Throws if the data cannot be read.
  */
 export async function readExtensions(
   group: StoredGroup,
@@ -33,7 +33,8 @@ export async function readExtensions(
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
   const inFile = new Set(extensionsOf(group.genesis))
-  // The file of an older group may have been written again from today's template, so only the state can tell.
+  // For these extensions, trust only the chain's state. An older group's genesis file may have been rewritten from
+  // today's template, which names them.
   if (found !== undefined) for (const name of IN_TEMPLATE) inFile.delete(name)
   return {
     names: new Set(NAMES.filter((name) => inFile.has(name) || found?.names.has(name) === true)),
@@ -53,13 +54,16 @@ async function running(client: Client): Promise<GroupExtensions | undefined> {
       sealerCount: (await client.getSealerList()).length,
     }
   } catch (error) {
-    // The node is no member of the group, or a C++ node.
+    // The node is not in the group, or is a C++ node, which lacks `getExtensions`.
     if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
     throw error
   }
 }
 
-/** The data of a C++ node have no extension, and opening their folder would write into it. */
+/**
+ * Whether the group's data are still those of a C++ node. Such data have no extensions, and must not be opened, because
+ * that would write to their folder.
+ */
 function awaitsImport({ dataFolder, storage }: StoredGroup): boolean {
   try {
     if (storage?.remote === undefined) assertNoFormerNode(dataFolder)

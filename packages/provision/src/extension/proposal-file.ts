@@ -15,14 +15,14 @@ const HASH_BYTES = 32
 /** A proposal for one group, and the signatures so far. */
 export interface SignedProposal {
   readonly group: number
-  /** Hash of block 0, 64 digits. */
+  /** The hash of the group's block 0, as 64 hexadecimal digits. */
   readonly genesis: string
   readonly proposal: ExtensionProposal
-  /** In hexadecimal digits. */
+  /** The signatures collected so far, in hexadecimal. */
   readonly signatures: readonly string[]
 }
 
-/** The content of its file. */
+/** Converts a proposal and its signatures into the JSON value that its file contains. */
 export function proposalJson(signed: SignedProposal): unknown {
   return { ...signed, proposal: encodeExtensionProposal(signed.proposal) }
 }

@@ -28,7 +28,7 @@ import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'
 import { assertOwnChainId, runningChainIds } from './chain-ids.ts'
 import { proposalJson, type SignedProposal } from './proposal-file.ts'
 
-/** Signatures cannot be withdrawn, so a proposal lapses. */
+/** How many blocks a proposal stays valid by default. Proposals must expire, because signatures cannot be withdrawn. */
 const BLOCKS_DEFAULT = 100_000
 const BLOCKS = { min: 1, max: 10 ** 15 - 1 }
 
@@ -38,13 +38,16 @@ export interface ProposeOptions extends AccessFiles {
   readonly rpc: string
   readonly group: string
   readonly chainId?: string
-  /** `ACCOUNT:NODE ID`. */
+  /** For closing a group: each member's account and node, as `ACCOUNT:NODE_ID`. */
   readonly member?: readonly string[]
   readonly firstBlock?: string
   readonly lastBlock?: string
 }
 
-/** Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, and `CLI_PROBE_FAILED` when the group cannot have the extension. */
+/**
+ * Checks with a node that its group can have the extension, and writes the proposal file. Throws `CLI_USAGE`,
+ * `CLI_OUTPUT_EXISTS`, and `CLI_PROBE_FAILED` if the group cannot have it.
+ */
 export async function proposeExtension(
   typedName: string,
   options: ProposeOptions,
@@ -61,19 +64,22 @@ export async function proposeExtension(
   })
 }
 
-/** Throws `CLI_OUTPUT_EXISTS`. */
+/** Writes a proposal to a new file. Throws `CLI_OUTPUT_EXISTS`. */
 export function writeProposal(file: string, signed: SignedProposal): Promise<void> {
   return writeNew(file, `${JSON.stringify(proposalJson(signed), undefined, 2)}\n`, 0o644)
 }
 
-/** Throws `CLI_USAGE`. */
+/**
+ * Converts a typed name into an extension's name, accepting any case and hyphens. Throws `CLI_USAGE` for an unknown
+ * one.
+ */
 export function extensionNamed(typedName: string): ExtensionName {
   const name = typedName.toLowerCase().replaceAll('-', '_')
   if (isExtensionName(name)) return name
   throw new UsageError(typedName, `the extensions are ${extensionNames().join(', ')}`)
 }
 
-/** The proposal for the group of the client. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`. */
+/** Builds the proposal of an extension for the client's group. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`. */
 export async function proposalOf(
   name: ExtensionName,
   options: ProposeOptions,
@@ -123,7 +129,7 @@ async function valueOf(
   return encodeClosedGroup({ approvals: 'majority', observerContract: ZERO_ADDRESS, members })
 }
 
-/** Uses a client of one group, and closes it. */
+/** Runs `use` with a new client for one group, and closes the client afterwards. */
 export async function withClient<T>(
   address: HttpTransportInit,
   groupId: number,

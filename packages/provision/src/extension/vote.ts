@@ -41,16 +41,16 @@ const NODE_ID_SHOWN = 16
 /** The options of `bcos-ts extension sign`, `status` and `apply`, as typed. */
 export interface VoteOptions extends AccessFiles {
   readonly rpc: string
-  /** Folder of a running node. */
+  /** The folder of a running node whose key signs the proposal. */
   readonly node?: string
-  /** File of an account, or its PKCS#11 address. */
+  /** The key file or PKCS#11 address of the account that signs. */
   readonly account?: string
   readonly passwordFile?: string
 }
 
-/** A node or a member of the committee. */
+/** A node or a committee member that can sign a proposal, with its signature if present. */
 interface Voter {
-  /** The node id, or the account. */
+  /** The node id, or the address of the committee member's account. */
   readonly id: string
   readonly role: string
   readonly signature: string | undefined
@@ -74,7 +74,8 @@ export async function signProposal(
       node?.keys ?? options,
       { suite, terminal },
       async (signer) => {
-        // The node that has answered knows the extension. Another node on its port would prove nothing.
+        // Check that the node which answered is the one whose key signs. Only its own answer shows that it supports the
+        // extension.
         if (node && (await client.node.getNodeInfo()).nodeId !== toHex(signer.publicKey)) {
           throw new ProbeFailedError(
             `another node answers at ${node.url}; start that of the folder`,
@@ -99,7 +100,10 @@ export async function signProposal(
   })
 }
 
-/** Every node must sign, and its folder shows all of its groups. */
+/**
+ * Checks that no other group in the node's folder has the proposed chain id, and reserves it. Every node must sign the
+ * proposal, so this covers all groups that share a node with this one.
+ */
 async function takeChainId(
   node: NodeFolder,
   signed: SignedProposal,
@@ -116,7 +120,10 @@ async function takeChainId(
   recordSigned(node.group(signed.group), signed)
 }
 
-/** Shows the signatures, and sends them if they are enough and `isSent` holds. Resolves with whether they are enough. */
+/**
+ * Prints who has signed. If the signatures are sufficient and `isSent` is true, sends them to enable the extension.
+ * Resolves with whether they are sufficient.
+ */
 export async function applyProposal(
   files: readonly string[],
   options: VoteOptions & { readonly isSent: boolean },
@@ -151,7 +158,7 @@ export async function applyProposal(
   })
 }
 
-/** The call of GroupMembers that switches an extension on. */
+/** Encodes the call of `GroupMembers` that enables an extension. */
 export function enableData(
   proposal: ExtensionProposal,
   signatures: readonly string[],
@@ -183,7 +190,10 @@ const signaturesOf = (voters: readonly Voter[]): readonly string[] => [
   ...new Set(voters.flatMap(({ signature }) => signature ?? [])),
 ]
 
-/** Uses a client after it has confirmed that the proposal is for its group, and still possible. */
+/**
+ * Runs `use` with a client for the proposal's group, after checking that the node is on the right chain, and that the
+ * proposal is still possible and has not expired.
+ */
 function withGroup<T>(
   address: NodeAddress,
   { group, genesis, proposal }: SignedProposal,
@@ -207,7 +217,10 @@ function withGroup<T>(
   })
 }
 
-/** Signatures of others are left out, because one of them would spoil the transaction. */
+/**
+ * Lists the group's nodes and committee members, each with its signature if there is one. Signatures of anybody else
+ * are dropped, because they would make the transaction fail.
+ */
 async function votersOf(client: Client, signed: SignedProposal): Promise<readonly Voter[]> {
   const suite = await client.suite()
   const digest = extensionDigest(signed.genesis, signed.proposal, suite)
@@ -227,7 +240,7 @@ async function votersOf(client: Client, signed: SignedProposal): Promise<readonl
   ]
 }
 
-/** In a closed group the committee has no power. */
+/** Lists the committee members with their weights. Empty for a closed group, where the committee has no power. */
 async function committeeOf(client: Client, suite: CryptoSuite): Promise<[string, number][]> {
   const account = generateAccount(suite)
   const describe = selectorOf(GroupSignature.describe, suite)

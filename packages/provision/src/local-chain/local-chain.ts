@@ -16,7 +16,10 @@ const NODES_DEFAULT = 4
 const DEFAULT_PORTS: Ports = { p2p: 30_300, channel: 20_200, rpc: 8545 }
 /** Number of port ranges to try. */
 const TRIES = 50
-/** Browsers and `fetch` of Node.js do not connect to this port. The other refused ports are outside the ranges below. */
+/**
+ * A port to avoid, because browsers and Node.js's `fetch` refuse to connect to it. Their other blocked ports lie
+ * outside the ranges that are tried.
+ */
 const REFUSED_PORT = 10_080
 
 export interface NodeEndpoints {
@@ -26,7 +29,7 @@ export interface NodeEndpoints {
   readonly rpc: number
 }
 
-/** Prepared nodes on this machine. */
+/** A chain on this machine whose nodes are ready to be started. */
 export interface LocalChain {
   readonly folder: string
   readonly sdkFolder: string
@@ -44,17 +47,17 @@ export async function prepareChain(init: {
   readonly command: string
   readonly print: (line: string) => void
   /**
-   * Nodes of a new chain.
+   * The number of nodes, if the chain must be created.
    * @default 4
    */
   readonly nodeCount?: number
-  /** Properties of a new chain. */
+  /** Options for `buildChain`, if the chain must be created. */
   readonly options?: Partial<ChainOptions>
-  /** Options of Node for every node. */
+  /** Node.js options for the process of every node. */
   readonly nodeFlags?: readonly string[]
-  /** Selects the Node.js executable of single nodes. */
+  /** Returns the Node.js executable for the node with this index, or `undefined` for the current one. */
   readonly runtimeOf?: (index: number) => string | undefined
-  /** Selects another implementation for single nodes. */
+  /** Returns another node program, such as the C++ one, for the node with this index, or `undefined` for bcos-ts. */
   readonly programOf?: (index: number) => string | undefined
 }): Promise<LocalChain> {
   const { nodeCount = NODES_DEFAULT } = init
@@ -125,7 +128,10 @@ function readEndpoints(name: string, ini: IniFile): NodeEndpoints {
   }
 }
 
-/** The default ports of 2.x, or the next free range. Skips the first `skipped` ranges. */
+/**
+ * Finds free ports for `nodeCount` nodes: the default ports of 2.x, or the next free range. Skips the first `skipped`
+ * ranges.
+ */
 export async function freePorts({
   nodeCount = NODES_DEFAULT,
   skipped = 0,
@@ -133,7 +139,10 @@ export async function freePorts({
 }: {
   readonly nodeCount?: number
   readonly skipped?: number
-  /** Until it aborts, no other caller with a reservation gets these ports, in any process. */
+  /**
+   * Reserves the ports until this signal aborts. No other caller with a reservation gets them meanwhile, in any
+   * process.
+   */
   readonly reservation?: AbortSignal
 } = {}): Promise<Ports> {
   for (let shift = skipped; shift < skipped + TRIES; shift++) {

@@ -12,27 +12,27 @@ const POLL_MS = 100
 
 export interface NodeProcessInit {
   readonly name: string
-  /** Folder with `config.ini`. */
+  /** The node's folder, which contains `config.ini`. */
   readonly folder: string
   readonly rpcPort: number
-  /** The built command. */
+  /** The path of the built main file of bcos-ts. */
   readonly command: string
   /**
    * The Node.js that runs the command.
    * @default the one that runs this process
    */
   readonly runtime?: string
-  /** Options of Node itself. */
+  /** Options for Node.js itself. */
   readonly flags?: readonly string[]
-  /** A program of another implementation, started with `-c config.ini`. */
+  /** Another node program to run instead of bcos-ts, such as the C++ one. It is started with `-c config.ini`. */
   readonly program?: string
 }
 
-/** A node in its own process, which ends with this one. Accessed only through JSON-RPC. */
+/** Runs a node in a child process, which ends when this process does. The node is accessed only through JSON-RPC. */
 export class NodeProcess {
   readonly name: string
   readonly folder: string
-  /** Address of its JSON-RPC. */
+  /** The address of the node's JSON-RPC. */
   readonly url: string
   readonly client: Client
   readonly #init: NodeProcessInit
@@ -63,7 +63,7 @@ export class NodeProcess {
   start(variables: NodeJS.ProcessEnv = {}): void {
     const output = openSync(join(this.folder, 'nohup.out'), 'a')
     const { command, runtime = process.execPath, flags = [], program } = this.#init
-    // The memory settings of this implementation do not apply to others.
+    // Apply the Node.js memory settings only to bcos-ts, not to another node program.
     const { file, args, env } =
       program === undefined
         ? {
@@ -90,7 +90,7 @@ export class NodeProcess {
     await endProcess(this.#process, 'SIGTERM')
   }
 
-  /** The height; `undefined` when the node does not answer. */
+  /** The node's latest block number, or `undefined` if the node does not answer. */
   async height(): Promise<number | undefined> {
     try {
       return await this.client.getBlockNumber()
@@ -130,20 +130,23 @@ export async function startNodes(nodes: readonly NodeProcess[]): Promise<void> {
   await allConnected(nodes)
 }
 
-/** Throws immediately when a node has ended, with the path of its output. */
+/**
+ * Waits until every node is connected to all others. Throws at once, naming the output file, if a node's process has
+ * ended.
+ */
 export async function allConnected(
   nodes: readonly Pick<NodeProcess, 'name' | 'folder' | 'isRunning' | 'peerCount'>[],
 ): Promise<void> {
   await until('the nodes answer and see each other', START_TIMEOUT_MS, async () => {
     const dead = nodes.find((node) => !node.isRunning)
     if (dead !== undefined) throw new Error(`${dead.name} ended; ${dead.folder}/nohup.out says why`)
-    // Nodes without a group count too.
+    // Count network peers, not group members, so that nodes without a group are included.
     const counts = await Promise.all(nodes.map((node) => node.peerCount()))
     return counts.every((count) => count === nodes.length - 1)
   })
 }
 
-/** Waits for a condition. After the time limit, throws an error with its description. */
+/** Polls `holds` until it is true. After `timeoutMs`, throws an error that contains the description `what`. */
 export async function until(
   what: string,
   timeoutMs: number,

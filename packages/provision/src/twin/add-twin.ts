@@ -1,5 +1,5 @@
 /**
- * Makes the folder of a twin from that of its organisation.
+ * Creates a twin, a copy of a member's node for a second site, by copying the organisation's folder.
  * @module
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
@@ -27,11 +27,18 @@ import {
 import { runScript } from '../alliance/keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
 
-/** What belongs to the processes of one site. A second web console would repeat every webhook. */
+/**
+ * Matches the files that are not copied to the twin: logs, tokens, process state, and the web console, because a second
+ * one would send every webhook twice.
+ */
 const LOCAL =
   /^web$|^node0\/(?:log|config\.ini\..*|[^/]*\.token)$|^(?:node0|agent)\/(?:nohup\.out|control\.json|\w+\.(?:pid|status|waiting))$/
 
-/** The first node restarts once. `outside` lists the files that its settings name outside the folder. Throws `CLI_…` and `ALLIANCE_…`. */
+/**
+ * Creates the twin's folder, and starts it if it is on this machine. The first node is restarted when it first gets a
+ * twin. `outside` in the result lists the files that the settings name outside `conf`, which the twin needs too. Throws
+ * `CLI_…` and `ALLIANCE_…`.
+ */
 export async function addTwin(
   request: FurtherNodeRequest,
   { onProgress }: Pick<OrganisationParts, 'onProgress'>,

@@ -1,5 +1,6 @@
 /**
- * What a starting node and the doctor need of twins. For the other packages of bcos-ts; it can change in any release.
+ * The functions for twins that a starting node and the doctor need. Only for the other packages of bcos-ts: this entry
+ * can change in any release.
  * @module
  */
 export { hasTwin, isWaiting, saveTwinAddress } from '../alliance/agent/twin-files.ts'

@@ -34,19 +34,25 @@ import { UsageError } from '@bcos-ts/shell'
 import { readTwinFile, waitingFileOf } from '../alliance/agent/twin-files.ts'
 
 const TICK_MS = 1000
-/** A twin stops its node after this many ticks without an answer of the database. That is about the term of a lease. */
+/**
+ * A twin stops its node after this many ticks without an answer from the database. That is about how long its lease on
+ * the database lasts.
+ */
 const SILENT_TICKS_MAX = 9
 
 export interface TwinInit {
   readonly configFile: string
   readonly start: () => Promise<StartedNode>
-  /** Is called with the reason each time that the twin waits for a new reason. */
+  /** Called whenever the twin starts waiting, or its reason for waiting changes. */
   readonly report: (reason: string) => void
   /** @default systemTimers */
   readonly timers?: Timers | undefined
 }
 
-/** Returns at once, and runs in the background. An error that waiting cannot solve resolves `failure` of the result. */
+/**
+ * Starts the twin's loop of waiting and running in the background, and returns at once. `failure` of the result
+ * resolves with any error that waiting cannot solve.
+ */
 export function runTwin(init: TwinInit): RunningNode {
   const end = new AbortController()
   const ended = once(end.signal, 'abort').then(() => undefined)
@@ -59,8 +65,8 @@ export function runTwin(init: TwinInit): RunningNode {
     const watch = new AbortController()
     const reason = await Promise.race([node.failure, ended, untilCutOff(init, watch.signal)])
     watch.abort()
-    // Peers refuse the other twin while this node is connected with the same key. Groups without their database take
-    // long to stop, so the connections are closed first.
+    // Close the connections first, because peers refuse the other twin while this node is connected with the same key,
+    // and groups that have lost their database take long to stop.
     if (reason !== undefined) await node.disconnect?.()
     await node.stop().finally(() => (node = undefined))
     if (reason instanceof Error) throw reason
@@ -85,7 +91,10 @@ export function runTwin(init: TwinInit): RunningNode {
   }
 }
 
-/** Resolves when no other process holds the databases. Meanwhile it touches a file each second, which shows agent and doctor that it waits. */
+/**
+ * Resolves when no other process holds the databases. Meanwhile it touches a file every second, which tells the agent
+ * and the doctor that this twin is waiting.
+ */
 async function waitUntilFree(
   { configFile, report, timers = systemTimers }: TwinInit,
   signal: AbortSignal,
@@ -97,7 +106,8 @@ async function waitUntilFree(
     try {
       writeFileSync(file, '')
     } catch {
-      // The disk is full. Agent and doctor then report this node as stopped.
+      // Keep waiting even if the file cannot be written, as on a full disk. The agent and the doctor then report this
+      // node as stopped.
     }
   }
   touchFile()
@@ -119,7 +129,10 @@ async function waitUntilFree(
   }
 }
 
-/** Resolves when the database has stopped answering. It counts ticks instead of time, so that a busy or suspended process does not give up. */
+/**
+ * Resolves when the database has stopped answering. It counts ticks instead of elapsed time, so that a busy or
+ * suspended process does not mistake its own delay for an outage.
+ */
 async function untilCutOff(
   { configFile, timers = systemTimers }: TwinInit,
   signal: AbortSignal,
