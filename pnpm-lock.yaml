@@ -1511,6 +1511,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell

@@ -69,7 +69,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
-  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
+  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'secure-link', 'shell'],
   service: [
     'common',
     'crypto',

@@ -52,7 +52,7 @@ export const MISTAKES: readonly Mistake[] = [
   },
   {
     name: 'recovery: an older backup brings back older guards',
-    file: 'packages/recovery/src/guards.ts',
+    file: 'packages/recovery/src/access-policy.ts',
     correct: 'if (index.number === source.number) return backup',
     wrong: 'if (index.number <= source.number) return backup',
     foundBy: 'packages/recovery/test/backups.test.ts',
@@ -66,7 +66,7 @@ export const MISTAKES: readonly Mistake[] = [
   },
   {
     name: "recovery: a thief's password is valid after a take-over",
-    file: 'packages/recovery/src/guards.ts',
+    file: 'packages/recovery/src/access-policy.ts',
     correct: 'hasUsers ? await renewal.renewUsers(text) : text',
     wrong: 'text',
     foundBy: 'packages/recovery/test/backups.test.ts',

@@ -3,6 +3,7 @@
  * use fixed character ranges and must never change.
  * @module
  */
+import { RefusedError } from './errors.ts'
 
 const LETTER = 'A-Za-z0-9À-ÏÑ-ÖØ-Ýß-ïñ-öø-ýÿ\\u4e00-\\u9fff'
 const DISPLAY_NAME = new RegExp(`^[${LETTER}](?:[${LETTER}.,&'()（）·_-]| (?! |$)){0,63}$`)
@@ -49,4 +50,14 @@ function outlineOf(text: string): string {
     .replaceAll(/./g, (one) => LOOKS_LIKE.get(one) ?? one)
     .replaceAll('m', 'rn')
     .replaceAll('w', 'vv')
+}
+
+/**
+ * Normalises and validates a display name or label. The error does not quote the text, which may contain control
+ * characters.
+ */
+export function shownText(given: string, what: string): string {
+  const text = typedName(given)
+  if (text === '' || isDisplayName(text)) return text
+  throw new RefusedError(`this is not a ${what}: ${DISPLAY_NAME_RULE}`)
 }

@@ -9,7 +9,7 @@ import { type Sm2KeyPair, sm2PointOf } from './sm2.ts'
 
 /** The two keys of one side. Public keys are X || Y. */
 export interface AgreementKeys<TKey> {
-  readonly lasting: TKey
+  readonly static: TKey
   readonly ephemeral: TKey
 }
 
@@ -27,9 +27,9 @@ export function agreedPoint(
 ): Uint8Array | undefined {
   const product = multiply(peer.ephemeral, bigIntToBytes(reduced(peer.ephemeral), 32))
   const part = product && sm2PointOf(product)
-  const theirs = part && sm2PointOf(peer.lasting)?.add(part)
+  const theirs = part && sm2PointOf(peer.static)?.add(part)
   if (theirs === undefined || theirs.is0()) return undefined
   const { secretKey, publicKey } = own.ephemeral
-  const scalar = agreementScalar(own.lasting.secretKey, secretKey, reduced(publicKey))
+  const scalar = agreementScalar(own.static.secretKey, secretKey, reduced(publicKey))
   return scalar && multiply(theirs.toBytes(false).subarray(1), scalar)
 }

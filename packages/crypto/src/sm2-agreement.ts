@@ -25,9 +25,9 @@ import { sm3 } from './sm3.ts'
 
 /** Who agrees with whom, and on a key of which length. */
 export interface Sm2AgreementOptions {
-  /** The lasting keys of this side. */
+  /** The static keys of this side. */
   readonly keys: Sm2KeyPair
-  /** The lasting public key of the other side. It must come from a source that you trust. */
+  /** The static public key of the other side. It must come from a source that you trust. */
   readonly peerPublicKey: Uint8Array
   /** The length of the agreed key. @default 16 */
   readonly keyBytes?: number
@@ -142,7 +142,7 @@ function sideOf(options: Sm2AgreementOptions, isInitiator: boolean) {
   assertKnownOptions(options, OPTIONS)
   const { keys, userId, peerUserId, random, multiplier = portableSm2Multiplier } = options
   const keyBytes = integerArgument(options.keyBytes ?? 16, 'keyBytes', 1, 65_536)
-  const lasting = {
+  const staticKeys = {
     secretKey: new Uint8Array(sm2SecretArgument(objectArgument(keys, 'keys').secretKey)),
     publicKey: sm2PublicKeyOf(bytesArgument(keys.publicKey, 'publicKey')),
   }
@@ -150,7 +150,7 @@ function sideOf(options: Sm2AgreementOptions, isInitiator: boolean) {
   const inOrder = (own: Uint8Array, peer: Uint8Array) =>
     isInitiator ? concatBytes(own, peer) : concatBytes(peer, own)
   const identities = inOrder(
-    sm2Z(lasting.publicKey, { userId }),
+    sm2Z(staticKeys.publicKey, { userId }),
     sm2Z(peerKey, { userId: peerUserId }),
   )
   const ephemeral = ephemeralSm2Keys(random, multiplier)
@@ -158,8 +158,8 @@ function sideOf(options: Sm2AgreementOptions, isInitiator: boolean) {
   function agree(given: Uint8Array): Outcome {
     try {
       const theirs = sm2PublicKeyOf(bytesArgument(given, 'ephemeralKey'))
-      const peer = { lasting: peerKey, ephemeral: theirs }
-      const point = agreedPoint({ lasting, ephemeral }, peer, multiplier)
+      const peer = { static: peerKey, ephemeral: theirs }
+      const point = agreedPoint({ static: staticKeys, ephemeral }, peer, multiplier)
       if (point === undefined) throw new KeyAgreementError('the keys give the point at infinity')
       const [x, y] = [point.subarray(0, 32), point.subarray(32)]
       const inner = sm3(concatBytes(x, identities, inOrder(ephemeral.publicKey, theirs)))
@@ -169,7 +169,7 @@ function sideOf(options: Sm2AgreementOptions, isInitiator: boolean) {
         ofInitiator: sm3(concatBytes(Uint8Array.of(3), y, inner)),
       }
     } finally {
-      lasting.secretKey.fill(0)
+      staticKeys.secretKey.fill(0)
       ephemeral.secretKey.fill(0)
     }
   }

@@ -65,10 +65,10 @@ describe.each([
 
   it('agrees without confirmation with sm-crypto-v2, in both roles', () => {
     const theirs = smCryptoV2.generateKeyPairHex('12345')
-    const lasting = { privateKey: toHex(bob.secretKey), publicKey: `04${toHex(bob.publicKey)}` }
+    const staticKeys = { privateKey: toHex(bob.secretKey), publicKey: `04${toHex(bob.publicKey)}` }
     const keyFor = (ours: Uint8Array, isResponder: boolean) =>
       smCryptoV2.calculateSharedKey(
-        lasting,
+        staticKeys,
         theirs,
         `04${toHex(alice.publicKey)}`,
         toHex(ours),
@@ -110,7 +110,7 @@ describe.each([
     }
   })
 
-  it('gives a new key each time, and leaves the lasting keys as they are', () => {
+  it('gives a new key each time, and leaves the static keys as they are', () => {
     expect(run(ofAlice, ofBob).key).not.toBe(run(ofAlice, ofBob).key)
     expect(alice).toEqual(keysOf(2))
   })

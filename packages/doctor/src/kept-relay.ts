@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
-import { isRelayRunning, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
-import { keptRelayFiles } from '@bcos-ts/relay/internal/partners'
+import { isRelayRunning, managedRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { managedRelayFiles } from '@bcos-ts/relay/internal/partners'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { failed, type Finding, ok, warning } from './finding.ts'
 import { checkRelayContracts } from './relay-channels.ts'
@@ -11,8 +11,8 @@ const CHECK = 'relay'
 /** Checks the relay that a member keeps, and its chains. A folder without one has no findings. */
 export async function checkKeptRelay(folder: string, clock: Clock): Promise<readonly Finding[]> {
   try {
-    const isKept = keptRelayOf(folder) !== undefined
-    const files = await keptRelayFiles(folder)
+    const isKept = managedRelayOf(folder) !== undefined
+    const files = await managedRelayFiles(folder)
     if (!isKept && files.length === 0) return []
     const chains = await Promise.all(files.map((file) => checkRelayContracts(file, clock)))
     return [checkProcess(folder, isKept), ...chains.flat()]

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common'
-import { keptConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
+import { managedConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import {
   CONFIRM_GUARDS,
@@ -53,7 +53,7 @@ async function checkUsers(folder: string, clock: Clock): Promise<readonly Findin
     const paths = dataFolders.map((path) => resolve(folder, path))
     const places = [...new Set([resolve(memberPath(folder, 'webConsole')), ...paths])]
     const alerts = (await Promise.all(places.map(alertsIn))).flat()
-    if (keptConsoleOf(folder) !== undefined)
+    if (managedConsoleOf(folder) !== undefined)
       return [await checkConsole(folder), ...alerts.flatMap((one) => checkDelivery(one, clock))]
     const hasUsers = userFiles.some((path) => existsSync(resolve(folder, path)))
     if (!hasUsers && alerts.length === 0 && !places.some(hasLogins))

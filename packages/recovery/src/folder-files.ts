@@ -61,15 +61,16 @@ export const isKey = ({ path, login }: KnownFile): boolean =>
 
 /**
  * Whether this is the file of reasons to distrust the access policy. It is never restored as an ordinary file:
- * `beginGuardRestore` merges its content.
+ * `beginPolicyRestore` merges its content.
  */
-export const isDoubts = ({ path }: KnownFile): boolean => path === MEMBER_FOLDER.guardDoubts.path
+export const isDistrustFile = ({ path }: KnownFile): boolean =>
+  path === MEMBER_FOLDER.guardDoubts.path
 
 /**
  * Whether a file belongs to the member's access policy (users, API tokens, approval rules), or is the service's secret,
  * which keeps a payment from being repeated.
  */
-export const isGuard = ({ path, login }: KnownFile): boolean =>
+export const isPolicyFile = ({ path, login }: KnownFile): boolean =>
   (login !== undefined && login !== 'alerts') ||
   dirname(path) === MEMBER_FOLDER.apiTokens.path ||
   [serviceSecret, serviceSettings, loginPlaces].some((one) => one.path === path)

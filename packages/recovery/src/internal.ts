@@ -4,11 +4,11 @@
  */
 export {
   groupsOnServers,
-  readFormerFolder,
+  readPreviousFolder,
   replacesLogins,
   takeOverLogins,
-  withGuardsFor,
-} from './guards.ts'
+  withAccessPolicyFor,
+} from './access-policy.ts'
 export { readBackup } from './open-backup.ts'
 export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 export {

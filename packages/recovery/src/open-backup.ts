@@ -116,7 +116,12 @@ export async function readBackup(
   const damaged = index === undefined ? ['its index'] : await damagedIn(index)
   if (index !== undefined && (damaged.length === 0 || choice.skipsDamaged === true)) {
     const found = { keys, repository, destination, index, latest, damaged, isIntact }
-    return { ...found, erased, checks, doubts: await doubtsAbout(repository, latest, numbers) }
+    return {
+      ...found,
+      erased,
+      checks,
+      doubts: await distrustReasonsOf(repository, latest, numbers),
+    }
   }
   const more = damaged.length > NAMES_SHOWN ? ` and ${damaged.length - NAMES_SHOWN} more` : ''
   const remedy = await remedyAmong(
@@ -134,7 +139,7 @@ export async function readBackup(
  * Collects the signs that newer backups exist than `latest`, so that its access policy may be outdated. The last
  * parameter lists the numbers of all backups in the repository, newest first.
  */
-async function doubtsAbout(
+async function distrustReasonsOf(
   repository: Repository,
   latest: BackupIndex,
   [newest]: readonly number[],

@@ -20,15 +20,15 @@ import {
 } from './configured-files.ts'
 import {
   isDamaged,
-  isDoubts,
+  isDistrustFile,
   isKey,
   isMissed,
   isNodeKey,
   isOutside,
   plainContentOf,
 } from './folder-files.ts'
-import { beginGuardRestore, isReplaced } from './guard-doubts.ts'
 import type { OpenBackup } from './open-backup.ts'
+import { beginPolicyRestore, isReplaced } from './policy-distrust.ts'
 import { withDestination } from './recovery-file.ts'
 import { variablesFor } from './set-up.ts'
 
@@ -87,7 +87,7 @@ export function findLostFiles(folder: string, backup: OpenBackup): readonly Lost
   }
   return [
     ...index.files
-      .filter((entry) => !isDoubts(entry))
+      .filter((entry) => !isDistrustFile(entry))
       .map((entry) => ({ entry, file: placeOf(entry) })),
     ...index.formerKeys.filter(isOwnersKey).map((entry) => ({ entry, file: aside(entry) })),
   ].flatMap(({ entry, file }) =>
@@ -134,7 +134,7 @@ export async function restoreFiles(
     makeFolder(dirname(marker))
     replaceFile(marker, '')
   }
-  const endDoubts = await beginGuardRestore(folder, backup, lost)
+  const endPolicyRestore = await beginPolicyRestore(folder, backup, lost)
   // Restore the member's settings last. While they are missing, the folder counts as empty, so a repeated run also
   // restores the files that could otherwise have been deleted on purpose.
   const isLast = ({ entry }: LostFile): number => Number(entry.path === MEMBER_FOLDER.settings.path)
@@ -153,7 +153,7 @@ export async function restoreFiles(
   followRestoredFiles(folder, restored)
   followRestoredOidc(folder, restored)
   followRestoredLogins(folder)
-  endDoubts()
+  endPolicyRestore()
   const { destination, keys } = backup
   const settings = lost.some(({ entry }) => entry.path === MEMBER_FOLDER.backupSettings.path)
     ? readBackupSettings(folder)

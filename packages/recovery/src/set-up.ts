@@ -122,13 +122,13 @@ export async function startBackups(
   // Tolerate damaged settings here, because creating a new recovery file is how a user repairs them.
   const replaced = continued === undefined ? attempt(() => readBackupSettings(folder)) : undefined
   const repository = repositoryOf(settings, clock)
-  const former =
+  const previous =
     continued?.file.destination === destination
       ? undefined
       : continued && repositoryOf(continued, clock)
   if (!isBucketAddress(destination))
     makeDestination(placeWithin(destination, folderNameOf(settings.file)))
-  if (former !== undefined) await copyKeys(former, repository)
+  if (previous !== undefined) await copyKeys(previous, repository)
   try {
     saveBackupSettings(folder, settings)
     await backUpKeys({ folder, settings, clock })
@@ -140,8 +140,8 @@ export async function startBackups(
     else replaceFile(settingsFile, before, SECRET_MODE)
     throw error
   }
-  if (continued === undefined || former !== undefined) updateStatus(folder, { data: {} })
-  await former?.markMoved(destination).catch(ignoreUnreachable)
+  if (continued === undefined || previous !== undefined) updateStatus(folder, { data: {} })
+  await previous?.markMoved(destination).catch(ignoreUnreachable)
   if (replaced !== undefined)
     await repositoryOf(replaced, clock)
       .markReplaced(repository.destination.place)

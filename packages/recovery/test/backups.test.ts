@@ -28,7 +28,12 @@ import {
   startBackups,
   textIn,
 } from '../src/index.ts'
-import { groupsOnServers, readBackup, takeOverLogins, withGuardsFor } from '../src/internal.ts'
+import {
+  groupsOnServers,
+  readBackup,
+  takeOverLogins,
+  withAccessPolicyFor,
+} from '../src/internal.ts'
 import { ACCOUNT, idOf, Member, newKey, PASSPHRASE } from './member.ts'
 
 const DAY_MS = 86_400_000
@@ -351,7 +356,7 @@ describe('the users and tokens of a web console beside the folder', () => {
 
   it('come back without those that were removed, also from an older backup', async () => {
     rmSync(member.machine, { recursive: true })
-    const backup = await withGuardsFor(
+    const backup = await withAccessPolicyFor(
       folder,
       await readBackup(member.keys, { number: older }, clock),
     )

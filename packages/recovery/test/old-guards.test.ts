@@ -14,9 +14,9 @@ import {
 import {
   readBackup,
   type ReaderKeys,
-  readFormerFolder,
+  readPreviousFolder,
   unlockRecoveryFile,
-  withGuardsFor,
+  withAccessPolicyFor,
 } from '../src/internal.ts'
 import { Member, PASSPHRASE } from './member.ts'
 
@@ -54,7 +54,7 @@ async function changeBackups(destination: string, isRenewing: boolean): Promise<
 
 /** Resolves with the doubts of the service. */
 async function recover(keys: ReaderKeys, choice: Parameters<typeof readBackup>[1] = {}) {
-  const backup = await withGuardsFor(folder, await readBackup(keys, choice, clock))
+  const backup = await withAccessPolicyFor(folder, await readBackup(keys, choice, clock))
   await restoreFiles(folder, backup, findLostFiles(folder, backup))
   return doubtsAboutGuards(folder)
 }
@@ -125,7 +125,7 @@ describe('a recovery', () => {
 
 describe('a take-over', () => {
   const formerOf = async (choice: Parameters<typeof readBackup>[1] = {}) =>
-    readFormerFolder(await readBackup(oldKeys, choice, clock))
+    readPreviousFolder(await readBackup(oldKeys, choice, clock))
 
   it('doubts an earlier backup only if it has other guards, and a replaced file always', async () => {
     const { number } = await member.backUp()

@@ -40,7 +40,7 @@ export const REST_MS = 5000
 /** The longest pause between rounds. The pause doubles after each round in which the chain refuses a call. */
 const REFUSED_MS_MAX = 30_000
 /** How often to check whether the light client needs newer headers. */
-const LOOK_MS = 60_000
+const HEADER_POLL_MS = 60_000
 
 const LOG_TEXTS: Readonly<Record<string, string>> = {
   RELAY_CLIENT_EXPIRES: 'The channel expires soon',
@@ -59,7 +59,7 @@ export class Carrier {
   /**
    * The direction as shown in the log, such as `bank/0 → shop/0`. Only this end's name until the other end is found.
    */
-  #way: string
+  #direction: string
   #route: Route | undefined
   /**
    * The addresses of both light clients at the last successful comparison of the two ends' messages. While they are
@@ -70,7 +70,7 @@ export class Carrier {
   /** The state and the problems that were last logged, so that each change is logged once. */
   readonly #logged = { state: '', problems: '' }
   #checkAt = 0
-  #lookAt = 0
+  #headerPollAt = 0
   #refusedRounds = 0
 
   /** With `isWatched` false, the end is still served, but its health is not recorded in the metrics. */
@@ -82,7 +82,7 @@ export class Carrier {
     this.#end = end
     this.#chains = chains
     this.#parts = parts
-    this.#way = nameOf(end)
+    this.#direction = nameOf(end)
     const gauge = (name: string) =>
       end.isWatched ? gaugeOf(parts.metrics, name, { channel: nameOf(end) }) : () => {}
     this.#record = {
@@ -105,7 +105,7 @@ export class Carrier {
         if (error instanceof ContradictionError || error instanceof DeliveryUndoneError) {
           this.#stop(error)
         } else {
-          logger.warn('Tries again later', { way: this.#way, reason: messageOf(error) })
+          logger.warn('Tries again later', { way: this.#direction, reason: messageOf(error) })
         }
         // Stop serving this end: retrying an undone delivery would repeat its effects.
         if (isBcosError(error, 'RELAY_DELIVERY_UNDONE')) return
@@ -117,7 +117,7 @@ export class Carrier {
   #stop({ message, code }: ContradictionError | DeliveryUndoneError): void {
     this.#record.stopped(1)
     if (!this.#isNew('state', code)) return
-    this.#parts.logger.error('Stops carrying', { way: this.#way, reason: message, code })
+    this.#parts.logger.error('Stops carrying', { way: this.#direction, reason: message, code })
   }
 
   /** Relays one batch. Returns the pause before the next round in milliseconds, or -1 to continue at once. */
@@ -128,7 +128,7 @@ export class Carrier {
       this.#route = await this.#checkedRoute()
     }
     if (this.#route === undefined) return REST_MS
-    if (clock.nowMs() >= this.#lookAt) await this.#refresh(this.#route)
+    if (clock.nowMs() >= this.#headerPollAt) await this.#refresh(this.#route)
     const { messages, answers, refusals } = await this.#relay(this.#route)
     if (messages + answers > 0) {
       this.#refusedRounds = 0
@@ -157,7 +157,8 @@ export class Carrier {
       (link) => agreedWith === clientsOf(link),
     )
     const { link, problems } = verdict
-    if (link !== undefined) this.#way = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
+    if (link !== undefined)
+      this.#direction = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
     this.#report(verdict)
     // Throw only for a contradiction or a problem of this end. `Relay` itself reports a chain that is unreachable.
     const obstacle = problems.find(
@@ -171,7 +172,7 @@ export class Carrier {
       this.#agreedWith = clientsOf(link)
     const route = (await tipOf(end)) && routeOf(link)
     if (route !== undefined && this.#isNew('state', 'carries')) {
-      this.#parts.logger.info('Carries messages', { way: this.#way })
+      this.#parts.logger.info('Carries messages', { way: this.#direction })
     }
     return route
   }
@@ -200,7 +201,7 @@ export class Carrier {
    */
   async #refresh(route: Route): Promise<void> {
     const nowMs = this.#parts.clock.nowMs()
-    this.#lookAt = nowMs + LOOK_MS
+    this.#headerPollAt = nowMs + HEADER_POLL_MS
     this.#noteRefusals(await refresh(route, nowMs))
   }
 
@@ -213,7 +214,7 @@ export class Carrier {
     if (messages + answers === 0) return result
     metrics.count('relay_messages_total', messages)
     metrics.count('relay_answers_total', answers)
-    logger.info('Carried', { way: this.#way, messages, answers })
+    logger.info('Carried', { way: this.#direction, messages, answers })
     return result
   }
 
@@ -222,7 +223,7 @@ export class Carrier {
     const { logger, metrics } = this.#parts
     metrics.count('relay_refusals_total', refusals.length)
     if (refusals.includes('LIGHT_SEALERS_REPLACED')) this.#agreedWith = undefined
-    logger.info('The chain refused calls', { way: this.#way, reasons: refusals.join(', ') })
+    logger.info('The chain refused calls', { way: this.#direction, reasons: refusals.join(', ') })
   }
 
   #isNew(topic: 'state' | 'problems', text: string): boolean {

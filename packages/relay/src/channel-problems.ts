@@ -100,8 +100,11 @@ export async function verdictOf(
     trust = await checkEnd(end, phase)
     link = await linkOf(end, chains)
     if (link === undefined) {
-      const away = chains.find(({ port, ends }) => !ends && port.messenger.address === end.remote)
-      if (away !== undefined) add('unreachable', asProblem(away.port, away.error))
+      const unreachable = chains.find(
+        ({ port, ends }) => !ends && port.messenger.address === end.remote,
+      )
+      if (unreachable !== undefined)
+        add('unreachable', asProblem(unreachable.port, unreachable.error))
     } else {
       const { other } = link
       const otherPhase = other && (await phaseOf(other))

@@ -78,10 +78,12 @@ async function followedBy(end: KnownChannel, chains: readonly ChainChannels[]): 
     const isReadable = port instanceof ChainPort && ends !== undefined
     if (isReadable && (await isFollowedBy(port, end.port, end.client))) return port.name
   }
-  const away = others.find(
+  const unreachable = others.find(
     ({ port, ends }) => ends === undefined && port.messenger.address === end.remote,
   )
-  return away === undefined ? 'NONE of these chains' : `perhaps ${away.port.name}, which is away`
+  return unreachable === undefined
+    ? 'NONE of these chains'
+    : `perhaps ${unreachable.port.name}, which is away`
 }
 
 async function controlOf(

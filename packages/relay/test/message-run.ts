@@ -149,7 +149,7 @@ export interface MessageRun {
 }
 
 const SENT_AT_ONCE = 50
-const LOOK_MS = 200
+const HEADER_POLL_MS = 200
 
 /** Returns when every message has its answer. */
 export async function sendMessages(
@@ -177,7 +177,7 @@ export async function sendMessages(
       killed++
       killAt = answered + 1 + randomBelow(systemRandom, Math.ceil((2 * count) / (kills + 1)))
     }
-    await new Promise((resolve) => setTimeout(resolve, LOOK_MS))
+    await new Promise((resolve) => setTimeout(resolve, HEADER_POLL_MS))
   }
   await Promise.all([...sending, ...relays.map(killRelay)])
 }

@@ -10,12 +10,12 @@ import { expect, onTestFinished } from 'vitest'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { Relay } from '../src/index.ts'
 import {
-  acceptLine,
+  acceptInvitation,
   balancesOf,
   connectEnds,
-  decodeLine,
+  decodeInvitation,
   type Member,
-  openKeptRelays,
+  openManagedRelays,
   Partner,
   type WaitOptions,
   prepareEnd,
@@ -103,7 +103,9 @@ export class Side {
 
   async relayDuringTest(clock = systemClock): Promise<void> {
     const end = new AbortController()
-    const inits = await openKeptRelays(this.member, (_, error) => expect.unreachable(String(error)))
+    const inits = await openManagedRelays(this.member, (_, error) =>
+      expect.unreachable(String(error)),
+    )
     const running = inits.map((init) => new Relay({ ...init, timers, clock }).run(end.signal))
     onTestFinished(async () => {
       end.abort()
@@ -147,8 +149,8 @@ export class TwoChains {
     const one = new Side(this.root, 'bank', this.#nodes[0]!.url, 'shop')
     const other = new Side(this.root, 'shop', this.#nodes[1]!.url, 'bank')
     const [first, second] = await Promise.all([one.line(), other.line()])
-    await one.use((partner) => acceptLine(partner, decodeLine(second)))
-    await other.use((partner) => acceptLine(partner, decodeLine(first)))
+    await one.use((partner) => acceptInvitation(partner, decodeInvitation(second)))
+    await other.use((partner) => acceptInvitation(partner, decodeInvitation(first)))
     return [one, other]
   }
 }

@@ -6,18 +6,18 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { callOf, creationOf, trustIn } from '../src/end-steps.ts'
 import { ChannelControl, MESSENGER_ABI } from '../src/index.ts'
 import {
-  acceptLine,
+  acceptInvitation,
   connectEnds,
-  decodeLine,
+  decodeInvitation,
   digestOf,
-  keepSettings,
+  copyRelaySettings,
   type Member,
-  openKeptRelays,
+  openManagedRelays,
   openTransfersOf,
   Partner,
   reachableUrl,
 } from '../src/partners/index.ts'
-import { encodeLine } from '../src/partners/line.ts'
+import { encodeInvitation } from '../src/partners/invitation.ts'
 import { announce } from '../src/partners/notices.ts'
 import { once } from '../src/partners/steps.ts'
 import { NO_WAIT, LONG_WAIT, Side, TwoChains } from './partner-sides.ts'
@@ -36,16 +36,16 @@ afterAll(() => chains.stop())
 describe('two partners', { concurrent: false }, () => {
   it('refuse damaged lines, their own, and addresses without TLS', async () => {
     const text = await bank.line()
-    const line = decodeLine(` ${text.replace(/.{60}/g, '$&\n')}`)
+    const line = decodeInvitation(` ${text.replace(/.{60}/g, '$&\n')}`)
     for (const wrong of [
       '',
       text.slice(0, -9),
-      encodeLine({ ...line, account: 'x' }),
-      encodeLine({ ...line, token: 'a&b' }),
+      encodeInvitation({ ...line, account: 'x' }),
+      encodeInvitation({ ...line, token: 'a&b' }),
     ])
-      expect(() => decodeLine(wrong)).toThrow('paste all of it')
+      expect(() => decodeInvitation(wrong)).toThrow('paste all of it')
     expect(digestOf({ ...line, url: 'https://other.example' })).not.toBe(digestOf(line))
-    await expect(bank.use((one) => acceptLine(one, line))).rejects.toThrow('your own line')
+    await expect(bank.use((one) => acceptInvitation(one, line))).rejects.toThrow('your own line')
     for (const url of ['http://node.example', 'https://node.example?token=1', 'node.example:8545'])
       expect(() => reachableUrl(url, '--url')).toThrow('with TLS')
     await expect(Partner.read(bank.member, '../shop')).rejects.toThrow('small letters')
@@ -143,10 +143,10 @@ describe('two partners', { concurrent: false }, () => {
     ]
     cpSync(bank.member.folder, place, { recursive: true })
     writeFileSync(file, readFileSync(join(place, 'partners/shop.json')))
-    await keepSettings(member, file)
+    await copyRelaySettings(member, file)
     rmSync(place, { recursive: true })
     const accountsOf = async (one: Member) =>
-      (await openKeptRelays(one, () => {})).flatMap((init) =>
+      (await openManagedRelays(one, () => {})).flatMap((init) =>
         init.chains.map(({ account }) => account.address),
       )
     expect(await accountsOf(member)).toEqual(await accountsOf(bank.member))

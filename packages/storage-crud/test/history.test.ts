@@ -31,7 +31,7 @@ async function open(inner: TableStorage, init: Partial<HistoryInit> = {}) {
 }
 
 /** A storage that outlives the history around it. */
-async function lasting(): Promise<TableStorage> {
+async function durableStorage(): Promise<TableStorage> {
   const storage = createMemoryStorage()
   await storage.start()
   return Object.assign(storage, { start: () => {}, stop: () => {} })
@@ -69,7 +69,7 @@ describe('the history of state', () => {
         writes: keysOf(blockNumber).map(([table, key]) => ({ table, key, rows: [row] })),
       }
     }
-    const inner = await lasting()
+    const inner = await durableStorage()
     for (const block of [0, 1, 2]) await inner.commit(batchOf(block))
     cpSync(new URL('vectors/without-notes.undo', import.meta.url), join(path, '0.undo'))
     const storage = await open(inner)
@@ -98,7 +98,7 @@ describe('the history of state', () => {
   })
 
   it('keeps the configured blocks over restarts, and removes older files', async () => {
-    const inner = await lasting()
+    const inner = await durableStorage()
     const states: unknown[] = []
     for (const count of [100, 28, 1, 171]) {
       const storage = await open(inner, { blocks: 100 })
@@ -117,7 +117,7 @@ describe('the history of state', () => {
   })
 
   it('drops the record of a block that was not committed before the process ended', async () => {
-    const [inner, ahead] = [await lasting(), await lasting()]
+    const [inner, ahead] = [await durableStorage(), await durableStorage()]
     const other = await open(ahead)
     await grow(other, 10)
     await grow(other, 1, '-lost')
@@ -133,13 +133,13 @@ describe('the history of state', () => {
   it.each(['blocks without it', 'another chain', 'a torn end', 'a new key'])(
     'begins anew after %s',
     async (event) => {
-      let inner = await lasting()
+      let inner = await durableStorage()
       const first = await open(inner)
       await grow(first, 10)
       await first.stop()
       const file = join(path, '0.undo')
       if (event === 'blocks without it') await grow(inner, 2)
-      if (event === 'another chain') await grow((inner = await lasting()), 10, '-fork')
+      if (event === 'another chain') await grow((inner = await durableStorage()), 10, '-fork')
       if (event === 'a torn end') writeFileSync(file, readFileSync(file).subarray(0, -3))
       const cipher = createEntryCipher(suite, new Uint8Array(32))
       const storage = await open(inner, event === 'a new key' ? { cipher } : {})

@@ -24,7 +24,7 @@ import { mandateOfNewKey } from '../log/consent.ts'
 import type { Content, SignedText } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import { nextStatement } from '../log/next-statement.ts'
-import { furtherNodes, REVISION } from '../log/notes.ts'
+import { additionalNodes, REVISION } from '../log/notes.ts'
 import { isReportExpected, obstacleTo } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.ts'
@@ -386,7 +386,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   async #follow(): Promise<void> {
     const { nodeId } = this.#init.organisation.place
     if (!this.nodeOwners.has(nodeId)) return
-    if (furtherNodes(this.state).some((one) => one.nodeId === nodeId))
+    if (additionalNodes(this.state).some((one) => one.nodeId === nodeId))
       await this.#reconciler.reconcile(this.state)
     else this.#phase = 'former'
   }

@@ -20,7 +20,7 @@ import type { GroupStatus } from '../control/chain-view.ts'
 import { RefusedError } from '../errors.ts'
 import { agreedGroups } from '../log/agreed-group.ts'
 import { Fields } from '../log/fields.ts'
-import { furtherNodes, notesOf } from '../log/notes.ts'
+import { additionalNodes, notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP, type AllianceState, type Member } from '../log/state.ts'
 import { idOf, type LogEntry, readStatement } from '../log/statement.ts'
 import { assertKnowsExtensions } from './candidate-release.ts'
@@ -174,9 +174,9 @@ class CandidateSession {
   /**
    * Whether the greeting was signed by an additional node, which connects only to submit its signatures for extensions.
    */
-  #isFurtherNode(): boolean {
+  #isAdditionalNode(): boolean {
     const { desk, suite } = this.#init
-    return furtherNodes(desk.state).some(
+    return additionalNodes(desk.state).some(
       ({ nodeId }) => idOf(fromHex(nodeId), suite) === this.#invitation,
     )
   }
@@ -188,7 +188,7 @@ class CandidateSession {
   }
 
   #refusal(): string | undefined {
-    if (this.#recovering !== undefined || this.#isFurtherNode()) return undefined
+    if (this.#recovering !== undefined || this.#isAdditionalNode()) return undefined
     const { desk, clock } = this.#init
     const invited = desk.state.invitations.get(this.#invitation ?? '')
     if (invited === undefined) return 'no member has sent this invitation'
@@ -229,7 +229,7 @@ class CandidateSession {
     const bytes = fromHex(fields.text('statement', /^(?:[0-9a-f]{2})+$/))
     const { content, by } = readStatement(bytes, suite)
     if (by === this.#recovering?.id && ['revoke', 'move'].includes(content.kind)) return bytes
-    if (by === this.#invitation && content.kind === 'extensionsSigned' && this.#isFurtherNode())
+    if (by === this.#invitation && content.kind === 'extensionsSigned' && this.#isAdditionalNode())
       return bytes
     // Anyone may submit a consent. The log accepts it only once, and only if the recovery key or the trustee signed it.
     if (content.kind === 'consent') return bytes

@@ -2,7 +2,7 @@ import type { Clock, Logger } from '@bcos-ts/common'
 import type { GroupStatus } from '../control/chain-view.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import type { Organisation } from '../log/content.ts'
-import { furtherNodes } from '../log/notes.ts'
+import { additionalNodes } from '../log/notes.ts'
 import { type ActualRoles, hasQuorum, networkPlan } from '../log/plan.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import { executedGroups, forwardingPlan } from './own-groups.ts'
@@ -175,7 +175,7 @@ export class NodeReconciler {
   #leavingNodes(state: AllianceState): ReadonlySet<string> {
     const ages = this.#agesOfRevoked(state)
     const first = Array.from(state.members.values(), ({ place }) => place)
-    const current = [...first, ...furtherNodes(state)].map(({ nodeId }) => nodeId)
+    const current = [...first, ...additionalNodes(state)].map(({ nodeId }) => nodeId)
     const leaving = new Set(current.filter((id) => (ages.get(id) ?? RENEWAL_MS) < RENEWAL_MS))
     const groups = Array.from(this.#statuses.values(), ({ actual }) => actual)
     const nowMs = this.#init.clock.nowMs()

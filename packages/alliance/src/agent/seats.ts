@@ -18,7 +18,7 @@ import { assert } from '@bcos-ts/common'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { type AgreedGroup, withSeats } from '../log/agreed-group.ts'
 import { type ActualRoles, canLoseOne, hasQuorum } from '../log/plan.ts'
-import type { FurtherNode } from '../log/state.ts'
+import type { AdditionalNode } from '../log/state.ts'
 
 /**
  * A sealing node counts as failed when its votes have been missing for this long while a quorum of others was heard. A
@@ -87,7 +87,7 @@ export class Seats {
 
   /** Returns the id of the node that should seal for one member: its first node or its standby. */
   #holderOf(
-    { member, first, nodeId: standby, isPreferred }: FurtherNode & { readonly first: string },
+    { member, first, nodeId: standby, isPreferred }: AdditionalNode & { readonly first: string },
     { closed, sealers }: ActualRoles,
     nowMs: number,
   ): string {

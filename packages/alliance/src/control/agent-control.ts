@@ -4,7 +4,7 @@ import { register, registeredAccounts, type Registrar, runningGroup } from '../a
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
 import { lacksOwner, replaceAccount, setRetired } from '../agent/replace-account.ts'
-import { DISPLAY_NAME_RULE, isDisplayName, typedName } from '../display-names.ts'
+import { shownText } from '../display-names.ts'
 import { RefusedError, WaitingError } from '../errors.ts'
 import { type InboxControl, inboxControl } from '../inbox/inbox-control.ts'
 import type { InboxParts } from '../inbox/ports.ts'
@@ -34,10 +34,10 @@ import type {
 } from './control.ts'
 import { Directory } from './directory.ts'
 import { assertPossible } from './ethereum-groups.ts'
-import { furtherNodeOf, memberIdOf } from './find-by-name.ts'
+import { additionalNodeOf, memberIdOf } from './find-by-name.ts'
 import { answerStatement, groupStatement, roleStatements } from './group-statements.ts'
 import { holdingsOf } from './holdings.ts'
-import { OwnGuards } from './own-guards.ts'
+import { OwnAccessPolicy } from './own-access-policy.ts'
 import { OwnMandate } from './own-mandate.ts'
 import type { ChoiceStore } from './trustee-choice.ts'
 import { type AllianceView, listsOf } from './view.ts'
@@ -73,7 +73,7 @@ export class AgentControl implements AllianceControl {
   readonly #agent: AllianceAgent
   readonly #directory: Directory
   readonly #mandate: OwnMandate
-  readonly #guards: OwnGuards
+  readonly #accessPolicy: OwnAccessPolicy
   /** The display name to announce together with the first report of the agent's revision. */
   #displayName = ''
   #reporting: Promise<void> | undefined
@@ -82,7 +82,7 @@ export class AgentControl implements AllianceControl {
     this.#init = init
     this.#agent = init.agent
     this.#directory = new Directory(init.agent)
-    this.#guards = new OwnGuards(init.agent, init.clock)
+    this.#accessPolicy = new OwnAccessPolicy(init.agent, init.clock)
     this.#mandate = new OwnMandate({
       ...init,
       choice: init.trusteeChoice,
@@ -214,9 +214,7 @@ export class AgentControl implements AllianceControl {
     for (const content of statements) await this.#declare(content)
   }
 
-  /**
-   * Approves another member's change of its recovery key or trustee: by consent as its trustee, or by a vote as a bank.
-   */
+  /** Approves another member's new recovery key or trustee: by consent as its trustee, or by a vote as a bank. */
   approveMandate({ text, isTrustee }: { text: string; isTrustee: boolean }): Promise<void> {
     return isTrustee
       ? this.consent(this.#agent.signText(text))
@@ -310,7 +308,7 @@ export class AgentControl implements AllianceControl {
   }
 
   guardsInLog(): Promise<GuardsInLog> {
-    return this.#guards.read()
+    return this.#accessPolicy.read()
   }
 
   async noteGuards(guards: GuardsVersion): Promise<void> {
@@ -352,7 +350,7 @@ export class AgentControl implements AllianceControl {
   }
 
   async removeNode({ node }: { node: string }): Promise<void> {
-    const found = furtherNodeOf(this.#agent, node)
+    const found = additionalNodeOf(this.#agent, node)
     if (
       [...this.#agent.statuses.values()].some(({ actual }) => actual.sealers.includes(found.nodeId))
     ) {
@@ -430,7 +428,7 @@ export class AgentControl implements AllianceControl {
   async assignGroup(init: { group: number; node: string; isOnly: boolean }): Promise<void> {
     const node = sameName(init.node, 'first')
       ? 'first'
-      : furtherNodeOf(this.#agent, init.node).nodeId
+      : additionalNodeOf(this.#agent, init.node).nodeId
     await this.#declare({ kind: 'assign', group: init.group, node, isOnly: init.isOnly })
   }
 
@@ -496,14 +494,4 @@ export class AgentControl implements AllianceControl {
   #idOf(name: string): string {
     return memberIdOf(this.#agent.state, name)
   }
-}
-
-/**
- * Normalises and validates a display name or label. The error does not quote the text, which may contain control
- * characters.
- */
-function shownText(given: string, what: string): string {
-  const text = typedName(given)
-  if (text === '' || isDisplayName(text)) return text
-  throw new RefusedError(`this is not a ${what}: ${DISPLAY_NAME_RULE}`)
 }

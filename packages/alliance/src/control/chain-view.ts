@@ -97,18 +97,18 @@ function kindOfNode(
   nodeId: string,
 ): Pick<NodeView, 'isFurther' | 'isStandby' | 'isWriter' | 'isHolder'> {
   const entry = closed?.members.find((one) => one.nodeId === nodeId)
-  const further = notesOf(state).nodes.get(nodeId)
+  const additional = notesOf(state).nodes.get(nodeId)
   return {
-    ...(further && { isFurther: true }),
-    ...(further?.isStandby && { isStandby: true }),
+    ...(additional && { isFurther: true }),
+    ...(additional?.isStandby && { isStandby: true }),
     ...(entry?.isWriter && { isWriter: true }),
     ...(entry && state.members.has(entry.member) && { isHolder: true }),
   }
 }
 
 function nameOfNode(state: AllianceState, { closed }: ActualRoles, nodeId: string): string {
-  const further = notesOf(state).nodes.get(nodeId)
-  if (further !== undefined) return nameOf(state, further.member)
+  const additional = notesOf(state).nodes.get(nodeId)
+  if (additional !== undefined) return nameOf(state, additional.member)
   const owner = closed?.members.find((one) => one.nodeId === nodeId)?.member
   const all = [...state.members.values(), ...state.former.values()]
   const known =

@@ -3,8 +3,8 @@
  * @module
  */
 import { RefusedError } from '../errors.ts'
-import { furtherNodes } from '../log/notes.ts'
-import type { AllianceState, FurtherNode } from '../log/state.ts'
+import { additionalNodes } from '../log/notes.ts'
+import type { AllianceState, AdditionalNode } from '../log/state.ts'
 import { endpointOf, sameName } from '../names.ts'
 
 const ID_START_MIN = 8
@@ -28,8 +28,8 @@ export function memberIdOf(state: AllianceState, name: string): string {
  * Finds one of this organisation's additional nodes by an id prefix, its host, `host:port`, or the word `standby`.
  * Throws `ALLIANCE_REFUSED` unless exactly one matches.
  */
-export function furtherNodeOf({ state, self }: OwnState, node: string): FurtherNode {
-  const own = furtherNodes(state).filter(({ member }) => member === self)
+export function additionalNodeOf({ state, self }: OwnState, node: string): AdditionalNode {
+  const own = additionalNodes(state).filter(({ member }) => member === self)
   const text = node.toLowerCase().replace(/…$/, '')
   const [found, second] = own.filter(
     (one) =>

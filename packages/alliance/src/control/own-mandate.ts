@@ -20,7 +20,7 @@ import type { TrusteeAnswers } from '../inbox/trustee-items.ts'
 import { consentSteps } from '../log/consent-steps.ts'
 import { consentOf, isProtectedMember, mandateRule } from '../log/consent.ts'
 import type { Content } from '../log/content.ts'
-import { furtherNodes, REVISION, SINCE } from '../log/notes.ts'
+import { additionalNodes, REVISION, SINCE } from '../log/notes.ts'
 import { obstacleIn } from '../log/revision.ts'
 import type { AllianceState, Member } from '../log/state.ts'
 import {
@@ -359,8 +359,8 @@ function dueDismissals({ state, self }: OwnState, nowMs: number): readonly Conte
 function nextNodeList({ state, self: member }: OwnState): string | undefined {
   const first = state.members.get(member)?.place
   if (first === undefined || !isProtectedMember(state, member)) return undefined
-  const further = furtherNodes(state).filter((one) => one.member === member)
-  const nodes = [first, ...further].map(({ nodeId }) => nodeId)
+  const additional = additionalNodes(state).filter((one) => one.member === member)
+  const nodes = [first, ...additional].map(({ nodeId }) => nodeId)
   const present = consentOf(state).nodeLists.get(member)
   if (present?.nodes.join() === nodes.join()) return undefined
   return encodeNodeList({ alliance: state.id, member, number: (present?.number ?? 0) + 1, nodes })

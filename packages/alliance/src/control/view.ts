@@ -9,7 +9,7 @@ import type { Expected, Protection, Role, MemberStanding } from '../log/content.
 import { fieldsOfRole, type FullRole, fullRoleOf, regulatorsOf } from '../log/group-roles.ts'
 import {
   displayNameOf,
-  furtherNodes,
+  additionalNodes,
   isUninvited,
   nameOf as nameIn,
   openInvitations,
@@ -272,7 +272,7 @@ function memberView(
     isOnline: connected?.has(place.nodeId),
     isIndirect: forwarded?.has(place.nodeId) ?? false,
     displayName: displayNameOf(state, id),
-    furtherNodes: furtherNodes(state)
+    furtherNodes: additionalNodes(state)
       .filter((node) => node.member === id)
       .map((node) => ({
         nodeId: node.nodeId,

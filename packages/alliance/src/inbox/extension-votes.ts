@@ -12,7 +12,7 @@ import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import { proposedExtensions } from '../log/apply-extensions.ts'
 import type { ExtensionsProposed, ExtensionsSigned } from '../log/content.ts'
-import { furtherNodes, nameOf } from '../log/notes.ts'
+import { additionalNodes, nameOf } from '../log/notes.ts'
 import type { AllianceState, ProposedExtensions } from '../log/state.ts'
 import { type InboxOutcome, phrase } from './item.ts'
 import type { ExtensionSwitch, Pending } from './ports.ts'
@@ -166,6 +166,6 @@ function votersOf(state: AllianceState, { group }: ProposedExtensions): readonly
 function nodeName(state: AllianceState, nodeId: string): string {
   const member =
     [...state.members.values()].find(({ place }) => place.nodeId === nodeId)?.id ??
-    furtherNodes(state).find((one) => one.nodeId === nodeId)?.member
+    additionalNodes(state).find((one) => one.nodeId === nodeId)?.member
   return `${nodeId.slice(0, 8)}…${member === undefined ? '' : ` of ${nameOf(state, member)}`}`
 }

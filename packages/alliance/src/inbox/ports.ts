@@ -94,7 +94,7 @@ export interface InboxParts {
 export interface Pending extends Omit<InboxItem, 'id' | 'text'> {
   /** A string that captures everything to which an approval would agree. The item's id is a salted hash of it. */
   readonly key: string
-  /** Whether this organisation has voted on it. */
+  /** Whether this organisation has already voted on this item. */
   readonly isAnswered?: boolean
   /**
    * Whether to list the item last. It may stay for a long time, and must not receive the answer that a script meant for

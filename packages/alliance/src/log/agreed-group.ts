@@ -7,13 +7,13 @@ import { type Assignment, assignmentOf, slotOf } from './assignments.ts'
 import { hasReplacedItself, isReplaced } from './consent.ts'
 import type { Protection, Role } from './content.ts'
 import { fullRoleOf, type GroupRoles, regulatorsOf } from './group-roles.ts'
-import { furtherNodes } from './notes.ts'
+import { additionalNodes } from './notes.ts'
 import {
   ALLIANCE_GROUP,
   type AllianceState,
   type ClosingVote,
   type ConsentState,
-  type FurtherNode,
+  type AdditionalNode,
 } from './state.ts'
 
 const NO_CONTRACT = '0'.repeat(40)
@@ -39,7 +39,7 @@ export interface AgreedGroup extends ClosedGroup {
   readonly abstaining?: readonly string[]
   readonly consent?: ConsentState | undefined
   /** The standby nodes of the group's sealers. */
-  readonly standbys?: readonly FurtherNode[]
+  readonly standbys?: readonly AdditionalNode[]
   /** The choices of the members that have assigned this group to one of their nodes. */
   readonly assignments?: readonly Assignment[]
   /** Whether the group's chain should use version 2 of the rules of closed groups. */
@@ -108,7 +108,7 @@ function otherNodesOf(
   { roles }: GroupRoles,
   assignments: readonly Assignment[],
 ): Pick<AgreedGroup, 'further' | 'standbys'> {
-  const all = furtherNodes(state).filter(({ member }) => roles.has(member))
+  const all = additionalNodes(state).filter(({ member }) => roles.has(member))
   const unassigned = all.filter((one) => !assignments.some(({ member }) => member === one.member))
   const followers = assignments.flatMap((one) => one.followers)
   return {

@@ -9,7 +9,7 @@ import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol'
 import { agreedGroups } from './agreed-group.ts'
 import type { Change, Stated } from './apply-members.ts'
 import type { ExtensionsProposed, ExtensionsSigned } from './content.ts'
-import { furtherNodes, notesOf } from './notes.ts'
+import { additionalNodes, notesOf } from './notes.ts'
 import { type AllianceState, type ProposedExtensions, withEntry } from './state.ts'
 
 /** Applies a sealer's proposal of extensions. A member has one proposal in each group, and a new one replaces the old. */
@@ -64,12 +64,12 @@ function withSignatures(
 ): Change {
   const { group, genesis, proposals } = proposed
   const member = state.members.get(by)
-  const further = furtherNodes(state).find((one) => one.nodeId === toHex(publicKey))
-  const nodeId = member?.place.nodeId ?? further?.nodeId
+  const additional = additionalNodes(state).find((one) => one.nodeId === toHex(publicKey))
+  const nodeId = member?.place.nodeId ?? additional?.nodeId
   const { members = [] } = agreedGroups(state).find(({ number }) => number === group) ?? {}
   if (
     nodeId === undefined ||
-    !members.some((one) => one.member === (member?.id ?? further?.member))
+    !members.some((one) => one.member === (member?.id ?? additional?.member))
   )
     return 'only the members of a group sign its extensions'
   if (proposed.signatures.has(nodeId)) return 'this node has signed already'

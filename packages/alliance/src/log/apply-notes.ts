@@ -23,7 +23,7 @@ import type {
 } from './content.ts'
 import {
   everyMember,
-  furtherNodes,
+  additionalNodes,
   nameOf,
   notesOf,
   othersThan,
@@ -33,7 +33,7 @@ import {
 import { ALLIANCE_GROUP, type AllianceState, type Notes, withEntry } from './state.ts'
 import { nodeDigest } from './statement.ts'
 
-const FURTHER_NODES_MAX = 3
+const ADDITIONAL_NODES_MAX = 3
 
 const KINDS: Readonly<Record<Note['kind'], true>> = {
   revision: true,
@@ -172,7 +172,9 @@ function assign(state: AllianceState, { group, node, isOnly }: GroupAssigned, by
     return `this organisation takes no part in group ${group}`
   if (agreed.protection !== 'closed')
     return `${agreed.name} is not closed; its sealers run "bcos-ts group close ${agreed.name}" first`
-  const isOwn = furtherNodes(state).some(({ member, nodeId }) => member === by && nodeId === node)
+  const isOwn = additionalNodes(state).some(
+    ({ member, nodeId }) => member === by && nodeId === node,
+  )
   if (!isOwn && node !== 'first') return 'this organisation has no such further node'
   return {
     assignments: new Map(notesOf(state).assignments).set(`${by} ${group}`, { node, isOnly }),
@@ -272,8 +274,8 @@ function addNode(
     state.revoked.has(nodeId) ||
     everyMember(state).some(({ place }) => place.nodeId === nodeId)
   if (isKnown) return 'the alliance has or had this node already'
-  if (furtherNodes(state).filter(({ member }) => member === by).length >= FURTHER_NODES_MAX) {
-    return `a member has at most ${FURTHER_NODES_MAX} further nodes`
+  if (additionalNodes(state).filter(({ member }) => member === by).length >= ADDITIONAL_NODES_MAX) {
+    return `a member has at most ${ADDITIONAL_NODES_MAX} further nodes`
   }
   if (isStandby === true && standbyOf(state, by) !== undefined)
     return 'a member has one standby; remove the present one first'

@@ -8,7 +8,7 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import type { GroupMember } from '@bcos-ts/protocol'
-import { furtherNodes, notesOf } from './notes.ts'
+import { additionalNodes, notesOf } from './notes.ts'
 import type { ActualRoles } from './plan.ts'
 import type { AllianceState } from './state.ts'
 
@@ -43,7 +43,7 @@ export function assignmentOf(
   const chosen = notesOf(state).assignments?.get(`${member} ${group}`)
   const first = state.members.get(member)?.place.nodeId
   if (chosen === undefined || first === undefined) return undefined
-  const further = furtherNodes(state).filter((one) => one.member === member)
+  const further = additionalNodes(state).filter((one) => one.member === member)
   const all = [first, ...further.map(({ nodeId }) => nodeId)]
   const wanted = chosen.node === 'first' ? first : chosen.node
   const node = all.includes(wanted) ? wanted : first

@@ -6,7 +6,7 @@
 import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'
-import type { AllianceState, FurtherNode, Member, Notes, OpenInvitation } from './state.ts'
+import type { AllianceState, AdditionalNode, Member, Notes, OpenInvitation } from './state.ts'
 
 /**
  * The first revision of the log's rules that has each feature. Extensions have their revisions in `EXTENSIONS` instead.
@@ -73,7 +73,7 @@ export function displayNameOf(state: AllianceState, id: string): string {
 }
 
 /** The additional nodes of current members, without removed and revoked ones. */
-export function furtherNodes(state: AllianceState): readonly FurtherNode[] {
+export function additionalNodes(state: AllianceState): readonly AdditionalNode[] {
   const first = new Set(Array.from(state.members.values(), ({ place }) => place.nodeId))
   return [...notesOf(state).nodes.values()].filter(
     ({ nodeId, member, isRemoved }) =>
@@ -81,8 +81,8 @@ export function furtherNodes(state: AllianceState): readonly FurtherNode[] {
   )
 }
 
-export function standbyOf(state: AllianceState, id: string): FurtherNode | undefined {
-  return furtherNodes(state).find(({ member, isStandby }) => member === id && isStandby)
+export function standbyOf(state: AllianceState, id: string): AdditionalNode | undefined {
+  return additionalNodes(state).find(({ member, isStandby }) => member === id && isStandby)
 }
 
 /** The latest public viewing key that a member has named. */

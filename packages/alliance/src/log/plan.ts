@@ -6,7 +6,7 @@
 import type { ClosedGroup } from '@bcos-ts/protocol'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import type { Place, Role } from './content.ts'
-import { furtherNodes, notesOf } from './notes.ts'
+import { additionalNodes, notesOf } from './notes.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state.ts'
 
 /** Whom the node must trust, admit and connect to. */
@@ -45,7 +45,7 @@ export function networkPlan(state: AllianceState, leaving: ReadonlySet<string>):
     ({ id, place }) => leaving.has(place.nodeId) || ofStandbys.has(id),
   )
   const all: readonly Member[] = [...state.members.values(), ...stay]
-  const places = [...all.map(({ place }) => place), ...furtherNodes(state)]
+  const places = [...all.map(({ place }) => place), ...additionalNodes(state)]
   return {
     authorities: [...new Set(all.map(({ authority }) => authority))],
     nodeIds: [...new Set([...places.map(({ nodeId }) => nodeId), ...leaving])].filter(

@@ -181,7 +181,7 @@ export interface AllianceState {
 }
 
 /** An additional node of a member, beside its first one. It observes that member's groups. */
-export interface FurtherNode extends Omit<Place, 'reception'> {
+export interface AdditionalNode extends Omit<Place, 'reception'> {
   readonly member: string
   readonly isRemoved: boolean
   /** Whether the node takes over sealing when the first node fails. */
@@ -226,7 +226,7 @@ export interface Notes {
   /** The last removed label of each account and its time of removal, under the key `MEMBER ACCOUNT`. */
   readonly removedLabels?: ReadonlyMap<string, { readonly label: string; readonly timeMs: number }>
   /** All additional nodes that were ever added, by node id. */
-  readonly nodes: ReadonlyMap<string, FurtherNode>
+  readonly nodes: ReadonlyMap<string, AdditionalNode>
   /** The latest encrypted copy of each member's node key, by member id. */
   readonly keyCopies?: ReadonlyMap<string, Omit<KeyCopied, 'kind'>>
   /** The latest public viewing key of each member, by member id. */

@@ -50,7 +50,7 @@ const BYTES_MAX = 65_536
 const DEPTH_MAX = 8
 const DIGITS_64 = /^[0-9a-f]{64}$/
 const ID = /^[0-9a-f]{40}$/
-const GUARDS_TAG = /^[0-9a-f]{32}$/
+const POLICY_TAG = /^[0-9a-f]{32}$/
 const NODE_ID = /^[0-9a-f]{128}$/
 const TIME = { min: 0, max: Number.MAX_SAFE_INTEGER }
 const PORT = { min: 1, max: 65_535 }
@@ -236,7 +236,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     signature: fields.text('signature', /^(?:[0-9a-f]{2}){0,256}$/),
   }),
   revision: (fields) => {
-    const [guards] = fields.innersIfValid('guards').flatMap(guardsIfValid)
+    const [guards] = fields.innersIfValid('guards').flatMap(policyVersionIfValid)
     const [trustee] = fields.textsIfValid('trustee', (text) => ID.test(text))
     const revision = fields.number('revision', TIME)
     return { kind: 'revision', revision, ...(guards && { guards }), ...(trustee && { trustee }) }
@@ -312,16 +312,16 @@ function signedTextIfValid(fields: Fields): readonly SignedText[] {
  * Reads a version of an access policy, or nothing if it is invalid. It must not throw, because earlier releases ignore
  * the field and accept the statement.
  */
-function guardsIfValid(fields: Fields): readonly GuardsVersion[] {
+function policyVersionIfValid(fields: Fields): readonly GuardsVersion[] {
   const number = fields.countIfValid('number', TIME.max)
-  const [tag] = fields.textsIfValid('tag', (text) => GUARDS_TAG.test(text))
+  const [tag] = fields.textsIfValid('tag', (text) => POLICY_TAG.test(text))
   return number === undefined || tag === undefined ? [] : [{ number, tag }]
 }
 
 /** Reads a version of an access policy from a request. Throws `ALLIANCE_STATEMENT`. */
 export function readGuardsVersion(fields: Fields): GuardsVersion {
   const number = fields.number('number', { min: 1, max: TIME.max })
-  return { number, tag: fields.text('tag', GUARDS_TAG) }
+  return { number, tag: fields.text('tag', POLICY_TAG) }
 }
 
 function isKind(text: string): text is Content['kind'] {

@@ -230,7 +230,7 @@ function failureOf({ ok, status, headers }: Response, text: string): Failure {
   }
 }
 
-/** Each provider has its own status and code for a lock, so every lasting refusal of a request may be one. */
+/** Classifies a failed request. Each provider reports a lock differently, so any permanent refusal may be one. */
 function refusalFor(status: number, code: string, isTemporary: boolean): Refusal | undefined {
   if (code === COLD) return 'cold'
   if (code === 'InternalError') return 'broken'

@@ -106,7 +106,7 @@ async function organisationKeysOf(
   const address = url ?? websocket ?? 'http://127.0.0.1:8545'
   const endpoint = channel ?? (URL.canParse(address) ? new URL(address).host : '')
   const own = folder === undefined ? ownKeysHere(endpoint) : ownKeysOf(folder)
-  await own?.includeFormerAccounts()
+  await own?.includeLegacyAccounts()
   const isUsual = command.getOptionValueSource('accounts') === 'default'
   return own && { keep: own.keep, accounts: isUsual ? own.accounts : undefined }
 }

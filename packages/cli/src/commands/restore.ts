@@ -5,7 +5,7 @@ import { lastBlockIn } from '@bcos-ts/chain-data/internal'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
 import { messengerIn } from '@bcos-ts/relay'
-import { keptRelayFiles } from '@bcos-ts/relay/internal/partners'
+import { managedRelayFiles } from '@bcos-ts/relay/internal/partners'
 import { type Terminal, wholeNumber } from '@bcos-ts/shell'
 import { hasLinkAccount, LINK_ADVICE } from '@bcos-ts/shell/internal'
 import { copyDocuments } from '../node-data/copy-documents.ts'
@@ -38,7 +38,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const self = nodeIdOfPem(node.files.node.certificate) ?? ''
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
       // The backup does not show channels that are younger than it.
-      const kept = await keptRelayFiles(organisationOf(folder) ?? folder)
+      const kept = await managedRelayFiles(organisationOf(folder) ?? folder)
       const settings = [...kept, join(folder, 'relay.json'), 'relay.json'].find((one) =>
         existsSync(one),
       )

@@ -8,7 +8,7 @@ import {
   type ConsoleSettings,
   dropConsole,
   keepConsole,
-  keptConsoleOf,
+  managedConsoleOf,
   linkOfConsole,
 } from '@bcos-ts/provision/internal/autostart'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
@@ -160,7 +160,7 @@ async function chooseConsole(
     // Continues after the end of the terminal, because Node.js resets the effect of nohup.
     process.on('SIGHUP', () => {})
     const own = dirname(dirname(kept))
-    const settings = keptConsoleOf(own)
+    const settings = managedConsoleOf(own)
     if (settings === undefined)
       throw new UsageError(kept, 'it has no options; repeat "bcos-ts web --keep"')
     return serve(parts, own, { ...settings, kept })
@@ -184,7 +184,7 @@ async function changeKept(
   }
   portOf('--port', options.port)
   keepRelease(folder, (text) => terminal.print(text))
-  const earlier = keptConsoleOf(folder)
+  const earlier = managedConsoleOf(folder)
   await keepConsole(folder, { ...options, ...earlier, ...given })
   if (earlier !== undefined)
     terminal.print(
@@ -254,7 +254,7 @@ async function serve(
 async function assertNotKept(folder: string, dataFolder: string): Promise<void> {
   const member = organisationOf(folder)
   if (member === undefined || (await linkOfConsole(member)) === undefined) return
-  const used = keptConsoleOf(member)?.data ?? dataFolderOf(member)
+  const used = managedConsoleOf(member)?.data ?? dataFolderOf(member)
   if (used === undefined || resolve(used) !== resolve(dataFolder)) return
   throw new UsageError(
     dataFolder,

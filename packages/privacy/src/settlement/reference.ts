@@ -144,7 +144,7 @@ export function referenceOfLogged(
   return isNamed(AT.receiver) && isNamed(AT.auditor) ? sealed : undefined
 }
 
-/** The key of a reader is a lasting secret, so the time does not depend on it. Throws for a slot without a point. */
+/** Multiplies a slot's point by the reader's static key, in constant time. Throws for a slot without a point. */
 function sharedPointOf(slot: Uint8Array, secret: bigint): Uint8Array {
   const bytes = slot.subarray(KEY_BYTES, -SEED_BYTES)
   if (curveOf(slot) === Sm2Point) return Sm2Point.fromBytes(bytes).multiply(secret).toBytes()

@@ -30,7 +30,7 @@ export async function registerOwnAccount(
     const folder = organisationAt(signer.endpoint, given)
     if (folder === undefined) return {}
     if (readSettings(folder).furtherNodeOf !== undefined) {
-      await checkOnFurtherNode(folder, signer, say)
+      await checkOnAdditionalNode(folder, signer, say)
       return {}
     }
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
@@ -107,7 +107,7 @@ function portOf(folder: string, kind: 'rpc' | 'channel'): number | undefined {
  * An additional node cannot register accounts. If no member has registered this one, tells the user to do so on the
  * first node.
  */
-async function checkOnFurtherNode(
+async function checkOnAdditionalNode(
   folder: string,
   { address, groupId }: Signer,
   say: (line: string) => void,

@@ -10,10 +10,16 @@ export {
   type ConsoleSettings,
   dropConsole,
   keepConsole,
-  keptConsoleOf,
+  managedConsoleOf,
   linkOfConsole,
-} from './kept-console.ts'
-export { dropRelay, isRelayRunning, keepRelay, keptRelayOf, RELAY_RUNS } from './kept-relay.ts'
+} from './managed-console.ts'
+export {
+  dropRelay,
+  isRelayRunning,
+  keepRelay,
+  managedRelayOf,
+  RELAY_RUNS,
+} from './managed-relay.ts'
 export { launchedProgram, updateLauncher } from './launcher.ts'
 export { type Machine, thisMachine } from './machine.ts'
 export { watchOrganisation } from './watch.ts'

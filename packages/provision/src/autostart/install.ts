@@ -8,8 +8,8 @@ import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/fi
 import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { LAUNCHER, quote } from '../build-chain/scripts.ts'
 import { withForgottenCrash } from '../process-scripts.ts'
-import { keptConsoleOf } from './kept-console.ts'
 import { type Machine, unitFolderOf, userOf } from './machine.ts'
+import { managedConsoleOf } from './managed-console.ts'
 import { unitNameOf, type UnitScope, unitText, watchCommand } from './unit.ts'
 import { PARTS } from './watch.ts'
 
@@ -74,7 +74,7 @@ export function installAutostart(given: string, machine: Machine): readonly stri
   return [
     `Wrote and enabled ${file}.`,
     'Node and agent now start with the machine, and again after a crash. stop_all.sh and start_all.sh work as before.',
-    keptConsoleOf(folder) === undefined
+    managedConsoleOf(folder) === undefined
       ? `The web console, with the API and the webhooks, starts too after: bcos-ts web ${given} --keep`
       : 'The web console starts with them.',
     `Its state: ${control} status ${name}`,

@@ -5,10 +5,10 @@
  */
 export { findProblemsAndPauses } from '../channel-problems.ts'
 export { surplusOf } from '../reconcile.ts'
-export { keepSettings, keptRelayFiles, openKeptRelays } from './kept-settings.ts'
-export { decodeLine, digestOf, type PartnerLine, reachableUrl } from './line.ts'
+export { copyRelaySettings, managedRelayFiles, openManagedRelays } from './managed-settings.ts'
+export { decodeInvitation, digestOf, type PartnerInvitation, reachableUrl } from './invitation.ts'
 export { requireWorking } from './health.ts'
-export { acceptLine, connectEnds, endLink, prepareEnd } from './link.ts'
+export { acceptInvitation, connectEnds, endLink, prepareEnd } from './link.ts'
 export type { Member } from './member.ts'
 export { hasChannel } from './notices.ts'
 export { Partner, partnerNames, type WaitOptions } from './partner.ts'

@@ -25,8 +25,8 @@ import {
 import { PartnerDiffersError, PartnerStoppedError } from '../errors.ts'
 import { systemRightsOf } from '../rights.ts'
 import { relayAccountOf, type RelayChainSetting } from '../settings/relay-file.ts'
-import { keepFile } from './kept-settings.ts'
-import { encodeLine, type PartnerLine, reachableUrl } from './line.ts'
+import { encodeInvitation, type PartnerInvitation, reachableUrl } from './invitation.ts'
+import { saveKeyFile } from './managed-settings.ts'
 import { announce, Notices } from './notices.ts'
 import { type ChannelPair, type Partner, type WaitOptions, waitFor } from './partner.ts'
 import { once } from './steps.ts'
@@ -91,7 +91,7 @@ export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string>
   const chain = { ...own, messenger: messenger.address, courier: courier.address }
   await partner.save({ ownLine, chains: [chain, ...state.chains.slice(1)] })
   await member.backUp()
-  return encodeLine(ownLine)
+  return encodeInvitation(ownLine)
 }
 
 async function ownChainOf(partner: Partner, end: OwnEnd): Promise<RelayChainSetting> {
@@ -145,9 +145,12 @@ async function registerAccounts(
  * verification phrase. A later invitation may change only how the node is reached, not the account or the messenger.
  * Throws `RELAY_PARTNER_DIFFERS`.
  */
-export async function acceptLine(partner: Partner, line: PartnerLine): Promise<void> {
+export async function acceptInvitation(
+  partner: Partner,
+  invitation: PartnerInvitation,
+): Promise<void> {
   const { name, state } = partner
-  const { account, deployment, group, ca } = line
+  const { account, deployment, group, ca } = invitation
   if (account === state.ownLine?.account)
     throw new UsageError(name, 'this is your own line; paste that of the partner')
   if (
@@ -155,7 +158,7 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
     (state.line.account !== account || state.line.deployment !== deployment)
   )
     throw new PartnerDiffersError(name, 'this line belongs to another channel than its first one')
-  const url = `${reachableUrl(line.url, 'the line of the partner')}?token=${line.token}`
+  const url = `${reachableUrl(invitation.url, 'the line of the partner')}?token=${invitation.token}`
   const client = new Client({ transport: httpTransport({ url, ca }), groupId: group })
   const receipt = await client.getTransactionReceipt(deployment).catch((error: unknown) => {
     if (!messageOf(error).includes('--ca-file')) throw error
@@ -170,14 +173,14 @@ export async function acceptLine(partner: Partner, line: PartnerLine): Promise<v
   const chain = {
     name,
     url,
-    ...(ca && { caFile: partner.pathOf(await keepFile(partner.member, ca, 'crt')) }),
+    ...(ca && { caFile: partner.pathOf(await saveKeyFile(partner.member, ca, 'crt')) }),
     group,
     // This account never signs. Read-only calls need it only to select the chain's cryptographic suite.
     account: state.chains[1]?.account ?? (await createAccount(partner, client)),
     messenger: bareHex(receipt.contractAddress),
     isReadOnly: true,
   }
-  await partner.save({ line, chains: [...state.chains.slice(0, 1), chain] })
+  await partner.save({ line: invitation, chains: [...state.chains.slice(0, 1), chain] })
   await partner.member.backUp()
 }
 

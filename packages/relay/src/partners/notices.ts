@@ -13,7 +13,7 @@ import { ChainPort, type RelayChain } from '../chain-port.ts'
 import type { DoneStep } from '../end-steps.ts'
 import { readChannels } from '../routes.ts'
 import { readRelayFile } from '../settings/relay-file.ts'
-import { keptRelayFiles } from './kept-settings.ts'
+import { managedRelayFiles } from './managed-settings.ts'
 
 const nameOf = (account: string): string => `relay-${account}`
 
@@ -45,7 +45,7 @@ export async function hasChannel(
   accounts: readonly string[],
 ): Promise<boolean> {
   const user = { client, account: generateAccount(await client.suite()) }
-  for (const file of await keptRelayFiles(folder)) {
+  for (const file of await managedRelayFiles(folder)) {
     for (const { name, group, messenger, isReadOnly } of (await readRelayFile(file))?.chains ??
       []) {
       if (messenger === undefined || isReadOnly === true || group !== client.groupId) continue

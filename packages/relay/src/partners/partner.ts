@@ -13,7 +13,7 @@ import type { RelayChain } from '../chain-port.ts'
 import type { DoneStep } from '../end-steps.ts'
 import { InvalidSettingsError } from '../errors.ts'
 import { guardianIn, readRelayFile, type RelayChainSetting } from '../settings/relay-file.ts'
-import type { PartnerLine } from './line.ts'
+import type { PartnerInvitation } from './invitation.ts'
 import { type Member, writePrivate } from './member.ts'
 
 const NAME = /^[a-z][a-z0-9-]{0,23}$/
@@ -31,11 +31,11 @@ export type ChannelPair = readonly [own: number, remote: number]
 
 export interface PartnerState {
   readonly chains: readonly RelayChainSetting[]
-  readonly ownLine?: PartnerLine
+  readonly ownLine?: PartnerInvitation
   /**
-   * The partner's invitation, saved once its verification phrase has matched. `ownLine` is the invitation that we sent.
+   * The partner's invitation, saved once its verification phrase has matched. `ownLine` is this member's invitation.
    */
-  readonly line?: PartnerLine
+  readonly line?: PartnerInvitation
   /** The current channel. Set once both ends are connected and checked. */
   readonly channels?: ChannelPair
   /** The replacement channel that a repair has opened. It moves to `channels` when the tokens have switched to it. */
@@ -167,10 +167,10 @@ export class Partner {
    * Returns the partner's invitation and the channel's numbers. Throws `CLI_USAGE` if `relay link` has not been
    * completed.
    */
-  linked(): Required<Pick<PartnerState, 'line' | 'channels'>> {
+  linked(): { readonly invitation: PartnerInvitation; readonly channels: ChannelPair } {
     const { line, channels } = this.#state
     if (this.knowsOtherChain && line !== undefined && channels !== undefined)
-      return { line, channels }
+      return { invitation: line, channels }
     const known = partnerNames(this.member.folder).join(', ') || 'none'
     throw new UsageError(
       this.name,
@@ -211,14 +211,14 @@ function isState(settings: object): settings is PartnerState {
 export async function waitFor<T>(
   { seconds, clock, timers, onStatus }: WaitOptions,
   what: string,
-  look: () => Promise<T | undefined>,
+  poll: () => Promise<T | undefined>,
 ): Promise<T | undefined> {
   const endMs = clock.nowMs() + 1000 * seconds
-  let found = await look()
+  let found = await poll()
   if (found === undefined) onStatus(`waiting for ${what}`)
   while (found === undefined && clock.nowMs() < endMs) {
     await sleep(timers, POLL_MS)
-    found = await look()
+    found = await poll()
   }
   return found
 }

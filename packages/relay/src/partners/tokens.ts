@@ -122,9 +122,9 @@ async function connectContracts(
   waiting: WaitOptions,
 ): Promise<string | undefined> {
   const { name, supply, isIssuer } = terms
-  const { line, channels } = partner.linked()
+  const { invitation, channels } = partner.linked()
   const [here, there] = [await partner.here(), await partner.there()]
-  const notices = new Notices(there, line.account)
+  const notices = new Notices(there, invitation.account)
   const expected = await creationOf(there, 'BridgedToken', [
     name,
     isIssuer ? 0 : supply,

@@ -51,8 +51,8 @@ export async function sendTokens(
   waiting: WaitOptions,
   report: (outcome: TransferReport) => void,
 ): Promise<void> {
-  const { line, channels } = partner.linked()
-  const { token, amount, to = line.account } = transfer
+  const { invitation, channels } = partner.linked()
+  const { token, amount, to = invitation.account } = transfer
   const address = await requireToken(partner, token)
   const here = await partner.here()
   const step = stepOf(partner, transfer)
@@ -74,7 +74,11 @@ export async function sendTokens(
         `the two contracts of ${token} are no longer connected, so nothing was sent; repeat "bcos-ts relay token"`,
       )
     await requireBalance(here, address, transfer)
-    await requireReceiver(partner, to, to === line.account || transfer.mayBeUnregistered === true)
+    await requireReceiver(
+      partner,
+      to,
+      to === invitation.account || transfer.mayBeUnregistered === true,
+    )
     const { abi } = await compiledContract('BridgedToken')
     return callOf(here, { address, abi }, 'transferAcross', [to, amount, NO_DEADLINE])
   })

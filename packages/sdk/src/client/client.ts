@@ -54,7 +54,7 @@ import { isNeverCommitted } from './never-committed.ts'
 import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
 import { type Pace, pacedTransport, paceOf } from './paced-transport.ts'
-import { isLasting } from './refusal.ts'
+import { isPermanent } from './refusal.ts'
 import { type SubmitOptions, Submitter, type TransactOptions } from './submitter.ts'
 
 /** Options of the caller. */
@@ -276,7 +276,7 @@ export class Client extends GroupQueries {
         return await this.#submitter.transact(signed, { signedAt, beforeResend })
       } catch (error) {
         // Sealers would refuse the same call again.
-        if (!isNeverCommitted(error) || isLasting(Number(error.details.status))) throw error
+        if (!isNeverCommitted(error) || isPermanent(Number(error.details.status))) throw error
         const { never } = error.details
         const hasWaited = this.#pace.queuedCount > queuedCount
         const isCancelled = never === 'nonceUsed' || (never === 'expired' && hasWaited)

@@ -18,7 +18,7 @@ import type { Pace } from './paced-transport.ts'
 import { POLL_FIRST_MS, POLL_MS, type ReceiptWatch, type Waiter } from './receipt-watch.ts'
 import {
   hasLeft,
-  isLasting,
+  isPermanent,
   isKnown,
   isTemporary,
   mayBeAccepted,
@@ -277,12 +277,12 @@ export class Delivery<T> {
   async #afterRefusal(status: number, reason: string | undefined): Promise<T | undefined> {
     const wasInDoubt = this.#mayBeKnown
     // A full pool is no reason to read blocks.
-    const isWorthSearch = mayBeSettled(status) || (wasInDoubt && isLasting(status))
+    const isWorthSearch = mayBeSettled(status) || (wasInDoubt && isPermanent(status))
     if (wasInDoubt || isWorthSearch) {
       this.#mayBeKnown = true
       const result = await this.#request()
       if (result !== undefined || (isWorthSearch && (await this.#isCommitted()))) return result
-      if (wasInDoubt && !isLasting(status)) {
+      if (wasInDoubt && !isPermanent(status)) {
         // Another node, or this one with a full pool, may have the earlier copy.
         this.#mustSend = true
         return undefined

@@ -72,7 +72,7 @@ export function mayBeSettled(status: number): boolean {
   return [nonceCheckFail, blockLimitCheckFail, transactionRefused].some((one) => one === status)
 }
 
-const LASTING: ReadonlySet<number> = new Set([
+const PERMANENT: ReadonlySet<number> = new Set([
   TransactionStatus.invalidChainId,
   TransactionStatus.invalidGroupId,
   TransactionStatus.malformedTx,
@@ -86,8 +86,8 @@ const LASTING: ReadonlySet<number> = new Set([
 ])
 
 /** The node will refuse the same bytes again. That is no proof: a leader that has them can still propose them. */
-export function isLasting(status: number): boolean {
-  return LASTING.has(status)
+export function isPermanent(status: number): boolean {
+  return PERMANENT.has(status)
 }
 
 /** Whether a transaction that sealers could accept may have left the client, although its submission failed with this error. */

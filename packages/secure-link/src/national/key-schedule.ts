@@ -35,8 +35,8 @@ export function preMasterSecret(
   multiplier: Pick<Sm2Multiplier, 'multiply'> = portableSm2Multiplier,
 ): Uint8Array {
   const shared = agreedPoint(
-    { lasting: own.encryption, ephemeral: own.ephemeral },
-    { lasting: peer.encryption, ephemeral: peer.ephemeral },
+    { static: own.encryption, ephemeral: own.ephemeral },
+    { static: peer.encryption, ephemeral: peer.ephemeral },
     multiplier,
   )
   if (shared === undefined)

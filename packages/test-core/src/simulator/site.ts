@@ -1,5 +1,5 @@
 /**
- * The lasting conditions under which a group runs, and what they allow it to take.
+ * The permanent conditions under which a group runs, and what they allow it to take.
  * @module
  */
 import type { DiskOptions } from './disk.ts'

@@ -26,7 +26,7 @@ import { bearerOf, TokenCheck } from './token-check.ts'
 import type { Tokens } from './tokens.ts'
 import { withSecondPerson } from './votes.ts'
 
-/** The routes that give somebody lasting access. */
+/** The routes that give somebody permanent access. */
 const GRANTS: ReadonlySet<string> = new Set([
   'POST /api/users',
   'POST /api/tokens',

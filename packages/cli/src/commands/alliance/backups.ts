@@ -168,7 +168,7 @@ export function memberBackupsOf(folder: string, clock: Clock): WebConsoleInit['b
     },
     backUpNow: async () => {
       const { backUpNow } = await import('@bcos-ts/provision/internal')
-      await ownKeysOf(folder)?.includeFormerAccounts()
+      await ownKeysOf(folder)?.includeLegacyAccounts()
       return backUpNow(folder, clock)
     },
   }
@@ -190,7 +190,7 @@ export function addBackups({ alliance, terminal, clock }: AllianceParts): void {
       const { backUpNow } = await import('@bcos-ts/provision/internal')
       const { readBackupStatus } = await import('@bcos-ts/recovery')
       await changeBackups(flags, { terminal, clock })
-      await ownKeysOf(folder)?.includeFormerAccounts()
+      await ownKeysOf(folder)?.includeLegacyAccounts()
       terminal.status('backing up')
       const { number, files, groups } = await backUpNow(folder, clock)
       terminal.clearStatus()

@@ -95,7 +95,7 @@ export async function takeOverFrom(
   folder: string,
   backup: OpenBackup,
 ): Promise<number> {
-  const { groupsOnServers, readFormerFolder, replacesLogins, takeOverLogins } =
+  const { groupsOnServers, readPreviousFolder, replacesLogins, takeOverLogins } =
     await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
   const parts = await emergencyPartsOf(terminal, folder)
@@ -109,7 +109,7 @@ export async function takeOverFrom(
     for (const file of await takeOverLogins(folder, backup, logins))
       parts.onReport(`The users are in ${visible(relative('.', file))}`)
   }
-  const former = await readFormerFolder(backup)
+  const former = await readPreviousFolder(backup)
   const isEarlier = replacesLogins(folder, backup)
   const left = await takeOver(parts, { ...former, isEarlier, restoreLogins })
   const staff = (await staffOf(folder)) ?? []

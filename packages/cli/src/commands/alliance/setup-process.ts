@@ -61,7 +61,7 @@ export class SetupProcess implements Setup {
           phrase: view?.phrase,
           digits: view?.digits,
           recovery: this.#recovery(),
-          problem: this.#lasting(view?.problem),
+          problem: this.#ifPersistent(view?.problem),
         }
   }
 
@@ -103,8 +103,8 @@ export class SetupProcess implements Setup {
     return file === undefined ? undefined : { file: resolve(file), passphrase }
   }
 
-  /** The agent starts before its node and reports that. Only a problem that lasts is one. */
-  #lasting(problem: string | undefined): string | undefined {
+  /** Returns `problem` only once it has persisted, because the agent always reports one while its node is starting. */
+  #ifPersistent(problem: string | undefined): string | undefined {
     const nowMs = systemClock.nowMs()
     this.#troubledSinceMs = problem === undefined ? undefined : (this.#troubledSinceMs ?? nowMs)
     return nowMs - (this.#troubledSinceMs ?? nowMs) >= PATIENCE_MS ? problem : undefined

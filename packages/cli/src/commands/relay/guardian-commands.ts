@@ -66,8 +66,8 @@ function addAccounts(context: RelayContext): void {
     commandOf(context, name, description)
       .argument(...END)
       .argument('<addresses...>', 'the whole new list, or none')
-      .action(async (end: string, words: readonly string[], flags: KeyFlags) => {
-        const accounts = words.join() === 'none' ? [] : words.map(addressOf)
+      .action(async (end: string, addresses: readonly string[], flags: KeyFlags) => {
+        const accounts = addresses.join() === 'none' ? [] : addresses.map(addressOf)
         const control = await controlOf(channelNameOf(end), flags)
         report(context, await control[method](accounts))
       })

@@ -3,7 +3,7 @@
  * @module
  */
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { keepRelay, keptRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { keepRelay, managedRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
 import type { Member } from '@bcos-ts/relay/internal/partners'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
@@ -54,6 +54,6 @@ export async function runWithMember(
   options: { readonly metrics?: string } = {},
 ): Promise<void> {
   keepRelease(member.folder, (text) => terminal.print(text))
-  await keepRelay(member.folder, { ...keptRelayOf(member.folder), ...options })
+  await keepRelay(member.folder, { ...managedRelayOf(member.folder), ...options })
   await member.backUp()
 }

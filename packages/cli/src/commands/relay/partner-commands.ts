@@ -5,13 +5,13 @@
 import { phraseOf } from '@bcos-ts/alliance'
 import { digitsOf, isPhraseOf } from '@bcos-ts/alliance/internal'
 import { messageOf, monotonicClock } from '@bcos-ts/common'
-import { keptRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { managedRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import {
-  acceptLine,
+  acceptInvitation,
   balancesOf,
   connectEnds,
-  decodeLine,
+  decodeInvitation,
   digestOf,
   endLink,
   isOpen,
@@ -152,14 +152,14 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     defaultGroup: () => onlyGroupOf(member.folder),
   }
   terminal.status('preparing your end')
-  const line = await prepareEnd(partner, end)
-  const digest = digestOf(decodeLine(line))
+  const invitation = await prepareEnd(partner, end)
+  const digest = digestOf(decodeInvitation(invitation))
   terminal.clearStatus()
   terminal.print(
-    `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${line}`,
+    `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${invitation}`,
   )
   terminal.print(`Your words: ${phraseOf(digest)}\nor as digits: ${digitsOf(digest)}`)
-  if ((!partner.knowsOtherChain || flags.newLine) && !(await askForLine(context, partner)))
+  if ((!partner.knowsOtherChain || flags.newLine) && !(await askForInvitation(context, partner)))
     return unfinished(context, `The line and the words of ${name} are missing.`)
   if (!(await connectEnds(partner, trust, waiting)))
     return unfinished(context, `${name} has not connected its end yet.`)
@@ -186,22 +186,22 @@ async function onlyGroupOf(folder: string): Promise<number> {
  * Prompts for the partner's invitation and verification phrase, checks that they match, and saves the invitation.
  * Resolves with `false` if the user leaves a prompt empty.
  */
-async function askForLine(context: RelayContext, partner: Partner): Promise<boolean> {
+async function askForInvitation(context: RelayContext, partner: Partner): Promise<boolean> {
   const answers = new Answers(context)
   try {
     const text = await answers.ask(`The line of ${partner.name}: `)
     if (!text) return false
-    const line = decodeLine(text)
-    const words = await answers.ask(
+    const invitation = decodeInvitation(text)
+    const phrase = await answers.ask(
       `Call ${partner.name} at a number that you know, and type the words that it reads to you: `,
     )
-    if (!words) return false
-    if (!isPhraseOf(digestOf(line), words))
+    if (!phrase) return false
+    if (!isPhraseOf(digestOf(invitation), phrase))
       throw new UsageError(
         'the words',
         'they do not belong to this line, so somebody may have replaced it; get the line again',
       )
-    await acceptLine(partner, line)
+    await acceptInvitation(partner, invitation)
     return true
   } finally {
     answers.close()
@@ -332,7 +332,7 @@ function addUnlink({ relay, terminal }: RelayContext): void {
     .action(async (name: string, { folder }: { readonly folder: string }) => {
       const member = memberIn(folder)
       await Partner.use(member, name, endLink)
-      if (keptRelayOf(member.folder) !== undefined) await runWithMember(terminal, member)
+      if (managedRelayOf(member.folder) !== undefined) await runWithMember(terminal, member)
       terminal.print(
         `${name} no longer reads your group. All tokens stay where they are, also those under way.`,
       )

@@ -5,12 +5,16 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { createMetrics, messageOf, type Metrics } from '@bcos-ts/common'
-import { dropRelay, keptRelayOf, RELAY_RUNS } from '@bcos-ts/provision/internal/autostart'
+import { createMetrics, messageOf } from '@bcos-ts/common'
+import { dropRelay, managedRelayOf, RELAY_RUNS } from '@bcos-ts/provision/internal/autostart'
 import { Relay, type RelayInit } from '@bcos-ts/relay'
-import { keepSettings, keptRelayFiles, openKeptRelays } from '@bcos-ts/relay/internal/partners'
+import { serveRelayMetrics } from '@bcos-ts/relay/internal/metrics'
+import {
+  copyRelaySettings,
+  managedRelayFiles,
+  openManagedRelays,
+} from '@bcos-ts/relay/internal/partners'
 import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { type HttpListener, serveHttp } from '@bcos-ts/secure-link/http'
 import { UsageError } from '@bcos-ts/shell'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { type Command, Option } from 'commander'
@@ -39,8 +43,8 @@ export function addStart(context: RelayContext): void {
     .addOption(new Option('--kept <settings>').hideHelp())
     .action(async (flags: StartFlags, command: Command) => {
       const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli'
-      if (flags.kept !== undefined) return runKept(context, dirname(dirname(flags.kept)))
-      if (flags.keep !== undefined) return changeKept(context, flags, isGiven('file'))
+      if (flags.kept !== undefined) return runManaged(context, dirname(dirname(flags.kept)))
+      if (flags.keep !== undefined) return changeManaged(context, flags, isGiven('file'))
       if (isGiven('folder')) throw new UsageError('--folder', 'use it with --keep or --no-keep')
       const chains = await relayChainsIn(flags.file)
       const ethereumChains = await ethereumChainsIn(flags.file)
@@ -48,7 +52,7 @@ export function addStart(context: RelayContext): void {
     })
 }
 
-async function changeKept(
+async function changeManaged(
   { terminal }: RelayContext,
   flags: StartFlags,
   isFileNamed: boolean,
@@ -62,8 +66,8 @@ async function changeKept(
     )
   }
   if (metrics !== undefined) portOf('--metrics', metrics, 1)
-  if (isFileNamed || existsSync(file) || (await keptRelayFiles(member.folder)).length === 0) {
-    await keepSettings(member, file)
+  if (isFileNamed || existsSync(file) || (await managedRelayFiles(member.folder)).length === 0) {
+    await copyRelaySettings(member, file)
     terminal.print(
       `${member.folder} has a copy of ${file} and its keys. Repeat this command after a change.`,
     )
@@ -72,15 +76,15 @@ async function changeKept(
   return terminal.print('The relay now runs with the organisation.')
 }
 
-async function runKept(context: RelayContext, folder: string): Promise<void> {
+async function runManaged(context: RelayContext, folder: string): Promise<void> {
   // Ignore SIGHUP to survive the closing of the terminal. nohup is not enough, because Node.js resets its effect.
   process.on('SIGHUP', () => {})
   const logger = printLogger(context.terminal, context.clock)
   await unlockMember(folder, { logger, waitMs: Infinity })
-  const relays = await openKeptRelays(memberIn(folder), (file, error) =>
+  const relays = await openManagedRelays(memberIn(folder), (file, error) =>
     logger.error('Leaves out these chains', { file, reason: messageOf(error) }),
   )
-  await run(context, relays, keptRelayOf(folder)?.metrics, {
+  await run(context, relays, managedRelayOf(folder)?.metrics, {
     onStart: () => logger.info(RELAY_RUNS),
     // Exit at once: a relay has no state to save, and an unreachable partner must not delay the member's shutdown.
     onStop: () => process.exit(0),
@@ -94,7 +98,8 @@ async function run(
   { onStart, onStop }: { readonly onStart?: () => void; readonly onStop?: () => void } = {},
 ): Promise<void> {
   const metrics = createMetrics()
-  const server = port === undefined ? undefined : await serve(metrics, port)
+  const server =
+    port === undefined ? undefined : await serveRelayMetrics(metrics, portOf('--metrics', port, 1))
   const logger = printLogger(terminal, clock)
   const end = new AbortController()
   const running = relays.map((init) =>
@@ -106,13 +111,4 @@ async function run(
   end.abort()
   await Promise.all(running)
   await server?.stop()
-}
-
-/** The counters in the text format of Prometheus. */
-function serve(metrics: Metrics, flag: string): Promise<HttpListener> {
-  const port = portOf('--metrics', flag, 1)
-  return serveHttp({ host: '127.0.0.1', port }, ({ response }) => {
-    const lines = Object.entries(metrics.snapshot()).map(([name, value]) => `${name} ${value}\n`)
-    response.setHeader('content-type', 'text/plain; version=0.0.4').end(lines.join(''))
-  })
 }

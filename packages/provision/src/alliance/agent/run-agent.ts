@@ -142,8 +142,8 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   })
   const copy = saveKeyCopy(folder, nodeKeys)
   const duties = dutiesOf({ folder, settings, agent, control, host, nodeId, copy }, parts)
-  const desk = startableOf(reception)
-  const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
+  const joinServer = startableOf(reception)
+  const all = furtherNodeOf === undefined ? [joinServer, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger), groupsFile(folder, agent, logger))
   all.push(extensionVotes(agent, control, logger))
   await startAll(all)

@@ -34,7 +34,7 @@ const STOP_MS = 5000
  */
 export class ServiceProcess implements Startable {
   readonly #folder: string
-  readonly #words: readonly string[]
+  readonly #args: readonly string[]
   readonly #logger: Logger
   readonly #clock: Clock
   #running: { readonly child: ChildProcess; readonly ending: Promise<string> } | undefined
@@ -45,12 +45,12 @@ export class ServiceProcess implements Startable {
   /** `args` are the Node.js arguments that run the service of the member in `folder`. */
   constructor(
     folder: string,
-    words: readonly string[],
+    args: readonly string[],
     logger: Logger,
     clock: Clock = monotonicClock,
   ) {
     this.#folder = folder
-    this.#words = words
+    this.#args = args
     this.#logger = logger
     this.#clock = clock
   }
@@ -76,7 +76,7 @@ export class ServiceProcess implements Startable {
 
   /** Spawns the service. Resolves when it exits, with a phrase for the log that says how. */
   async #run(): Promise<string> {
-    const child = spawn(process.execPath, [HEAP_GROWTH, YOUNG_ALONE, ...this.#words], {
+    const child = spawn(process.execPath, [HEAP_GROWTH, YOUNG_ALONE, ...this.#args], {
       env: nodeEnvironment(process.env),
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],

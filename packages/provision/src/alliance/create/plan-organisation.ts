@@ -64,7 +64,7 @@ export async function planOrganisation(
     hasAgencies: false,
     chainCa: { authority: standard.authority },
     ...(guomi && { guomiChainCa: { authority: guomi.authority } }),
-    // Listen only on the given loopback address, so that organisations on 127.0.0.2, 127.0.0.3, … can share ports.
+    // Listen only on the given loopback address, so that organisations on 127.0.0.2, 127.0.0.3, … stay separate.
     ...(host.startsWith('127.') && { listenAddress: host }),
   })
   const { authority } = guomi ?? standard

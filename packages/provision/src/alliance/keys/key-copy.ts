@@ -48,8 +48,8 @@ function masksOf(root: EcKeyPair, head: Uint8Array): readonly Uint8Array[] {
   const once = head.subarray(0, POINT_BYTES)
   try {
     const shared = sharedSecretOf(root, once)
-    const former = hkdfSync('sha256', shared, head, 'copy of a node key', SECRET_BYTES)
-    return [maskOf(shared, head), new Uint8Array(former)]
+    const legacy = hkdfSync('sha256', shared, head, 'copy of a node key', SECRET_BYTES)
+    return [maskOf(shared, head), new Uint8Array(legacy)]
   } catch (error) {
     const { token } = root
     if (!isBcosError(error, 'CRYPTO_KEY_MODULE') || token?.deriveAndEncrypt === undefined)

@@ -132,8 +132,8 @@ export function usePreparedKeys(folder: string, suite: Suite): void {
     const keys = openPrivateKey(readSecretText(nextKeyFile(folder, suite)))
     const idFile = join(conf, `${names[0]}.nodeid`)
     const nodeId = toHex(keys.publicKey)
-    const former = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
-    if (former !== nodeId) passFirstNodeId(conf, former, nodeId)
+    const previous = existsSync(idFile) ? readFileSync(idFile, 'utf8').trim() : nodeId
+    if (previous !== nodeId) passFirstNodeId(conf, previous, nodeId)
     replaceFile(idFile, `${nodeId}\n`)
     // Update the encrypted copy now, or a recovery would overwrite the new key with the old one.
     saveKeyCopy(folder, keys)

@@ -32,7 +32,7 @@ export interface OwnKeys {
    * Adds the legacy folder `./account` to the backups. Commands stored new accounts there before the member had
    * backups.
    */
-  readonly includeFormerAccounts: () => Promise<void>
+  readonly includeLegacyAccounts: () => Promise<void>
 }
 
 /**
@@ -66,7 +66,7 @@ export function ownKeysOf(given: string | undefined, elsewhere?: KeyBackup): Own
       if (createFile(file, await unlockAndSeal(file, text), 0o600)) await keep(file)
     },
     backUp: async () => (hasBackups() ? backup.backUp() : []),
-    includeFormerAccounts: async () => {
+    includeLegacyAccounts: async () => {
       if (
         !hasBackups() ||
         !existsSync(ACCOUNT_FOLDER_DEFAULT) ||

@@ -19,13 +19,13 @@ type Place = Pick<AllianceSettings, 'host' | 'isLocalHost' | 'ports'>
  * the lost machine. Throws `CLI_USAGE`.
  */
 export function placeAfter(
-  former: Place,
+  previous: Place,
   given: { readonly host?: string | undefined; readonly ports?: string | undefined },
 ): Promise<Place> {
-  const isGone = former.isLocalHost && !localAddresses().includes(former.host)
-  const { p2p, channel, rpc, reception } = former.ports
+  const isGone = previous.isLocalHost && !localAddresses().includes(previous.host)
+  const { p2p, channel, rpc, reception } = previous.ports
   return placeOnThisMachine({
-    host: given.host ?? (isGone ? undefined : former.host),
+    host: given.host ?? (isGone ? undefined : previous.host),
     ports: given.ports ?? [p2p, channel, rpc, reception].join(','),
   })
 }
@@ -35,7 +35,7 @@ export function placeAfter(
  * `command`, which runs bcos-ts on this machine.
  */
 export function moveFolder(folder: string, place: Place, command: readonly string[]): void {
-  const former = readSettings(folder)
+  const previous = readSettings(folder)
   const { config } = filesOf(folder)
   const { host, ports } = place
   const everywhere = host.includes(':') ? '::' : '0.0.0.0'
@@ -43,7 +43,7 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
     const ini = parseIni(text, config)
     const listen = (key: string): string => {
       const before = ini.text(key, everywhere)
-      if (host === former.host || ![former.host, '0.0.0.0'].includes(before)) return before
+      if (host === previous.host || ![previous.host, '0.0.0.0'].includes(before)) return before
       return host.startsWith('127.') ? host : everywhere
     }
     return withKeys(
@@ -57,6 +57,10 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
     )
   }
   replaceFile(config, editTextFile(readFileSync(config), edit), statSync(config).mode)
-  writeMemberFile(folder, 'settings', `${JSON.stringify({ ...former, ...place }, undefined, 2)}\n`)
+  writeMemberFile(
+    folder,
+    'settings',
+    `${JSON.stringify({ ...previous, ...place }, undefined, 2)}\n`,
+  )
   writeMemberFile(folder, 'launcher', launcherScript(command))
 }

@@ -24,7 +24,7 @@ import {
   saveOwnersKeys,
   textIn,
 } from '@bcos-ts/recovery'
-import { isJournalLost, restoreOperations, withGuardsFor } from '@bcos-ts/recovery/internal'
+import { isJournalLost, restoreOperations, withAccessPolicyFor } from '@bcos-ts/recovery/internal'
 import { UsageError } from '@bcos-ts/shell'
 import {
   CONFIRM_GUARDS,
@@ -55,8 +55,8 @@ const CHANNEL_WARNING =
 /** The options of `bcos-ts recover`. */
 export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
   /**
-   * The organisation's folder. @default the current folder if it is an organisation, and otherwise the name that the
-   * folder had
+   * The organisation's folder.
+   * @default the current folder if it is an organisation, and otherwise the name that the folder had
    */
   readonly folder?: string | undefined
   /** The address of a member to ask, instead of the addresses saved in the folder and the backup. */
@@ -97,7 +97,7 @@ export async function recoverMember(
   const { clock, onProgress, onReport } = parts
   const chosen = await openBackup({ ...request, onProgress }, clock)
   const folder = request.folder ?? (await usualFolder(chosen))
-  const backup = await withGuardsFor(folder, chosen)
+  const backup = await withAccessPolicyFor(folder, chosen)
   for (const line of describeBackup(backup)) onReport(line)
   for (const doubt of backup.doubts ?? []) onReport(`Warning: ${doubt}.`)
   if (request.keysTo === undefined) return restoreMember(backup, { ...request, folder }, parts)

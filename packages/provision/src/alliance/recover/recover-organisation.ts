@@ -215,10 +215,10 @@ async function recoverKey(
 ): Promise<EcKeyPair | undefined> {
   const { folder, from } = request
   const settings = readSettings(folder)
-  const isFurther = settings.furtherNodeOf !== undefined
+  const isAdditional = settings.furtherNodeOf !== undefined
   if (request.host !== undefined || request.ports !== undefined)
     throw new UsageError('--host and --ports', `they are for a new folder, and ${folder} exists`)
-  if (isFurther && (request.key === undefined || from !== undefined)) {
+  if (isAdditional && (request.key === undefined || from !== undefined)) {
     throw new UsageError(
       folder,
       'this is a further node; its key needs only --key, and a new first node needs another --folder',

@@ -18,7 +18,7 @@ import { Partner, partnerFile, partnerNames } from './partner.ts'
  * Lists the settings files of the managed relay: the member's copy of a `relay.json`, and one file for each partner.
  * Files that do not name at least two chains are left out.
  */
-export async function keptRelayFiles(folder: string): Promise<readonly string[]> {
+export async function managedRelayFiles(folder: string): Promise<readonly string[]> {
   const files: string[] = []
   const ofPartners = partnerNames(folder).map((name) => partnerFile(folder, name))
   for (const file of [memberPath(folder, 'relayChains'), ...ofPartners]) {
@@ -37,12 +37,12 @@ async function hasTwoChains(file: string): Promise<boolean> {
  * Opens the chains in each settings file of the managed relay. A file that cannot be opened is passed to `onProblem`,
  * and does not stop the others.
  */
-export async function openKeptRelays(
+export async function openManagedRelays(
   member: Member,
   onProblem: (file: string, error: unknown) => void,
 ): Promise<readonly RelayInit[]> {
   const relays: RelayInit[] = []
-  for (const file of await keptRelayFiles(member.folder)) {
+  for (const file of await managedRelayFiles(member.folder)) {
     try {
       const name = partnerNames(member.folder).find(
         (one) => partnerFile(member.folder, one) === file,
@@ -60,14 +60,14 @@ export async function openKeptRelays(
 }
 
 /** Copies a `relay.json` with its keys and certificates into the folder of a member, and backs them up. */
-export async function keepSettings(member: Member, file: string): Promise<void> {
+export async function copyRelaySettings(member: Member, file: string): Promise<void> {
   const settings = await readRelayFile(file)
   if (settings === undefined) throw new UsageError('--file', `${file} does not exist`)
   const target = memberPath(member.folder, 'relayChains')
   const copy = async (path: string, ending: 'key' | 'crt'): Promise<string> =>
     relative(
       dirname(target),
-      await keepFile(member, await readBytes(resolve(dirname(file), path)), ending),
+      await saveKeyFile(member, await readBytes(resolve(dirname(file), path)), ending),
     )
   const copyAuthority = async ({ caFile }: { readonly caFile?: string | undefined }) =>
     caFile ? { caFile: await copy(caFile, 'crt') } : {}
@@ -92,7 +92,7 @@ export async function keepSettings(member: Member, file: string): Promise<void> 
  * Saves a key or certificate in the member's folder, and resolves with its path. The file is named by the hash of its
  * content, so it never overwrites a different one.
  */
-export async function keepFile(
+export async function saveKeyFile(
   { folder }: Member,
   content: string | Uint8Array,
   ending: 'key' | 'crt',

@@ -5,9 +5,14 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { memberPath, pathFromMember } from '@bcos-ts/shell/internal'
-import { dropProcess, keepProcess, type KeptProcess, keptOptionsOf } from './kept-process.ts'
+import {
+  dropProcess,
+  keepProcess,
+  type ManagedProcess,
+  managedOptionsOf,
+} from './managed-process.ts'
 
-const CONSOLE: KeptProcess = {
+const CONSOLE: ManagedProcess = {
   name: 'web',
   title: 'the web console',
   command: 'web',
@@ -37,8 +42,8 @@ const mapPaths = (paths: Paths, change: (path: string) => string): Paths =>
  * Reads the saved options of the managed web console, or returns `undefined` if the member has none. Throws
  * `CLI_FILE_UNREADABLE`.
  */
-export function keptConsoleOf(folder: string): ConsoleSettings | undefined {
-  const options = keptOptionsOf<ConsoleSettings>(folder, CONSOLE)
+export function managedConsoleOf(folder: string): ConsoleSettings | undefined {
+  const options = managedOptionsOf<ConsoleSettings>(folder, CONSOLE)
   return options && { ...options, ...mapPaths(options, (path) => resolve(folder, path)) }
 }
 

@@ -15,7 +15,7 @@ import { startProcessScript, stopProcessScript } from '../process-scripts.ts'
 /** The content of the settings file of a process that is switched off. Its start script then does nothing. */
 const NONE = '{}\n'
 
-export interface KeptProcess {
+export interface ManagedProcess {
   /** The process's name in the messages of its scripts, and the base name of its pid file. */
   readonly name: string
   readonly title: string
@@ -33,8 +33,11 @@ export interface KeptProcess {
  * Reads the saved options of a managed process, or returns `undefined` if it is switched off. Throws
  * `CLI_FILE_UNREADABLE`.
  */
-export function keptOptionsOf<TOptions>(folder: string, kept: KeptProcess): TOptions | undefined {
-  const file = memberPath(folder, kept.settings)
+export function managedOptionsOf<TOptions>(
+  folder: string,
+  managed: ManagedProcess,
+): TOptions | undefined {
+  const file = memberPath(folder, managed.settings)
   return existsSync(file) ? readJson<{ readonly options?: TOptions }>(file).options : undefined
 }
 
@@ -44,19 +47,19 @@ export function keptOptionsOf<TOptions>(folder: string, kept: KeptProcess): TOpt
  */
 export async function keepProcess(
   folder: string,
-  kept: KeptProcess,
+  managed: ManagedProcess,
   options: object,
 ): Promise<void> {
   if (statSync(folder).uid !== process.geteuid?.())
     throw new UsageError('--keep', `run this as the owner of ${folder}`)
-  const before = settingsText(folder, kept)
+  const before = settingsText(folder, managed)
   const after = `${JSON.stringify({ options }, undefined, 2)}\n`
-  writeScripts(memberPath(folder, kept.place), kept)
+  writeScripts(memberPath(folder, managed.place), managed)
   try {
-    await startWith(folder, kept, after)
+    await startWith(folder, managed, after)
   } catch (error) {
     // Go back to the previous options. Ignore a second failure, because the first error is the one to correct.
-    if (before !== after) await startWith(folder, kept, before).catch(() => {})
+    if (before !== after) await startWith(folder, managed, before).catch(() => {})
     throw error
   }
 }
@@ -65,27 +68,27 @@ export async function keepProcess(
  * Stops a managed process, and no longer starts it with the member. Its files stay, or backups would report them as
  * lost.
  */
-export async function dropProcess(folder: string, kept: KeptProcess): Promise<void> {
-  if (existsSync(memberPath(folder, kept.settings))) await startWith(folder, kept, NONE)
+export async function dropProcess(folder: string, managed: ManagedProcess): Promise<void> {
+  if (existsSync(memberPath(folder, managed.settings))) await startWith(folder, managed, NONE)
 }
 
-function settingsText(folder: string, { settings }: KeptProcess): string {
+function settingsText(folder: string, { settings }: ManagedProcess): string {
   const file = memberPath(folder, settings)
   return existsSync(file) ? readFileSync(file, 'utf8') : NONE
 }
 
-async function startWith(folder: string, kept: KeptProcess, text: string): Promise<void> {
-  const place = memberPath(folder, kept.place)
-  if (text !== settingsText(folder, kept)) {
+async function startWith(folder: string, managed: ManagedProcess, text: string): Promise<void> {
+  const place = memberPath(folder, managed.place)
+  if (text !== settingsText(folder, managed)) {
     await runScript(join(place, 'stop.sh'))
-    writeMemberFile(folder, kept.settings, text)
+    writeMemberFile(folder, managed.settings, text)
   }
   await runScript(join(place, 'start.sh'))
 }
 
 function writeScripts(
   place: string,
-  { name, title, command, isReady, leftovers }: KeptProcess,
+  { name, title, command, isReady, leftovers }: ManagedProcess,
 ): void {
   const background = { name, pidFile: `${name}.pid`, file: 'settings.json' }
   const start = startProcessScript(background, {

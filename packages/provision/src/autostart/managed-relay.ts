@@ -6,13 +6,18 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { runScript } from '../alliance/keys/next-node.ts'
-import { dropProcess, keepProcess, type KeptProcess, keptOptionsOf } from './kept-process.ts'
+import {
+  dropProcess,
+  keepProcess,
+  type ManagedProcess,
+  managedOptionsOf,
+} from './managed-process.ts'
 import { isProcessOf } from './watch.ts'
 
 /** What the managed relay logs once it has read its settings and keys. Its start script waits for this text. */
 export const RELAY_RUNS = 'The relay runs'
 
-const RELAY: KeptProcess = {
+const RELAY: ManagedProcess = {
   name: 'relay',
   title: 'the relay',
   command: 'relay start',
@@ -31,8 +36,8 @@ interface RelayOptions {
  * Reads the saved options of the managed relay, or returns `undefined` if the member has none. Throws
  * `CLI_FILE_UNREADABLE`.
  */
-export function keptRelayOf(folder: string): RelayOptions | undefined {
-  return keptOptionsOf<RelayOptions>(folder, RELAY)
+export function managedRelayOf(folder: string): RelayOptions | undefined {
+  return managedOptionsOf<RelayOptions>(folder, RELAY)
 }
 
 /**

@@ -21,9 +21,9 @@ import {
   readLoginPlaces,
 } from '@bcos-ts/shell/internal'
 import type { BackupIndex, FileEntry } from './backup-index.ts'
-import { hasDamagedUser, isDoubts, isGuard } from './folder-files.ts'
-import { doubtsOfNeighbours, doubtsStoredIn } from './guard-doubts.ts'
+import { hasDamagedUser, isDistrustFile, isPolicyFile } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
+import { distrustReasonsFromSiblings, distrustReasonsStoredIn } from './policy-distrust.ts'
 import { textIn, usualPlaceOfLogin } from './restore-files.ts'
 
 const PUBLIC_KEY_BYTES = 64
@@ -37,42 +37,45 @@ const ON_SERVER = /^[ \t]*type[ \t]*=[ \t]*(?:mysql|postgres|mongo)/im
  * then replaces it with the policy of the chosen backup. If the service itself found the conflict and no older backup
  * was chosen, it uses the last backup that was made without distrust.
  */
-export async function withGuardsFor(folder: string, chosen: OpenBackup): Promise<OpenBackup> {
+export async function withAccessPolicyFor(folder: string, chosen: OpenBackup): Promise<OpenBackup> {
   const isReplaced = (await chosen.repository.replacedBy()) !== undefined
-  const doubts = [...(chosen.doubts ?? []), ...(isReplaced ? [] : doubtsOfNeighbours(chosen))]
+  const doubts = [
+    ...(chosen.doubts ?? []),
+    ...(isReplaced ? [] : distrustReasonsFromSiblings(chosen)),
+  ]
   const { ofBackup, found } = readGuardDoubts(folder)
   if (ofBackup.length + found.length === 0)
-    return withGuardsOf({ ...chosen, doubts }, chosen.latest)
+    return withAccessPolicyOf({ ...chosen, doubts }, chosen.latest)
   const isOpen = ofBackup.length === 0 && chosen.index.number === chosen.latest.number
-  const source = (isOpen && (await lastUndoubted(chosen))) || chosen.index
-  return withGuardsOf({ ...chosen, doubts, replacesGuards: true }, source)
+  const source = (isOpen && (await lastTrustedBackup(chosen))) || chosen.index
+  return withAccessPolicyOf({ ...chosen, doubts, replacesGuards: true }, source)
 }
 
 /**
  * Finds the newest backup that was made while the service trusted its access policy. A wrong choice is harmless,
  * because the service checks the restored policy against the alliance log again.
  */
-async function lastUndoubted({ repository }: OpenBackup): Promise<BackupIndex | undefined> {
+async function lastTrustedBackup({ repository }: OpenBackup): Promise<BackupIndex | undefined> {
   for (const number of await repository.numbers()) {
     const index = await repository.readIndex(number)
-    if (index?.files.some(isDoubts) === false) return index
+    if (index?.files.some(isDistrustFile) === false) return index
   }
   return undefined
 }
 
-async function withGuardsOf(backup: OpenBackup, source: BackupIndex): Promise<OpenBackup> {
+async function withAccessPolicyOf(backup: OpenBackup, source: BackupIndex): Promise<OpenBackup> {
   const { index, repository, isIntact, doubts = [] } = backup
   if (index.number === source.number) return backup
   const newest: FileEntry[] = []
   const stale: string[] = []
-  for (const entry of source.files.filter(isGuard)) {
+  for (const entry of source.files.filter(isPolicyFile)) {
     const states = await Promise.all(entry.parts.map((part) => repository.isIntact(part)))
     if (states.every(Boolean)) newest.push(entry)
     else stale.push(entry.path)
   }
   const isKept = (entry: FileEntry): boolean =>
     stale.includes(entry.path) ||
-    !(isGuard(entry) || newest.some(({ path }) => path === entry.path))
+    !(isPolicyFile(entry) || newest.some(({ path }) => path === entry.path))
   const changeable = stale.filter((path) => path !== MEMBER_FOLDER.serviceSecret.path)
   return {
     ...backup,
@@ -83,7 +86,7 @@ async function withGuardsOf(backup: OpenBackup, source: BackupIndex): Promise<Op
 }
 
 /** What a take-over reads from the backup of the member's previous folder, which had the old root key. */
-interface FormerFolder {
+interface PreviousFolder {
   /** The address of the old root key. */
   readonly rootKey: string
   /** The addresses of the account keys that the web console stores. Keys held in browsers are not included. */
@@ -115,18 +118,18 @@ async function rootKeyIn(backup: OpenBackup): Promise<string> {
 }
 
 const digestsOf = ({ files }: BackupIndex): string =>
-  JSON.stringify(files.filter(isGuard).map(({ path, digest }) => [path, digest]))
+  JSON.stringify(files.filter(isPolicyFile).map(({ path, digest }) => [path, digest]))
 
 /**
  * Collects the reasons to distrust the access policy of a backup in a take-over. Choosing an older backup is such a
  * reason only if its policy differs from that of the newest.
  */
-async function doubtsOfFormer(backup: OpenBackup): Promise<readonly string[]> {
+async function distrustReasonsOfTakeOver(backup: OpenBackup): Promise<readonly string[]> {
   const { index, latest, doubts = [] } = backup
   const isOlder = digestsOf(index) !== digestsOf(latest)
   return [
     ...doubts,
-    ...(await doubtsStoredIn(backup, index)),
+    ...(await distrustReasonsStoredIn(backup, index)),
     ...(isOlder
       ? [`they are from backup ${index.number}, and backup ${latest.number} has others`]
       : []),
@@ -149,7 +152,7 @@ async function webhooksIn(backup: OpenBackup): Promise<readonly string[]> {
 }
 
 /** Reads the keys and service settings of the member's previous folder from its backup. Writes nothing. */
-export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder> {
+export async function readPreviousFolder(backup: OpenBackup): Promise<PreviousFolder> {
   const { keys, recoveredKeys, serviceAccounts, serviceSecret, serviceSettings } = MEMBER_FOLDER
   const keysIn = async (folder: string): Promise<ReadonlyMap<string, string>> => {
     const found = new Map<string, string>()
@@ -165,7 +168,7 @@ export async function readFormerFolder(backup: OpenBackup): Promise<FormerFolder
     consoleAccounts: backup.index.files.flatMap(
       ({ path }) => /^0x[0-9a-f]{40}(?=\.(?:pem|p12)$)/.exec(basename(path))?.[0] ?? [],
     ),
-    doubts: await doubtsOfFormer(backup),
+    doubts: await distrustReasonsOfTakeOver(backup),
     webhooks: await webhooksIn(backup),
     secret: await textIn(backup, serviceSecret.path),
     settings: await textIn(backup, serviceSettings.path),
@@ -200,7 +203,7 @@ export async function groupsOnServers(backup: OpenBackup): Promise<readonly stri
 function placeInNewFolder(folder: string, entry: FileEntry): string | undefined {
   const { path, login } = entry
   const name = basename(path)
-  if (isGuard(entry) && /^[0-9a-f]{64}\.json$/.test(name))
+  if (isPolicyFile(entry) && /^[0-9a-f]{64}\.json$/.test(name))
     return join(memberPath(folder, 'apiTokens'), name)
   if (name === LOGIN_NAMES.companyUsers) return join(memberPath(folder, 'webConsole'), name)
   if (login !== 'users') return undefined

@@ -1,6 +1,7 @@
 /**
  * The invitation that a member sends to a partner: one line of text that tells the partner how to read the member's
  * group, and where its end of the channel is.
+ * Commands and stored files call it a "line".
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -9,7 +10,7 @@ import { sha256 } from '@bcos-ts/crypto'
 import { UsageError } from '@bcos-ts/shell'
 
 const START = 'bcos-link-1-'
-const LINE_MAX = 32_768
+const INVITATION_MAX = 32_768
 const FORMS = {
   url: /^https?:\/\/[!-~]+$/,
   token: /^\w[\w-]*$/,
@@ -18,7 +19,7 @@ const FORMS = {
 } as const
 
 /** The decoded content of an invitation. */
-export interface PartnerLine {
+export interface PartnerInvitation {
   /** The JSON-RPC address of the sender's node. `token` is a read-only access token for it. */
   readonly url: string
   readonly token: string
@@ -31,15 +32,22 @@ export interface PartnerLine {
   readonly deployment: string
 }
 
-export function encodeLine({ url, token, ca, group, account, deployment }: PartnerLine): string {
+export function encodeInvitation({
+  url,
+  token,
+  ca,
+  group,
+  account,
+  deployment,
+}: PartnerInvitation): string {
   const text = JSON.stringify({ url, token, ca, group, account, deployment })
   return START + Buffer.from(text).toString('base64url')
 }
 
 /** Parses an invitation. Throws `CLI_USAGE` without quoting the text, because it contains an access token. */
-export function decodeLine(text: string): PartnerLine {
+export function decodeInvitation(text: string): PartnerInvitation {
   const fields = fieldsOf(text.replaceAll(/\s/g, ''))
-  if (isLine(fields)) return fields
+  if (isInvitation(fields)) return fields
   throw new UsageError(
     'the line of the partner',
     `paste all of it, as one line; it begins with ${START}`,
@@ -47,7 +55,7 @@ export function decodeLine(text: string): PartnerLine {
 }
 
 function fieldsOf(text: string): unknown {
-  if (!text.startsWith(START) || text.length > LINE_MAX) return undefined
+  if (!text.startsWith(START) || text.length > INVITATION_MAX) return undefined
   try {
     return JSON.parse(Buffer.from(text.slice(START.length), 'base64url').toString())
   } catch {
@@ -56,7 +64,7 @@ function fieldsOf(text: string): unknown {
   }
 }
 
-function isLine(value: unknown): value is PartnerLine {
+function isInvitation(value: unknown): value is PartnerInvitation {
   const fields = recordOf(value)
   const hasTexts = Object.entries(FORMS).every(([name, form]) => {
     const field = fields[name]
@@ -71,8 +79,8 @@ function isLine(value: unknown): value is PartnerLine {
  * Hashes all fields of an invitation. The verification phrase that the partners compare by phone is derived from this
  * digest.
  */
-export function digestOf(line: PartnerLine): string {
-  return toHex(sha256(utf8(encodeLine(line))))
+export function digestOf(invitation: PartnerInvitation): string {
+  return toHex(sha256(utf8(encodeInvitation(invitation))))
 }
 
 /**

@@ -16,7 +16,7 @@ import type { GuardsInLog } from './control.ts'
  */
 const DELIVERY_MS = 30_000
 
-export class OwnGuards {
+export class OwnAccessPolicy {
   readonly #agent: AllianceAgent
   readonly #clock: Clock
   #isCurrent = false

@@ -17,18 +17,18 @@ import {
 } from '@bcos-ts/shell/internal'
 import type { BackupIndex, FileEntry } from './backup-index.ts'
 import { readBackupSettings } from './backup-settings.ts'
-import { attempt, isDoubts, isGuard, isKey, loginsOf } from './folder-files.ts'
+import { attempt, isDistrustFile, isPolicyFile, isKey, loginsOf } from './folder-files.ts'
 import type { OpenBackup } from './open-backup.ts'
 import { timeOfPart } from './repository.ts'
 
 const UNFINISHED = 'a recovery has not finished replacing them'
 
 /** Reads the reasons to distrust the access policy that the member's folder already had when `index` was backed up. */
-export async function doubtsStoredIn(
+export async function distrustReasonsStoredIn(
   { repository }: OpenBackup,
   index: BackupIndex,
 ): Promise<readonly string[]> {
-  const [part] = index.files.find(isDoubts)?.parts ?? []
+  const [part] = index.files.find(isDistrustFile)?.parts ?? []
   if (part === undefined) return []
   const isIntact = await repository.isIntact(part)
   return parseGuardDoubts(isIntact ? fromUtf8(await repository.readPart(part)) : '').ofBackup
@@ -51,7 +51,11 @@ function timesIn(place: string): readonly number[] {
  * such file. Releases up to 0.3.0 left no marker for that. So this looks for sibling folders of the same member whose
  * backups both began and ended later.
  */
-export function doubtsOfNeighbours({ keys, repository, latest }: OpenBackup): readonly string[] {
+export function distrustReasonsFromSiblings({
+  keys,
+  repository,
+  latest,
+}: OpenBackup): readonly string[] {
   const { place } = repository.destination
   const [firstMs] = isBucketAddress(place) ? [] : timesIn(place)
   if (firstMs === undefined) return []
@@ -72,7 +76,7 @@ export function doubtsOfNeighbours({ keys, repository, latest }: OpenBackup): re
  */
 export function isReplaced(folder: string, backup: OpenBackup, entry: FileEntry): boolean {
   if (backup.replacesGuards !== true) return false
-  if (entry.path !== MEMBER_FOLDER.backupSettings.path) return isGuard(entry) && !isKey(entry)
+  if (entry.path !== MEMBER_FOLDER.backupSettings.path) return isPolicyFile(entry) && !isKey(entry)
   const present = attempt(() => readBackupSettings(folder))
   return backup.doubts?.length === 0 && present?.indexKey !== backup.keys.indexKey
 }
@@ -91,16 +95,19 @@ function removeTokensBeside(folder: string, { index }: OpenBackup): void {
  * distrust the restored access policy. If the policy is being replaced, a running service also distrusts the
  * half-restored files between the two calls.
  */
-export async function beginGuardRestore(
+export async function beginPolicyRestore(
   folder: string,
   backup: OpenBackup,
   lost: readonly { readonly entry: FileEntry }[],
 ): Promise<() => void> {
   const { doubts = [], replacesGuards = false, index, latest } = backup
   const isNewFolder = lost.some(({ entry }) => entry.path === MEMBER_FOLDER.settings.path)
-  const hasGuards = lost.some(({ entry }) => isGuard(entry) && !isKey(entry))
-  if (!isNewFolder && !hasGuards && !replacesGuards) return () => {}
-  const own = [...doubts, ...(await doubtsStoredIn(backup, replacesGuards ? index : latest))]
+  const hasPolicyFiles = lost.some(({ entry }) => isPolicyFile(entry) && !isKey(entry))
+  if (!isNewFolder && !hasPolicyFiles && !replacesGuards) return () => {}
+  const own = [
+    ...doubts,
+    ...(await distrustReasonsStoredIn(backup, replacesGuards ? index : latest)),
+  ]
   const before = readGuardDoubts(folder).ofBackup.filter((one) => one !== UNFINISHED)
   const all = [...new Set([...before, ...own])]
   changeGuardDoubts(folder, { ofBackup: replacesGuards ? [...all, UNFINISHED] : all })
