@@ -36,7 +36,7 @@ export const COURIER_ABI = [
   { type: 'event', name: 'Failed', inputs: [{ name: 'position', type: 'uint256', indexed: true }, { name: 'reason', type: 'bytes', indexed: false }] },
 ] as const
 
-/** The functions that versions 2 and 4 added to `Messenger.sol`, most of them for guardians. */
+/** The additions of versions 2 and 4 of `Messenger.sol`. */
 export const CONTROL_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'contractVersion', stateMutability: 'pure', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
   { type: 'function', name: 'messagesOf', stateMutability: 'view', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'first', type: 'uint256' }, { name: 'count', type: 'uint256' }], outputs: [{ name: 'contents', type: 'bytes' }] },
@@ -59,7 +59,7 @@ export const CONTROL_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'outcomeOf', stateMutability: 'view', inputs: [{ name: 'channel', type: 'uint256' }, { name: 'sequence', type: 'uint256' }], outputs: [{ name: 'isHandled', type: 'bool' }, { name: 'revokedAt', type: 'uint256' }] },
 ]
 
-/** The functions of `LightClient.sol` about trust: `currentSealers`, and those that version 2 added. */
+/** `currentSealers`, and the additions of version 2 of `LightClient.sol`. */
 export const TRUST_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'currentSealers', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'address[]' }] },
   { type: 'function', name: 'expiresAt', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
@@ -68,7 +68,7 @@ export const TRUST_ABI: readonly AbiItem[] = [
   { type: 'function', name: 'trustMs', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
 ]
 
-/** The functions of `BridgedToken.sol` that are needed to compute the supply of a token. */
+/** What shows the supply of `BridgedToken.sol`. */
 export const SUPPLY_ABI = [
   { type: 'function', name: 'peer', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'address' }] },
   { type: 'function', name: 'totalSupply', stateMutability: 'view', inputs: [], outputs: [{ name: '', type: 'uint256' }] },
