@@ -25,7 +25,7 @@ const { loginPlaces, serviceSecret, serviceSettings } = MEMBER_FOLDER
 /** The deepest folder level that is backed up. Symbolic links are followed, so this limit also ends a cycle. */
 const DEPTH_MAX = 8
 
-// These patterns classify the files that `MEMBER_FOLDER` does not list. A file that matches none is backed up too, but
+// The patterns below classify the files that `MEMBER_FOLDER` does not list. A file that matches none is backed up too, but
 // leaves the backups when it is deleted. A revoked API token relies on that.
 const DERIVED =
   /(?:^|\/)nohup\.out$|\.(?:pid|log|status|lock|waiting|new|partial|former(?:\.\d+)?)$/
