@@ -12,8 +12,8 @@ import type { ChannelState } from './target-port.ts'
 const BEFORE_4 = 'they still send after they have expired, and only relays notice a restore'
 
 /**
- * Describes each end of each channel: its state, its light client, who guards it, and its problems. One fact per line. A chain
- * that cannot be read has one line.
+ * Returns the lines that `relay status` prints. For each end of each channel they give the state, the light client, the
+ * guardians and the problems. An unreachable chain gets a single line.
  */
 export async function describeChannels(
   chains: readonly RelayChain[],
@@ -78,10 +78,12 @@ async function followedBy(end: KnownChannel, chains: readonly ChainChannels[]): 
     const isReadable = port instanceof ChainPort && ends !== undefined
     if (isReadable && (await isFollowedBy(port, end.port, end.client))) return port.name
   }
-  const away = others.find(
+  const unreachable = others.find(
     ({ port, ends }) => ends === undefined && port.messenger.address === end.remote,
   )
-  return away === undefined ? 'NONE of these chains' : `perhaps ${away.port.name}, which is away`
+  return unreachable === undefined
+    ? 'NONE of these chains'
+    : `perhaps ${unreachable.port.name}, which is away`
 }
 
 async function controlOf(

@@ -1,13 +1,14 @@
 /**
- * The channels of a member to members of other alliances, and the relay that it keeps. For the other packages of bcos-ts; it can change in any release.
+ * A member's channels to partners (members of other alliances), and the settings of its managed relay. Only for the
+ * other packages of bcos-ts: this entry can change in any release.
  * @module
  */
 export { findProblemsAndPauses } from '../channel-problems.ts'
 export { surplusOf } from '../reconcile.ts'
-export { keepSettings, keptRelayFiles, openKeptRelays } from './kept-settings.ts'
-export { decodeLine, digestOf, type PartnerLine, reachableUrl } from './line.ts'
+export { copyRelaySettings, managedRelayFiles, openManagedRelays } from './managed-settings.ts'
+export { decodeInvitation, digestOf, type PartnerInvitation, reachableUrl } from './invitation.ts'
 export { requireWorking } from './health.ts'
-export { acceptLine, connectEnds, endLink, prepareEnd } from './link.ts'
+export { acceptInvitation, connectEnds, endLink, prepareEnd } from './link.ts'
 export type { Member } from './member.ts'
 export { hasChannel } from './notices.ts'
 export { Partner, partnerNames, type WaitOptions } from './partner.ts'

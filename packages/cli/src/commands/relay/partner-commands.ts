@@ -5,13 +5,13 @@
 import { phraseOf } from '@bcos-ts/alliance'
 import { digitsOf, isPhraseOf } from '@bcos-ts/alliance/internal'
 import { messageOf, monotonicClock } from '@bcos-ts/common'
-import { keptRelayOf } from '@bcos-ts/provision/internal/autostart'
+import { managedRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import {
-  acceptLine,
+  acceptInvitation,
   balancesOf,
   connectEnds,
-  decodeLine,
+  decodeInvitation,
   digestOf,
   endLink,
   isOpen,
@@ -39,7 +39,7 @@ import {
 } from './arguments.ts'
 import { FOLDER_OPTION, memberIn, runWithMember } from './member.ts'
 
-/** As for a payment whose outcome is open. */
+/** Exit code of a command that must be repeated to finish. A payment with an unknown outcome has the same code. */
 const EXIT_UNFINISHED = 3
 const REPEAT = 'Type the same command again: it continues, and does nothing twice.'
 
@@ -152,20 +152,21 @@ async function link(context: RelayContext, partner: Partner, flags: LinkFlags): 
     defaultGroup: () => onlyGroupOf(member.folder),
   }
   terminal.status('preparing your end')
-  const line = await prepareEnd(partner, end)
-  const digest = digestOf(decodeLine(line))
+  const invitation = await prepareEnd(partner, end)
+  const digest = digestOf(decodeInvitation(invitation))
   terminal.clearStatus()
   terminal.print(
-    `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${line}`,
+    `Send this line to ${name}, and to nobody else. It lets ${name} read your group:\n${invitation}`,
   )
   terminal.print(`Your words: ${phraseOf(digest)}\nor as digits: ${digitsOf(digest)}`)
-  if ((!partner.knowsOtherChain || flags.newLine) && !(await askForLine(context, partner)))
+  if ((!partner.knowsOtherChain || flags.newLine) && !(await askForInvitation(context, partner)))
     return unfinished(context, `The line and the words of ${name} are missing.`)
   if (!(await connectEnds(partner, trust, waiting)))
     return unfinished(context, `${name} has not connected its end yet.`)
   await runWithMember(terminal, member)
   terminal.clearStatus()
-  // A partner that has ended the link needs this line before it answers again.
+  // Tolerate an unreachable partner: if it has revoked our access, its node may stay unreadable until both sides have
+  // exchanged invitations again.
   await requireWorking(partner, ['unreachable'])
   terminal.print(`The channel to ${name} is open, and the relay runs with the organisation.`)
   return EXIT_OK
@@ -181,30 +182,36 @@ async function onlyGroupOf(folder: string): Promise<number> {
   )
 }
 
-/** Resolves with `false` if nobody answers. */
-async function askForLine(context: RelayContext, partner: Partner): Promise<boolean> {
+/**
+ * Prompts for the partner's invitation and verification phrase, checks that they match, and saves the invitation.
+ * Resolves with `false` if the user leaves a prompt empty.
+ */
+async function askForInvitation(context: RelayContext, partner: Partner): Promise<boolean> {
   const answers = new Answers(context)
   try {
     const text = await answers.ask(`The line of ${partner.name}: `)
     if (!text) return false
-    const line = decodeLine(text)
-    const words = await answers.ask(
+    const invitation = decodeInvitation(text)
+    const phrase = await answers.ask(
       `Call ${partner.name} at a number that you know, and type the words that it reads to you: `,
     )
-    if (!words) return false
-    if (!isPhraseOf(digestOf(line), words))
+    if (!phrase) return false
+    if (!isPhraseOf(digestOf(invitation), phrase))
       throw new UsageError(
         'the words',
         'they do not belong to this line, so somebody may have replaced it; get the line again',
       )
-    await acceptLine(partner, line)
+    await acceptInvitation(partner, invitation)
     return true
   } finally {
     answers.close()
   }
 }
 
-/** These tokens have no decimals, and a separator could mean either thousands or a fraction. */
+/**
+ * Parses a token amount. Only digits are allowed: these tokens have no decimals, and a separator could mean either
+ * thousands or a fraction.
+ */
 export function unitsOf(place: string, text: string): bigint {
   if (/^[1-9]\d{0,35}$/.test(text)) return BigInt(text)
   throw new UsageError(
@@ -325,7 +332,7 @@ function addUnlink({ relay, terminal }: RelayContext): void {
     .action(async (name: string, { folder }: { readonly folder: string }) => {
       const member = memberIn(folder)
       await Partner.use(member, name, endLink)
-      if (keptRelayOf(member.folder) !== undefined) await runWithMember(terminal, member)
+      if (managedRelayOf(member.folder) !== undefined) await runWithMember(terminal, member)
       terminal.print(
         `${name} no longer reads your group. All tokens stay where they are, also those under way.`,
       )

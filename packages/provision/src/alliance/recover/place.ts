@@ -14,22 +14,28 @@ import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 
 type Place = Pick<AllianceSettings, 'host' | 'isLocalHost' | 'ports'>
 
-/** The former address stays, unless it belonged to the lost machine. Throws `CLI_USAGE`. */
+/**
+ * Chooses the host and ports after a recovery. Those not `given` stay as they were, unless the host was an address of
+ * the lost machine. Throws `CLI_USAGE`.
+ */
 export function placeAfter(
-  former: Place,
+  previous: Place,
   given: { readonly host?: string | undefined; readonly ports?: string | undefined },
 ): Promise<Place> {
-  const isGone = former.isLocalHost && !localAddresses().includes(former.host)
-  const { p2p, channel, rpc, reception } = former.ports
+  const isGone = previous.isLocalHost && !localAddresses().includes(previous.host)
+  const { p2p, channel, rpc, reception } = previous.ports
   return placeOnThisMachine({
-    host: given.host ?? (isGone ? undefined : former.host),
+    host: given.host ?? (isGone ? undefined : previous.host),
     ports: given.ports ?? [p2p, channel, rpc, reception].join(','),
   })
 }
 
-/** `command` runs bcos-ts on this machine. */
+/**
+ * Writes a new host and ports into the organisation's settings and `config.ini`. Also rewrites the launcher to call
+ * `command`, which runs bcos-ts on this machine.
+ */
 export function moveFolder(folder: string, place: Place, command: readonly string[]): void {
-  const former = readSettings(folder)
+  const previous = readSettings(folder)
   const { config } = filesOf(folder)
   const { host, ports } = place
   const everywhere = host.includes(':') ? '::' : '0.0.0.0'
@@ -37,7 +43,7 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
     const ini = parseIni(text, config)
     const listen = (key: string): string => {
       const before = ini.text(key, everywhere)
-      if (host === former.host || ![former.host, '0.0.0.0'].includes(before)) return before
+      if (host === previous.host || ![previous.host, '0.0.0.0'].includes(before)) return before
       return host.startsWith('127.') ? host : everywhere
     }
     return withKeys(
@@ -51,6 +57,10 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
     )
   }
   replaceFile(config, editTextFile(readFileSync(config), edit), statSync(config).mode)
-  writeMemberFile(folder, 'settings', `${JSON.stringify({ ...former, ...place }, undefined, 2)}\n`)
+  writeMemberFile(
+    folder,
+    'settings',
+    `${JSON.stringify({ ...previous, ...place }, undefined, 2)}\n`,
+  )
   writeMemberFile(folder, 'launcher', launcherScript(command))
 }
