@@ -10,6 +10,7 @@ const pagesIn = (folder: string): string[] =>
 /** Paths of English pages with those of their translations. */
 const PAGES: readonly (readonly [english: string, chinese: string])[] = [
   ['README.md', 'docs/zh/README.md'],
+  ['docs/README.md', 'docs/zh/contents.md'],
   ...pagesIn('docs/guides').map(
     (name) => [`docs/guides/${name}`, `docs/zh/guides/${name}`] as const,
   ),

@@ -15,12 +15,9 @@ export interface Section {
 /** Name, the page whose links give the order, and the paths that belong to the section. */
 type Plan = readonly (readonly [name: string, contents: string, paths: RegExp])[]
 
-const ENGLISH: Plan = [
-  ['Guides', 'docs/README.md', /^docs\/guides\//],
-  ['Operating', 'docs/README.md', /^docs\/operating\//],
-  ['Reference', 'docs/README.md', /^docs\/reference\/(?!errors\/)/],
+/** The sections that follow the manual in the English sidebar. */
+const APPENDICES: Plan = [
   ['Errors', 'docs/reference/errors.md', /^docs\/reference\/errors\//],
-  ['Explanation', 'docs/README.md', /^docs\/explanation\//],
   ['Protocol', 'docs/protocol/README.md', /^docs\/protocol\//],
   ['Packages', 'docs/explanation/architecture.md', /^packages\/[^/]+\/README/],
   ['Examples', 'examples/README.md', /^examples\//],
@@ -28,29 +25,46 @@ const ENGLISH: Plan = [
   ['Project', 'README.md', /^(?!README)[A-Z]+\.md$/],
 ]
 
-const CHINESE: Plan = [
-  ['指南', 'docs/zh/README.md', /^docs\/zh\/guides\//],
-  ['运维', 'docs/zh/README.md', /^docs\/zh\/operating\//],
-  ['参考', 'docs/zh/README.md', /^docs\/zh\/reference\//],
-]
+/** The pages that `text`, a part of the page `file`, links to, in order. */
+function listLinkedPages(file: string, text: string, pages: Pages): readonly string[] {
+  const linked: string[] = []
+  rewriteLinks(file, text, (target) => {
+    linked.push(pages.has(target) ? target : `${target.replace(/\/$/, '')}/README.md`)
+    return ''
+  })
+  return linked.filter((page) => pages.has(page))
+}
 
-function listSections(plan: Plan, pages: Pages): readonly Section[] {
-  return plan.map(([text, contents, paths]) => {
-    const order = [contents]
-    rewriteLinks(contents, pages.get(contents) ?? '', (target) => {
-      order.push(pages.has(target) ? target : `${target.replace(/\/$/, '')}/README.md`)
-      return ''
+function sectionOf(text: string, files: readonly string[], pages: Pages): Section {
+  const items = [...new Set(files)].map((file) => {
+    const [, title = file] = /^# (.+)/m.exec(pages.get(file) ?? '') ?? []
+    return { text: title.replaceAll(/`|@bcos-ts\//g, ''), link: findAddress(file) }
+  })
+  return { text, collapsed: true, items }
+}
+
+/** One section for each heading of the manual's index, with the linked pages that match `paths`. */
+function listManual(index: string, paths: RegExp, pages: Pages): readonly Section[] {
+  const [, ...parts] = (pages.get(index) ?? '').split(/^## /m)
+  return parts
+    .map((part) => {
+      const files = listLinkedPages(index, part, pages).filter((file) => paths.test(file))
+      return sectionOf(part.slice(0, part.indexOf('\n')), files, pages)
     })
-    const items = [...new Set([...order, ...pages.keys()])]
-      .filter((file) => pages.has(file) && paths.test(file))
-      .map((file) => {
-        const [, title = file] = /^# (.+)/m.exec(pages.get(file) ?? '') ?? []
-        return { text: title.replaceAll(/`|@bcos-ts\//g, ''), link: findAddress(file) }
-      })
-    return { text, collapsed: true, items }
+    .filter(({ items }) => items.length > 0)
+}
+
+function listAppendices(pages: Pages): readonly Section[] {
+  return APPENDICES.map(([text, contents, paths]) => {
+    const linked = listLinkedPages(contents, pages.get(contents) ?? '', pages)
+    const files = [contents, ...linked, ...pages.keys()].filter((file) => paths.test(file))
+    return sectionOf(text, files, pages)
   })
 }
 
 export function listSidebars(pages: Pages): Record<'english' | 'chinese', readonly Section[]> {
-  return { english: listSections(ENGLISH, pages), chinese: listSections(CHINESE, pages) }
+  return {
+    english: [...listManual('docs/README.md', /^(?!docs\/zh\/)/, pages), ...listAppendices(pages)],
+    chinese: listManual('docs/zh/contents.md', /^docs\/zh\//, pages),
+  }
 }

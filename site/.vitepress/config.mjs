@@ -105,7 +105,7 @@ export default {
         sidebar: sidebars.chinese,
         nav: [
           { text: '快速开始', link: '/zh/guides/getting-started' },
-          { text: '英文文档', link: '/contents' },
+          { text: '目录', link: '/zh/contents' },
           { text: '错误码', link: '/reference/errors' },
           api,
         ],

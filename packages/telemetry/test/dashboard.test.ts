@@ -10,7 +10,7 @@ const METRIC_NAMES = Object.entries(FAMILIES).flatMap(([name, { type }]) =>
   type === 'histogram' ? [name, `${name}_bucket`, `${name}_sum`, `${name}_count`] : name,
 )
 
-it.each(['grafana-dashboard.json', 'monitoring.md', '../../deploy/prometheus/rules.yml'])(
+it.each(['grafana-dashboard.json', '../reference/metrics.md', '../../deploy/prometheus/rules.yml'])(
   '%s uses only metrics of a node',
   (file) => {
     const text = readFileSync(join(DOCS, file), 'utf8')
@@ -20,7 +20,7 @@ it.each(['grafana-dashboard.json', 'monitoring.md', '../../deploy/prometheus/rul
   },
 )
 
-it('monitoring.md names every metric of a node', () => {
-  const text = readFileSync(join(DOCS, 'monitoring.md'), 'utf8')
+it('metrics.md names every metric of a node', () => {
+  const text = readFileSync(join(DOCS, '../reference/metrics.md'), 'utf8')
   expect(Object.keys(FAMILIES).filter((name) => !text.includes(`\`${name}\``))).toEqual([])
 })

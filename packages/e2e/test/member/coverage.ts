@@ -13,7 +13,7 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
   'The machine and the recovery file are lost': 'loseEverything',
   "The regulator's viewing key is lost": 'loseAuditorKey',
   'Nobody can approve': 'forgetPassword',
-  'The guards are old': 'oldGuardFiles',
+  'The access policy is old': 'oldGuardFiles',
   'A second site': 'secondSite',
   'A member leaves': 'leave',
 }

@@ -219,7 +219,7 @@ export const GUIDE = {
   },
 
   async typeOldGuards(): Promise<void> {
-    const heading = 'The guards are old'
+    const heading = 'The access policy is old'
     const settings = join(home.folder, 'service/settings.json')
     const old = readFileSync(settings)
     await home.must('operations reset-rule --people bo,ann')
