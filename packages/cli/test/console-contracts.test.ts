@@ -287,6 +287,9 @@ describe('a group that loses a sealer', () => {
 })
 
 it('the page about the console names the compilers on board', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../docs/reference/compilers-and-keys.md'), 'utf8')
+  const page = readFileSync(
+    join(import.meta.dirname, '../../../docs/reference/compilers-and-keys.md'),
+    'utf8',
+  )
   for (const { version } of COMPILERS) expect(page).toContain(version)
 })
