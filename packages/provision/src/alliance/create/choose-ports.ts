@@ -47,7 +47,8 @@ export function parseAlliancePorts(text: string): AlliancePorts {
  * the rest on `host`. Otherwise all interfaces are checked.
  */
 async function isFreeFor(host: string, port: number): Promise<boolean> {
-  const hosts = host.startsWith('127.') ? [host, '127.0.0.1'] : ['0.0.0.0']
-  const free = await Promise.all(hosts.map((one) => isFree(one, port)))
+  // Two probes of one address would take the port from each other.
+  const hosts = new Set(host.startsWith('127.') ? [host, '127.0.0.1'] : ['0.0.0.0'])
+  const free = await Promise.all(Array.from(hosts, (one) => isFree(one, port)))
   return free.every(Boolean)
 }
