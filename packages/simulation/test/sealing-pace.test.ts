@@ -16,7 +16,7 @@ describe('the time to a receipt', () => {
     expect(await (await startGroup({ options: {} })).sequentialRate(9)).toBeLessThan(2.5)
   })
 
-  it('is that of five blocks a second under load, and no proposal overtakes its transactions', async () => {
+  it('is that of a block every 150 ms under load, and no proposal overtakes its transactions', async () => {
     const group = await startGroup()
     let requests = 0
     group.cluster.network.watch(({ message }) => {
@@ -25,8 +25,8 @@ describe('the time to a receipt', () => {
       if (isPbft && message.packetType === PbftPacketType.requestTransactions) requests++
     })
     const ms = await group.steadyLatencyMs(200)
-    expect(ms).toBeLessThan(140)
-    expect(group.blocks.length).toBeLessThanOrEqual(22)
+    expect(ms).toBeLessThan(115)
+    expect(group.blocks.length).toBeLessThanOrEqual(29)
     expect(requests).toBe(0)
   })
 

@@ -7,9 +7,9 @@ import type { BlockBudget } from '@bcos-ts/protocol/ports'
 /** Few pending transactions show a quiet group, in which waiting would not fill the block. */
 const TRANSACTION_MS = 25
 /** Shortest average time between partly filled blocks. Each block costs all nodes time, and transactions their validity. */
-const SUSTAINED_MS = 200
-/** After a quiet period, blocks may be this far ahead of that average: 300 blocks. */
-const BURST_MS = 60_000
+const SUSTAINED_MS = 150
+/** After a quiet period, blocks may be this far ahead of that average: 230 blocks. So 500 blocks take at least 40 seconds. */
+const BURST_MS = 230 * SUSTAINED_MS
 /** Time for the rest of a batch to follow its first transaction. */
 const BATCH_MS = 3
 

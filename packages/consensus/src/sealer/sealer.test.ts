@@ -149,19 +149,19 @@ function blockTimes(pace: Pace, first: { height: number; atMs: number }, count: 
 }
 
 describe('the automatic pace', () => {
-  it('waits longer with each pending transaction, until a fifth of a second after the last block was due', () => {
+  it('waits longer with each pending transaction, until 150 ms after the last block was due', () => {
     const pace = new Pace()
     pace.onHeight(6, 0)
     const waitMs = (pending: number) =>
       pace.timesFor({ nowMs: 30, height: 7, lastConsensusMs: 30, pending }).waitMs
-    expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 170])
+    expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 120])
   })
 
-  it('lets a client that sends without pause cause five blocks a second, after a burst', () => {
+  it('lets a client that sends without pause cause a block every 150 ms, after a burst', () => {
     const times = blockTimes(new Pace(), { height: 0, atMs: 0 }, 1500)
-    expect(times[300]).toBeLessThanOrEqual(300 * 25)
-    expect(times[500]).toBeGreaterThan(39_000)
-    expect(times[1500]! - times[1000]!).toBe(100_000)
+    expect(times[230]).toBeLessThanOrEqual(230 * 25)
+    expect(times[500]).toBeGreaterThan(40_000)
+    expect(times[1500]! - times[1000]!).toBe(75_000)
   })
 
   it('keeps a batch together, also when the time is over, but never delays a full block', () => {
@@ -180,7 +180,7 @@ describe('the automatic pace', () => {
     pace.timesFor({ nowMs: 0, height: 0, lastConsensusMs: 0, pending: 1 })
     expect(
       pace.timesFor({ nowMs: 0, height: 100_000, lastConsensusMs: 1000, pending: 1 }).waitMs,
-    ).toBe(200)
+    ).toBe(150)
     expect(
       pace.timesFor({ nowMs: 0, height: 100_001, lastConsensusMs: 2000, pending: 1 }).waitMs,
     ).toBe(0)
