@@ -34,11 +34,11 @@ export interface BlockCommitterComponents {
   readonly pool: Pick<TxPool, 'removeMined'>
   /** Called after each block: `onBlockCommitted` of the engine. */
   readonly onCommitted: () => void
-  /** Stores the writes of the latest blocks. */
+  /** Keeps the rows that the latest blocks wrote, for peers whose execution result differs. */
   readonly written?: Pick<WrittenBlocks, 'note'>
 }
 
-/** Nothing is committed after `stop`. `stop` waits for the commit in progress. */
+/** Creates the committer of a group. Its `stop` waits for the commit in progress, and nothing is committed afterwards. */
 export function createBlockCommitter(components: BlockCommitterComponents): BlockCommitter {
   return new SerialCommitter(components)
 }

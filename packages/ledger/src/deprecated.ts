@@ -2,7 +2,7 @@ import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { MeasuringPeerClock } from './sync/peer-clock.ts'
 
-/** The offset of a peer is updated only after a change of more than this. */
+/** The stored clock offset of a peer is updated only when the offset changes by more than this. */
 const OFFSET_STEP_MS = 180_000
 
 /**
@@ -17,7 +17,7 @@ export function createPeerClock(clock: Clock): MeasuringPeerClock {
 class MedianClock implements MeasuringPeerClock {
   readonly #clock: Clock
   readonly #offsets = new Map<NodeId, number>()
-  /** The latest offsets, for operators. */
+  /** The latest clock offset of each peer. Only reported to operators, and not used to correct the time. */
   readonly #latest = new Map<NodeId, number>()
   #medianMs = 0
 

@@ -1,7 +1,7 @@
 import { completeBlockCheck } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 
-/** An engine that passes everything on to another one, except for the given members. */
+/** Wraps a consensus engine. The wrapper delegates to `inner`, except for the members that `own` overrides. */
 export function engineOf(
   inner: Omit<ConsensusEngine, 'type'>,
   own: Partial<ConsensusEngine> & Pick<ConsensusEngine, 'type'>,

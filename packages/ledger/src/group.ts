@@ -1,6 +1,6 @@
 /**
- * One group: ledger, pool, consensus and synchronisation, which start and stop together. All state of the group is in
- * here.
+ * Assembles one group from its ledger, pool, consensus and synchronisation, which start and stop together. These parts
+ * hold all state of the group.
  * @module
  */
 import { assert, type Startable, startAll } from '@bcos-ts/common'
@@ -31,7 +31,7 @@ import { type StopLimit, stopParts } from './stop-parts.ts'
 import { WrittenBlocks } from './sync/difference/written-blocks.ts'
 import { type IntrinsicGas, refusalOfClient } from './tx-pool/admission.ts'
 
-/** Parts of a group that others may use. */
+/** The parts of a group that the factories in {@link GroupInit} can receive as dependencies. */
 export interface GroupParts {
   readonly pool: TxPool
   readonly committer: BlockCommitter
@@ -45,26 +45,30 @@ export interface GroupInit {
   readonly self: NodeId
   readonly chain: BlockStore
   readonly executor: BlockExecutor
-  /** @default calls run without a time limit on the consensus thread */
+  /** Runs a read-only call asynchronously. @default calls run without a time limit on the consensus thread */
   readonly callAsync?: GroupService['callAsync']
   /** @deprecated Use {@link callAsync}. */
   readonly callApart?: GroupService['callApart']
-  /** With it, large transactions of clients that must fail are refused. */
+  /** Computes the base gas of a transaction. If given, a client's large transaction whose base gas exceeds the limit is refused. */
   readonly intrinsicGas?: IntrinsicGas
   readonly clockOffsetMs?: GroupService['clockOffsetMs']
   readonly backup?: GroupService['backup']
   readonly timesOf?: GroupService['timesOf']
   readonly rowsOf?: GroupService['rowsOf']
   readonly inspector?: GroupService['inspector']
-  /** Started last and stopped first. */
+  /** The index of transactions and events by address and time. Started last and stopped first. */
   readonly index?: (ChainIndex & Startable) | undefined
-  /** Keeps the content of documents. */
+  /** Creates the service that stores the content of documents. */
   readonly documents?: (
     parts: Pick<GroupParts, 'pool' | 'sync'>,
   ) => GroupService['documents'] & Startable
   /** Storage of the chain. Already started; stopped last. */
   readonly storage: Pick<Startable, 'stop'>
-  /** For a storage that may be closed during a write, and whose server may never answer. @default no limit */
+  /**
+   * Time limit for stopping the parts. Set it if the storage may be closed during a write, and its database server may
+   * never answer.
+   * @default no limit
+   */
   readonly stopLimit?: StopLimit | undefined
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */
   readonly foundations?: readonly Startable[]
@@ -73,7 +77,7 @@ export interface GroupInit {
    * @default the engine
    */
   readonly syncedBlocks?: SyncedBlockCheck
-  /** Pass `admission` on to the pool. It returns the reason to refuse the transaction of a client, if any. */
+  /** Creates the pool, and must pass `admission` on to it. `admission` returns the reason to refuse a client's transaction, if any. */
   readonly pool: (rules: {
     readonly admission: () => ImportResult | undefined
   }) => TxPool & Startable
@@ -90,14 +94,14 @@ export interface GroupInit {
   ) => readonly (Startable & Pick<GroupService, 'wantBlock'>)[]
 }
 
-/** Can be started and stopped once. Create a new group to start again. */
+/** A running group. An instance can be started and stopped only once, so create a new one to start again. */
 export interface Group extends GroupService, Startable {
   readonly committer: BlockCommitter
 }
 
 /**
- * Creates a group. The order of these lines is the order of dependencies and of starting. Stopping has the reverse
- * order, so that every commit has ended before the storage closes.
+ * Creates a group. Its parts are created and started in the order of their dependencies. They stop in reverse order, so
+ * that every commit has ended before the storage closes.
  */
 export function createGroup(init: GroupInit): Group {
   const { id, self, chain, storage } = init
@@ -163,7 +167,7 @@ export function createGroup(init: GroupInit): Group {
   }
 }
 
-/** Gives access to the engine to parts that are created before it and used only later. */
+/** Forwards to the consensus engine. Parts that are created before the engine get this proxy, and call it only later. */
 class LateEngine implements CompleteBlockCheck {
   #made: (ConsensusEngine & CompleteBlockCheck) | undefined
 

@@ -1,6 +1,7 @@
 /**
- * Blocks while a group with the extension `ethereum` is idle. Ethereum's tools wait for confirmations and take the time
- * from the latest block, and 2.x makes no empty blocks (protocol/ethereum §4).
+ * Produces blocks while a group with the extension `ethereum` is idle, by submitting heartbeats: transactions without
+ * effect. Ethereum's tools wait for confirmations and take the time from the latest block, and 2.x makes no empty
+ * blocks (protocol/ethereum §4).
  * @module
  */
 import {
@@ -28,30 +29,33 @@ import {
   type TxPool,
 } from '@bcos-ts/protocol/ports'
 
-/** Blocks that follow one with Ethereum transactions. */
+/** Number of idle blocks that follow a block with Ethereum transactions, as its confirmations. */
 const CONFIRMATIONS = 5
-/** Less than the second after which an idle leader gives up its turn. */
+/** Interval between confirmation blocks. Shorter than the second after which an idle leader gives up its turn. */
 const CONFIRMATION_MS = 900
-/** They continue while a client watches the height. */
+/** While a client polls the height, confirmation blocks continue up to this number, at this interval. */
 const WATCHED = { confirmations: 64, intervalMs: 2000 }
-/** A client that finds an older block waits for a new one. */
+/** If the latest block is older than `ageMs`, a client's request triggers a new block and waits up to `waitMs` for it. */
 const FRESH = { ageMs: 15_000, waitMs: 3000 }
-/** Blocks on request between two transactions of users. One that polls for ever leaves enough for the others. */
+/**
+ * Maximum number of idle blocks that clients can request between two user transactions, in total and per client. The
+ * limit per client keeps one that polls for ever from using up the total.
+ */
 const REQUESTS_MAX = { all: 256, ofAsker: 16 }
-/** Sealers write to these: heartbeats, and the rotation of rPBFT, which heartbeats make due. */
+/** Recipients of the transactions that sealers send themselves: heartbeats, and the rPBFT rotation that idle blocks make due. */
 const OF_SEALERS: ReadonlySet<string | undefined> = new Set([
   HEARTBEAT_ADDRESS,
   addressOfNative('workingSealerManager'),
 ])
 
-/** A node of a group, and how often it asks for a block. */
+/** What {@link createIdleBlocks} needs: the node's identity, the parts of its group, and the heartbeat interval. */
 export interface IdleBlocksInit {
   readonly self: NodeId
   readonly keys: KeyPair
   readonly suite: CryptoSuite
   readonly timers: Timers
   readonly clock?: Clock
-  /** With it, a node that does not seal passes requests for blocks on to the sealers. */
+  /** If given, a node that does not seal forwards requests for a block to the sealers. */
   readonly network?: Pick<P2pNetwork, 'register' | 'multicast'>
   readonly chainId: number
   readonly groupId: number
@@ -65,7 +69,10 @@ export interface IdleBlocksInit {
   readonly heartbeatMs?: number | undefined
 }
 
-/** Submits a heartbeat when a block is due. It does nothing without the extension. For `wantBlock`, see `GroupService`. */
+/**
+ * Creates the component that submits a heartbeat transaction when an idle group needs a block. The component does
+ * nothing without the extension `ethereum`. For `wantBlock`, see `GroupService`.
+ */
 export function createIdleBlocks(
   init: IdleBlocksInit,
 ): Startable & { readonly wantBlock: (asker?: string) => Promise<void> | undefined } {
@@ -122,7 +129,7 @@ class IdleBlocks implements Startable {
     return this.#awaited
   }
 
-  /** A genesis without a time lies in the far future. */
+  /** Age of the latest block. The absolute value is needed because a genesis without a time has a timestamp in the far future. */
   #ageMs(): number {
     return Math.abs(this.#clock.nowMs() - this.#latestMs)
   }
@@ -154,7 +161,7 @@ class IdleBlocks implements Startable {
     if (observers.includes(from) || sealers.includes(from)) this.#request()
   }
 
-  /** Returns whether it has asked for a block. */
+  /** Asks for a new block, unless one is already awaited or the limit is reached. Returns whether it has asked. */
   #request(): boolean {
     const { chain, timers, network, self } = this.#init
     if (this.#awaited !== undefined || this.#requests >= REQUESTS_MAX.all) return false
@@ -194,7 +201,10 @@ class IdleBlocks implements Startable {
   }
 }
 
-/** The heartbeats of all sealers have the same nonce and expire with the next block, so it contains only one. */
+/**
+ * Submits a heartbeat if this node is a working sealer. The heartbeats of all sealers have the same nonce and expire
+ * with the next block, so that block contains only one.
+ */
 function submitHeartbeat(init: IdleBlocksInit): void {
   const { chain, pool, self, keys, suite } = init
   if (chain.systemConfig(ETHEREUM_CHAIN_ID_KEY) === undefined) return

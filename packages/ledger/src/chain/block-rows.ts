@@ -1,5 +1,6 @@
 /**
- * The rows of a block that grow with it: its encoding, and the place of each transaction under its hash.
+ * Writes the rows whose size grows with a block: the encoded block, and the index from each transaction hash to its
+ * position in the block.
  * @module
  */
 import { allocBytes, bytesToText, type ByteText, compareText, toHex } from '@bcos-ts/common'
@@ -20,8 +21,8 @@ import { RowWriter } from './row-writer.ts'
 const HASH_BYTES = 32
 
 /**
- * Returns a function for the time after `tables.finish`. It gives the rows as bytes, or `undefined` if they had to go
- * through the tables.
+ * Adds the encoded block and its transaction index to a commit. Call the returned function after `tables.finish`. That
+ * function returns the rows as bytes for the storage, or `undefined` if they had to be written through `tables`.
  */
 export function addBlockRows(
   tables: StateTables,
@@ -55,17 +56,17 @@ export function addBlockRows(
   })
 }
 
-/** The positions of the transactions that were not skipped, by ascending hash. `undefined` if one is there twice. */
+/** The positions of the transactions that were not skipped, by ascending hash. `undefined` if a hash occurs twice. */
 function settledByHash(
   { transactions, receipts }: Block,
   hashes: Uint8Array,
 ): Uint32Array | undefined {
   const view = new DataView(hashes.buffer, hashes.byteOffset, hashes.length)
   const startOf = (index: number): number => view.getUint32(HASH_BYTES * index)
-  // Numbers sort without a call for each comparison. Each has the start of a hash, and a position.
+  // A typed array sorts without a comparison callback. So each key is one number: the start of a hash, then a position.
   const keys = new Float64Array(transactions.length)
   const positions = 2 ** (32 - Math.clz32(transactions.length))
-  // A number has 53 exact bits.
+  // A float has 53 exact bits, so the hash prefix is scaled down to leave room for the position.
   const scale = Math.min(1, 2 ** 21 / positions)
   let count = 0
   transactions.forEach((transaction, index) => {

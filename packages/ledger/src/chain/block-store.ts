@@ -64,18 +64,18 @@ const Counter = {
   failed: 'total_failed_transaction_count',
 } as const
 
-/** Row next to the counters that C++ nodes do not have. */
+/** Key of the row with the commit proof of the latest block, in the table of the chain's counters. C++ nodes lack it. */
 const COMMIT_PROOF = 'commit_proof'
-/** Below the first id of a table. */
+/** Fixed id of the commit proof's row. The id is below those that tables assign, so it collides with no other row. */
 const COMMIT_PROOF_ID = 2
 
 /** Where a chain is stored, and how its blocks are hashed and encoded. */
 export interface BlockStoreComponents {
   readonly storage: TableStorage
   readonly suite: CryptoSuite
-  /** @default those of 2.9 */
+  /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
-  /** A store that was opened on the same chain when it was shorter. Both then share the blocks that they have read. */
+  /** A store that was opened on the same chain when the chain was shorter. The new store shares its block cache. */
   readonly earlier?: BlockStore | undefined
 }
 
@@ -111,11 +111,11 @@ class TableBlockStore implements BlockStore {
   readonly #commits = new Emitter<BlockCommitted>()
   #head: Head
   #membership: Membership
-  /** The lowest block from which on all are present. */
+  /** The store has every block from this number on. Above 1 only after the node has joined from a snapshot. */
   #first = 1
   /** Hash of the block before the first one, when older blocks are added. */
   #hashBefore: Uint8Array | undefined
-  /** The store has no queue: all writers of a group wait in its `BlockCommitter`. */
+  /** Detects overlapping writes. The store has no queue of its own, because `BlockCommitter` serialises the writers. */
   #isWriting = false
 
   constructor({ storage, suite, rules = DEFAULT_RULES, earlier }: BlockStoreComponents) {
@@ -254,7 +254,7 @@ class TableBlockStore implements BlockStore {
   accountOf(address: Address): AccountTotals {
     const row = this.#row(ETHEREUM_ACCOUNTS.name, address)
     const nonce = row?.get('nonce') ?? this.#value(accountTable(address, this.#rules), 'nonce')
-    // The balance in a table of 2.x is no money: a flaw there lets a charger of gas make one up.
+    // Ignores the balance in the account table of 2.x, because a flaw there lets a gas charger invent a balance.
     return { nonce: BigInt(nonce ?? 0), balance: BigInt(row?.get('balance') ?? 0) }
   }
 
@@ -340,7 +340,7 @@ class TableBlockStore implements BlockStore {
     )
   }
 
-  /** The header, the counters and the nonces. They are not part of the state root. */
+  /** Writes the header, the counters and the nonces of a block. These rows are not part of the state root. */
   #writeBookkeeping(tables: StateTables, { block, hash }: DecodedBlock): void {
     const rows = new RowWriter(tables)
     const { header, transactions, receipts, signatures } = block
@@ -363,8 +363,8 @@ class TableBlockStore implements BlockStore {
   }
 
   /**
-   * One row for the latest proof; absent when no block had one. It uses no id of the tables, because ids must be equal
-   * on all nodes.
+   * The row that stores the latest commit proof, or no row if no block has had a proof. The row has a fixed id, because
+   * the ids that tables assign must be equal on all nodes.
    */
   #proofRow(blockNumber: number, proof: Uint8Array | undefined): readonly RowsOfKey[] {
     if (proof === undefined && this.commitProof() === undefined) return []

@@ -22,10 +22,10 @@ export class ChainCheck {
   readonly #suite: CryptoSuite
   readonly #rules: VersionRules
   readonly #onBlock: ((decoded: DecodedBlock) => void) | undefined
-  /** By number, 32 bytes each. */
+  /** The hash of each block, by block number. */
   readonly #hashes = new HashList()
   readonly #parents = new HashList()
-  /** By number. Equal lists share one array. */
+  /** The sealer list of each block, by block number. Equal lists share one array. */
   readonly #sealers: (readonly NodeId[])[] = []
   readonly #sealerLists = new Map<string, readonly NodeId[]>()
   #blocks = 0
@@ -50,12 +50,12 @@ export class ChainCheck {
     return this.#transactions
   }
 
-  /** The lowest block from which on all must be there. A node that joined from a snapshot gets older ones later. */
+  /** The chain must have every block from this number on. A node that joined from a snapshot gets older blocks later. */
   get first(): number {
     return this.#first
   }
 
-  /** Rows of other tables are ignored. Throws `LEDGER_CORRUPT`. */
+  /** Checks and records the block that these rows store. Rows of other tables are ignored. Throws `LEDGER_CORRUPT`. */
   add({ table, key, rows }: RowsOfKey): void {
     if (table === Name.currentState && key === FIRST_BLOCK) {
       this.#first = Number(rows.at(-1)?.fields.get('value'))

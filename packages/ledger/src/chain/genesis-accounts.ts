@@ -12,7 +12,7 @@ import {
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 
-/** It has this address and code on every chain. */
+/** The well-known CREATE2 deployment proxy, which has this address and code on every Ethereum chain. */
 const CREATE2_DEPLOYER: GenesisAccount = {
   address: '4e59b44847b379578588920ca78fbf26c0b4956c',
   nonce: 1n,
@@ -22,7 +22,10 @@ const CREATE2_DEPLOYER: GenesisAccount = {
   storage: [],
 }
 
-/** Writes the rows that a creation would, without a manager. The tables must have the extension. */
+/**
+ * Writes the accounts of the genesis file, with the rows that a contract creation would write, but without a manager.
+ * The extension `ethereum` must already be enabled in `tables`.
+ */
 export function writeAccounts(
   tables: StateTables,
   { accounts = [], balances, hasCreate2Deployer }: EthereumGenesis,

@@ -24,7 +24,7 @@ export function readMembership(
   ])
   for (const row of storage.select(SystemTableName.consensus, 'node')) {
     const nodeId = row.fields.get('node_id') ?? ''
-    // The contract accepts any 128 characters. Invalid keys do not become members, as recordings show.
+    // The consensus contract accepts any 128 characters as a node id. As on C++ nodes, an invalid id is no member.
     if (row.isRemoved || !isHex(nodeId, NODE_ID_BYTES)) continue
     ofType.get(row.fields.get('type') ?? '')?.push(nodeId)
   }
@@ -45,8 +45,8 @@ export function readMembership(
 }
 
 /**
- * All sealers work, except in rPBFT with random selection: there the first sealer works alone until a rotation adds
- * others (protocol/rpbft §2).
+ * The working sealers, which are those that vote. Usually these are all sealers. In rPBFT with random selection, the
+ * first sealer works alone until a rotation adds others (protocol/rpbft §2).
  */
 function workersOf(
   storage: Pick<TableStorage, 'select'>,
@@ -57,7 +57,7 @@ function workersOf(
   return isRotating(storage) ? sealers.slice(0, 1) : sealers
 }
 
-/** Only rPBFT chains have a row for rotation notices. */
+/** Whether the chain uses rPBFT. Only such chains have the setting `notify_rotate`. */
 function isRotating(storage: Pick<TableStorage, 'select'>): boolean {
   return storage.select(SystemTableName.config, 'notify_rotate').length > 0
 }

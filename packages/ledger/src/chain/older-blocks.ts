@@ -19,16 +19,16 @@ import type { OlderBlock, RowsOfKey } from '@bcos-ts/protocol/ports'
 import { assertContent } from './block-content.ts'
 import { CorruptChainError } from './errors.ts'
 
-/** Row next to the counters of the chain. C++ nodes do not have it. */
+/** Key of the row that stores the lowest block number of a node that joined from a snapshot. C++ nodes lack it. */
 export const FIRST_BLOCK = 'first_block'
-/** Below the first id of a table, and different from that of the proof of a commit. */
+/** Fixed id of the `FIRST_BLOCK` row. The id is below those that tables assign, and differs from that of the commit proof. */
 const FIRST_BLOCK_ID = 3
-/** Ids come from execution. These rows are the only ones of their keys, so their ids have no meaning. */
+/** Id for the rows of an older block. Real ids come from execution, but each of these rows is alone under its key, so any id works. */
 const INDEX_ROW_ID = 0
 
 /**
- * The row with the lowest block from which on all are present. It has the number of the snapshot's block, so that it
- * stays out of later backups of changes, which do not contain the added blocks either.
+ * Builds the row that says that the node has every block from `first` on. The row is dated to the snapshot's block
+ * `joinedAt`. So it stays out of later incremental backups, which do not contain the added blocks either.
  */
 export function firstBlockRow(first: number, joinedAt: number): RowsOfKey {
   const fields = new Map([
@@ -40,8 +40,8 @@ export function firstBlockRow(first: number, joinedAt: number): RowsOfKey {
 }
 
 /**
- * Reads a block of a peer and checks its hash, transactions and receipts. Whether it belongs to the chain follows from
- * its hash. `check` can refuse it too. Throws `LEDGER_CORRUPT`.
+ * Decodes a peer's block and checks its transactions and receipts against its header. `check` can refuse the block too.
+ * The caller must check by the hash that the block belongs to the chain. Throws `LEDGER_CORRUPT`.
  */
 export function readOlderBlock(
   bytes: Uint8Array,

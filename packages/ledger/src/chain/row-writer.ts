@@ -18,8 +18,8 @@ export class RowWriter {
   }
 
   /**
-   * The same for the only row that a block writes to a table outside of the state. The tables do not keep it after the
-   * commit, so a large value is freed early.
+   * Like {@link put}, for the only row that a block writes to a table outside of the state root. The tables do not keep
+   * the row after the commit, so a large value is freed early.
    */
   putOnly(table: string, key: ByteText, values: Values): void {
     const rows = new Map([[key, new Map(Object.entries(values))]])

@@ -1,9 +1,9 @@
 /**
- * Finds the signatures that prove who sealed a chain, from its headers alone.
+ * Finds the blocks whose signatures prove who sealed a chain, from the headers alone.
  *
- * The hash of a block covers all blocks before it, so a quorum must sign only the last block of each list of sealers. A
- * new list counts when an honest member of the former one has signed a block with it: honest sealers sign a block only
- * when they have executed the one before it.
+ * The hash of a block covers all blocks before it, so only the last block of each sealer list needs a quorum of
+ * signatures. A new list is accepted when an honest sealer of the previous list has signed a block that contains it,
+ * because honest sealers sign a block only after they have executed its parent.
  * @module
  */
 import type { Block, BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
@@ -16,7 +16,7 @@ import {
 } from '@bcos-ts/protocol/internal/quorum'
 import { CorruptChainError } from './errors.ts'
 
-/** A block that enough of these sealers must have signed. */
+/** A block that at least `needed` of the sealers in `by` must have signed. */
 export interface SealedBlock {
   readonly number: number
   readonly hash: Uint8Array
@@ -24,13 +24,13 @@ export interface SealedBlock {
   readonly needed: number
 }
 
-/** Follows the lists of sealers from block 1 on. */
+/** Follows the sealer lists of a chain from block 1 on, and collects the blocks whose signatures must be checked. */
 export class SealerCheck {
   readonly #blocks: SealedBlock[] = []
   #sealers: readonly NodeId[]
   #last: Pick<SealedBlock, 'number' | 'hash'> = { number: 0, hash: new Uint8Array() }
 
-  /** `first`: working sealers of block 1, from the own genesis file. */
+  /** `first` lists the working sealers of block 1, according to this node's genesis file. */
   constructor(first: readonly NodeId[]) {
     this.#sealers = first
   }
@@ -58,7 +58,7 @@ export class SealerCheck {
     return this.#sealers
   }
 
-  /** The blocks whose signatures prove these sealers. The last one is the latest block. */
+  /** The blocks whose signatures prove the current sealer list. The last entry is the latest block. */
   blocks(): readonly SealedBlock[] {
     const by = this.#sealers
     return [...this.#blocks, { ...this.#last, by, needed: quorumOf(by.length) }]
@@ -75,7 +75,7 @@ export function assertSealed(
   assertSigned({ number, hash, by, needed: quorumOf(by.length) }, first, suite)
 }
 
-/** Throws `LEDGER_CORRUPT` when signatures are missing. */
+/** Throws `LEDGER_CORRUPT` unless at least `needed` of the sealers in `by` have signed the block. */
 export function assertSigned(
   { number, hash, by, needed }: SealedBlock,
   signatures: readonly BlockSignature[],

@@ -25,7 +25,7 @@ export function workersInTurn(
   }
 }
 
-/** A positive number, and the block from which it applies. */
+/** Reads a setting that is a positive integer, with the block from which it applies. `undefined` if missing or invalid. */
 function settingOf(
   storage: Pick<TableStorage, 'select'>,
   key: string,

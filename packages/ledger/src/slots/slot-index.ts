@@ -3,7 +3,7 @@ import type { HashText } from '@bcos-ts/protocol'
 import { NO_SLOT, type Slot, withRoom } from './slot-list.ts'
 
 const START_BITS = 4
-/** Words of an entry: the halves of its key, and the next slot of its bucket. */
+/** Number of 32-bit words per entry: the two halves of the key, and the next slot in the same bucket. */
 const WIDTH = 3
 const NEXT = 2
 const WORD_DIGITS = 8
@@ -26,7 +26,7 @@ export class SlotIndex {
     return this.#search(this.#buckets[this.#bucketOf(high, low)]!, high, low)
   }
 
-  /** A further slot with the key of this one. */
+  /** The next slot with the same key as `slot`, or `NO_SLOT`. */
   findAfter(slot: Slot): Slot {
     return this.#search(this.#entries[WIDTH * slot + NEXT]!, this.high(slot), this.low(slot))
   }
@@ -47,7 +47,7 @@ export class SlotIndex {
     this.#link(slot)
   }
 
-  /** The slot must be in the index. */
+  /** Removes a slot, which must be in the index. */
   remove(slot: Slot): void {
     const entries = this.#entries
     const bucket = this.#bucketOf(this.high(slot), this.low(slot))
@@ -103,12 +103,12 @@ export class SlotIndex {
   }
 }
 
-/** `Transaction.hashWord` for the text of a hash. */
+/** Returns the 32-bit word at `index` of a hexadecimal hash, with the same result as `Transaction.hashWord`. */
 export function hashWordOf(hash: HashText, index: number): number {
   let word = 0
   for (let i = index * WORD_DIGITS; i < (index + 1) * WORD_DIGITS; i++) {
     const code = hash.charCodeAt(i)
-    // The codes of `a` to `f` end with 1 to 6, and only they have bit 6.
+    // Decodes a hex digit without a branch: the codes of `a` to `f` end with 1 to 6, and only those have bit 6 set.
     word = (word << 4) | ((code & 15) + 9 * (code >> 6))
   }
   return word

@@ -1,13 +1,13 @@
 /**
- * A slot is a small integer that stands for a transaction in columns, lists and indexes. Unlike entries of maps and
- * sets, these give the garbage collector no work.
+ * A slot is a small integer that identifies a transaction in arrays ("columns"), linked lists and indexes. Unlike maps
+ * and sets, such structures give the garbage collector no work.
  * @module
  */
 export type Slot = number
 
 export const NO_SLOT = -1
 
-/** The column, or a longer copy, with at least this length. */
+/** Returns `column` if it has at least this length, and otherwise a longer copy. */
 export function withRoom(column: Int32Array, length: number): Int32Array {
   if (length <= column.length) return column
   const longer = new Int32Array(Math.max(length, 2 * column.length))
@@ -15,16 +15,16 @@ export function withRoom(column: Int32Array, length: number): Int32Array {
   return longer
 }
 
-/** The ends of a list. Only its {@link SlotLinks} change them. */
+/** The ends and the size of a linked list of slots. Only {@link SlotLinks} changes these fields. */
 export class SlotList {
   first: Slot = NO_SLOT
   last: Slot = NO_SLOT
   size = 0
 }
 
-/** The links of any number of lists. A slot is in at most one of them. */
+/** Stores the links of any number of doubly linked lists of slots. A slot is in at most one of the lists. */
 export class SlotLinks {
-  /** The previous and the next one of each slot. */
+  /** Two entries per slot: the previous slot and the next slot of its list. */
   #links: Int32Array = new Int32Array(0)
 
   next(slot: Slot): Slot {
@@ -53,7 +53,7 @@ export class SlotLinks {
   }
 }
 
-/** Hands out slots. It reuses them, so columns are only as long as the most that were in use at once. */
+/** Allocates slots and reuses released ones, so that arrays indexed by slot grow only to the peak number in use. */
 export class SlotSupply {
   #free: Int32Array = new Int32Array(0)
   #freeCount = 0

@@ -2,7 +2,7 @@ import { type Metrics, type Recorder, recorderOf } from '@bcos-ts/common'
 
 export type SyncCounters = Readonly<Record<'bytesIn' | 'bytesOut' | 'refused', Recorder>>
 
-/** What the synchronisation of a group counts. */
+/** Creates the metrics of a group's synchronisation: bytes received, bytes sent, and refused packets. */
 export function syncCounters(metrics: Metrics, group: number): SyncCounters {
   const counter = (name: string, key: string, labels = {}): Recorder =>
     recorderOf(metrics, { name, type: 'counter', labels: { ...labels, group }, keys: [key] })

@@ -10,13 +10,13 @@ export interface CppMembersParts {
   readonly rules?: VersionRules | undefined
 }
 
-/** Which members must be taken for C++ nodes (protocol/shares §7). A member keeps its kind while it is offline. */
+/** Tracks which members must be treated as C++ nodes (protocol/shares §7). A member keeps its classification while it is offline. */
 export class CppMembers {
   readonly #setting: boolean | undefined
   readonly #parts: CppMembersParts
   readonly #votesAsBcosTs: (id: NodeId) => boolean
   readonly #isCpp = new Map<NodeId, boolean>()
-  /** The last list that had none. A pool asks for each transaction. */
+  /** The last list of nodes that contained no C++ node. Cached, because the pool asks for each transaction. */
   #without: readonly NodeId[] | undefined
 
   /** `setting` is `sync.cpp_members`, if it is set. */
@@ -30,7 +30,10 @@ export class CppMembers {
     this.#votesAsBcosTs = votesAsBcosTs
   }
 
-  /** After a status of a member. One without the mark is enough, but a mark can be chance. */
+  /**
+   * Classifies a member after its status message. bcos-ts nodes mark their statuses (see `status-mark.ts`). One
+   * unmarked status shows a C++ node, but several marks are needed for bcos-ts, because one can occur by chance.
+   */
   note(id: NodeId, peer: { readonly isMarked: boolean; readonly hasMark: boolean }): void {
     this.#without = undefined
     if (peer.isMarked || !peer.hasMark) this.#isCpp.set(id, !peer.isMarked)
@@ -44,13 +47,17 @@ export class CppMembers {
     return false
   }
 
-  /** Whether nothing says which kind a member is before its first status. */
+  /** Whether a member that has sent no status yet may be a C++ node: neither the setting nor an extension decides it. */
   isOpenToCpp(): boolean {
     const { chain, rules = DEFAULT_RULES } = this.#parts
     return this.#setting === undefined && !hasOnlyBcosTs(chain, rules)
   }
 
-  /** In Raft the leader decides alone. A sealer counts only the votes that it can get; an observer need not reach all sealers. */
+  /**
+   * Whether the C++ sealers are none, some, or enough to commit a block without the others. In Raft the leader decides
+   * alone, so all sealers must be C++ nodes for that. A sealer counts only connected C++ sealers. An observer counts
+   * all, because it need not be connected to every sealer.
+   */
   sealersIn({ self, sealers, consensusNodes, connected }: GroupView, isRaft: boolean): CppSealers {
     if (!this.isAmong(sealers)) return 'none'
     const isSealer = sealers.includes(self)

@@ -11,17 +11,17 @@ export interface BlockRange {
   readonly count: number
 }
 
-/** Ascending by `from`. */
+/** Ranges of blocks, sorted by ascending `from`. */
 export type BlockRanges = readonly BlockRange[]
 
-/** Adds a request. Unchanged when too many are waiting. */
+/** Inserts a requested range in order. Returns the list unchanged if the range is empty or too many are waiting. */
 export function withRange(ranges: BlockRanges, range: BlockRange): BlockRanges {
   if (range.count <= 0 || ranges.length >= RANGES_MAX) return ranges
   const place = ranges.findIndex(({ from }) => from > range.from)
   return ranges.toSpliced(place < 0 ? ranges.length : place, 0, range)
 }
 
-/** Merges the first request with all that overlap or touch it. Returns it and the others. */
+/** Merges the first range with all that overlap or touch it. Returns the merged range and the remaining ones. */
 export function takeRange(
   ranges: BlockRanges,
 ): { readonly range: BlockRange; readonly rest: BlockRanges } | undefined {

@@ -1,11 +1,11 @@
 /**
- * The successors of this node's latest block that peers claim to have.
+ * Tracks which hash each peer claims for the block after this node's latest block.
  * @module
  */
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { BlockSyncState, ChainPoint } from './state.ts'
 
-/** Claims from status messages about the block after a new head. */
+/** The hash that each peer claims for the block after `head`, taken from the peers' latest status messages. */
 export function claimsOfStatuses(
   { peers }: BlockSyncState,
   head: ChainPoint,
@@ -17,7 +17,7 @@ export function claimsOfStatuses(
   return claims
 }
 
-/** Returns the same map when nothing has changed. */
+/** Records a peer's claim if it is about the block after `head`. Returns the same map when nothing has changed. */
 export function withClaim(
   head: ChainPoint,
   claims: ReadonlyMap<NodeId, HashText>,

@@ -19,12 +19,12 @@ import {
 } from './state.ts'
 import { avoid, credibleBlock, type Source, withPeer } from './trust.ts'
 
-/** Time limit of a request. */
+/** Base time limit of a request for blocks. Each requested block adds `ANSWER_BLOCK_MS`. */
 const ANSWER_MS = 6400
 const ANSWER_BLOCK_MS = 200
-/** The limit doubles after each unanswered request, up to this: a large block takes minutes on a slow link. */
+/** The time limit doubles after each unanswered request, up to this factor, because a large block takes minutes on a slow link. */
 const BACKOFF_MAX = 16
-/** Between two packets of an answer no message is arriving. So after a packet, a peer has at least this time for the next. */
+/** After each packet of an answer, the peer has at least this long to begin the next one before its request can expire. */
 const NEXT_PACKET_MS = 500
 /** Maximum expected size of an answer. */
 const SHARD_BYTES = 4_194_304
@@ -53,7 +53,7 @@ export function receive(
     queueBytes += bytes.length
   }
   if (answered.size === 0) return state
-  // A repeated block earns no time.
+  // Only a new block extends the deadline. Otherwise a peer could gain time by repeating a block.
   const untilMs = queue.size > state.queue.size ? moment.nowMs + NEXT_PACKET_MS : 0
   const received = { ...state, queue, queueBytes, averageBytes, claims, unanswered: 0 }
   let { peers } = state
@@ -77,7 +77,7 @@ function bytesFor({ first, last }: Shard, answered: Answered): number {
   return bytes
 }
 
-/** The next block is always accepted, because progress depends on it. */
+/** Whether the queue accepts a block. The block after the head is exempt from the size limits, because progress depends on it. */
 function hasRoom(
   { head, options, applying, halt }: BlockSyncState,
   queue: ReadonlyMap<number, BlockCandidate>,
@@ -110,7 +110,7 @@ function isMissing({ head, queue, applying }: BlockSyncState, number: number): b
   return number > head.number && number !== applying?.candidate.number && !queue.has(number)
 }
 
-/** A request with its time limit. It does not expire before an earlier one to the same peer, whose answer comes first. */
+/** Creates a request with its deadline. A peer answers in order, so the deadline is never before that of an earlier request to it. */
 export function newShard(
   { unanswered, shards }: BlockSyncState,
   { peer, first, last }: Pick<Shard, 'peer' | 'first' | 'last'>,
@@ -124,7 +124,10 @@ export function newShard(
   return { peer, first, last, askedAtMs: nowMs, deadlineMs, bytes: 0 }
 }
 
-/** Cancels requests after their time limit, unless their answer is arriving. Smaller ones follow, to other peers first. */
+/**
+ * Cancels the requests whose deadline has passed, unless their answer is arriving, and excludes their peers for a
+ * while. Later steps request the blocks again in smaller ranges, from other peers first.
+ */
 export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
@@ -134,7 +137,7 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
   let next: BlockSyncState = { ...state, unanswered: state.unanswered + (isReal ? 1 : 0) }
   for (const shard of over) {
     const { peer, first, last } = shard
-    // Consensus may have delivered the blocks, but a peer that claims them must send them too.
+    // A peer is at fault if it has sent nothing, even when consensus has delivered the blocks in the meantime.
     if (!next.shards.includes(shard) || (shard.bytes > 0 && !lacks(state, shard))) continue
     const reason = `incomplete answer to a request for blocks ${first} to ${last}`
     const avoided = avoid(next, { peer, isLie: false, reason, nowMs })
@@ -148,8 +151,8 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
 }
 
 /**
- * Requests missing blocks up to `target`. A peer gets one range in a step, because it would answer two that arrive
- * together with one packet.
+ * Requests missing blocks up to `target`. A peer gets at most one range per step, because it would answer two requests
+ * that arrive together with one packet.
  */
 export function request(
   state: BlockSyncState,

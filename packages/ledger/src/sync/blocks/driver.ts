@@ -43,7 +43,10 @@ import { pointOfBlock } from './synced-block.ts'
 import { credibleBlock, highest, sources } from './trust.ts'
 
 const TICK_MS = 200
-/** A node is stalled when it has added no block for this long, and lacks more than the one that may wait for its proof. */
+/**
+ * A node counts as stalled when it has added no block for this long and is more than one block behind. One block is
+ * tolerated, because that block may be waiting for its commit proof.
+ */
 const STALLED_MS = 5000
 
 export interface BlockSyncHost {
@@ -67,9 +70,9 @@ export interface BlockSyncHost {
   ) => Promise<ImportOutcome>
   /** Requests proofs from peers that support them. */
   readonly requestProof: (to: readonly NodeId[], hash: HashText) => void
-  /** See {@link Moment.needsEvidence}. */
+  /** Whether a block must wait for evidence of its commit without a time limit. See {@link Moment.needsEvidence}. */
   readonly needsEvidence?: () => boolean
-  /** A block was added after a difference at this height. */
+  /** Called when the chain has passed the height at which this node's execution result differed from the group's. */
   readonly onResumed: () => void
 }
 
@@ -87,7 +90,7 @@ export class BlockSyncDriver {
   readonly #wait: TransferWait
   #consensusWrites = 0
   #state: BlockSyncState
-  /** Whether this node was far behind, cached for one state and time. */
+  /** The number of blocks by which this node is behind, cached for one state and time. */
   #lag: {
     readonly state: BlockSyncState | undefined
     readonly nowMs: number
@@ -181,15 +184,18 @@ export class BlockSyncDriver {
   }
 
   /**
-   * The highest block that a node may receive: no limit for members and for peers that are ahead, its last block for a
-   * former member, and none for others.
+   * The highest block that this node sends to a peer. Members and peers that are ahead have no limit. A removed member
+   * gets blocks up to that of its removal, and other nodes get none (`undefined`).
    */
   servedUpTo(id: NodeId): number | undefined {
     const { peers, removed } = this.#state
     return peers.has(id) ? Number.POSITIVE_INFINITY : removed.get(id)?.number
   }
 
-  /** The peer wants to know the height of this node (protocol/shares §8). It has block 0, so the answer has no block. */
+  /**
+   * Answers a peer that checks this node's height by requesting block 0 (protocol/shares §8). The answer is a status
+   * and an empty list of blocks, because the peer has block 0 already.
+   */
   answerHeadCheck(to: NodeId): void {
     this.#carryOut({ type: 'sendStatus', to: [to] })
     this.#host.send([to], { type: 'blocks', blocks: [] })
@@ -227,7 +233,7 @@ export class BlockSyncDriver {
     return this.#behind() > FAR_BEHIND_BLOCKS
   }
 
-  /** Called for every transaction of a client, so the result is cached for one state and time. */
+  /** The number of blocks by which this node is behind. Cached, because every transaction of a client needs it. */
   #behind(): number {
     const nowMs = this.#host.clock.nowMs()
     if (this.#lag.state !== this.#state || this.#lag.nowMs !== nowMs) {
@@ -296,7 +302,7 @@ export class BlockSyncDriver {
     }
   }
 
-  /** The peers whose message may have a block that this node would otherwise request now. */
+  /** The peers from which an incoming message may contain a block that this node would otherwise request now. */
   #awaitedPeers(happening: Happening): readonly NodeId[] {
     const { behindSinceMs, isDownloading, shards, view, head } = this.#state
     const isAhead = happening.type === 'status' && happening.status.number > head.number
@@ -336,7 +342,7 @@ export class BlockSyncDriver {
       this.#tellProgress(number)
     }
     this.submit({ type: 'applied', number, from, outcome })
-    // The chain has passed the block before the difference was analysed.
+    // The result differed, but the chain has already passed that block. So the node did not halt, and the report is closed.
     if (outcome.type === 'differs' && this.#state.halt === undefined) this.#host.onResumed()
   }
 

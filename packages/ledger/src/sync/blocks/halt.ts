@@ -1,7 +1,7 @@
 /**
- * Behaviour after an execution result that differs from the group's. The node stops at this height. It requests the
- * block of this height from every peer once, because one may have another, and never executes the same block again (C++
- * nodes repeat it forever, protocol/synchronisation §7).
+ * Halts block synchronisation when this node's execution result differs from the group's. The node requests the block
+ * of that height from every peer once, because a peer may have another block. Unlike C++ nodes, it never executes the
+ * same block again (protocol/synchronisation §7).
  * @module
  */
 import type { HashText, NodeId } from '@bcos-ts/protocol'
@@ -31,7 +31,7 @@ export function onDiffers(
   },
 ): BlockSyncTransition {
   const { number, from, hash, reason, moment } = found
-  // Consensus or the block of another peer was faster.
+  // Consensus, or the block of another peer, has filled this height in the meantime.
   if (number !== state.head.number + 1) return { state, effects: [] }
   if (state.halt === undefined) {
     const remindAtMs = moment.nowMs + REMIND_MS
@@ -47,7 +47,7 @@ export function onDiffers(
   return { state: { ...state, halt }, effects: [haltReport(number, hash, reason)] }
 }
 
-/** Later blocks are discarded. */
+/** Enters the halted state, and discards all queued blocks and open requests. */
 function standing(state: BlockSyncState, halt: Halt): BlockSyncState {
   return {
     ...state,
@@ -69,7 +69,7 @@ function withHeard(halt: Halt, from: NodeId): ReadonlySet<NodeId> {
   return heard
 }
 
-/** Repeats the log message at intervals. */
+/** Repeats the log message about the halt at intervals. */
 export function remind(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
   const { halt } = state
   if (halt === undefined || nowMs < halt.remindAtMs) return { state, effects: [] }
@@ -80,7 +80,7 @@ export function remind(state: BlockSyncState, { nowMs }: Moment): BlockSyncTrans
   }
 }
 
-/** Requests the block from a peer that has not sent its own yet. */
+/** While halted, requests the block of that height from a peer that has not sent its version yet. */
 export function requestOther(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const { halt, shards, applying, queue } = state
   const isBusy = shards.length > 0 || applying !== undefined
@@ -96,7 +96,7 @@ export function requestOther(state: BlockSyncState, moment: Moment): BlockSyncTr
   }
 }
 
-/** Log message after the chain has passed the block. */
+/** Reports the end of a halt when the chain has reached the height at which it halted. */
 export function resumed({ halt }: BlockSyncState, head: ChainPoint): readonly BlockSyncEffect[] {
   if (halt === undefined || head.number < halt.number) return []
   return [{ type: 'report', report: { type: 'resumed', number: halt.number } }]

@@ -10,12 +10,13 @@ interface HeadProofHost {
   readonly proofs?: { provesHead?(proof: Uint8Array): boolean }
 }
 
-/** Requests a proof from the peers that may have one, and returns them. */
+/** Requests the commit proof of a block from the peers that may have one, and returns those peers. */
 type Request = (hash: HashText) => readonly NodeId[]
 
 /**
- * A node that has accepted its last block on the word of enough sealers has no proof of the commit. A peer that hears
- * fewer sealers needs one, and would wait for ever on an idle chain. So this node fetches it when a peer asks.
+ * Fetches the commit proof of this node's latest block when a peer asks for it. A node has no such proof if it accepted
+ * the block because enough sealers claimed it. A peer that is connected to fewer sealers needs the proof, and would
+ * otherwise wait for ever on an idle chain.
  */
 export class HeadProof {
   readonly #host: HeadProofHost
@@ -23,7 +24,7 @@ export class HeadProof {
   #hash: HashText | undefined
   #proof: Uint8Array | undefined
   #askedAtMs = Number.NEGATIVE_INFINITY
-  /** Each peer has one answer to a request. */
+  /** The peers that were asked and have not answered. Only the first answer of each is verified. */
   #asked = new Set<NodeId>()
 
   constructor(host: HeadProofHost, request: Request) {
@@ -31,7 +32,7 @@ export class HeadProof {
     this.#host = host
   }
 
-  /** The fetched proof. Without one it asks for it, and the peer repeats its request. */
+  /** Returns the proof if it has been fetched. Otherwise starts fetching it, so that it is there when the peer asks again. */
   find(hash: HashText): Uint8Array | undefined {
     const { clock, chain, proofs } = this.#host
     if (proofs?.provesHead === undefined || hash !== toHex(chain.headHash())) return undefined

@@ -28,7 +28,7 @@ export interface ImportComponents {
   readonly executor: Pick<BlockExecutor, 'execute'>
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly consensus: Pick<SyncedBlockCheck, 'checkSyncedBlock'>
-  /** Verifies signatures on other cores. Without it, execution verifies them. */
+  /** Verifies signatures on other cores. If absent, they are verified during execution. */
   readonly signatures?: SignatureBatches | undefined
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
@@ -43,12 +43,12 @@ export interface DifferingBlock {
 }
 
 export interface ImportRules {
-  /** Blocks with a known difference. They are not executed again. */
+  /** Hashes of blocks whose result on this node is known to differ. Those blocks are not executed again. */
   readonly differing: readonly HashText[]
-  /** Called before another block can be committed. */
+  /** Called when the execution result differs from the block's header, before another block can be committed. */
   readonly onDifference: (found: DifferingBlock) => void
   readonly knowledge: Knowledge
-  /** Accepts the block although it is not certain that it was committed. */
+  /** Whether the wait for evidence has timed out, so that the block is accepted without certainty that it was committed. */
   readonly isOverdue: boolean
 }
 
@@ -91,10 +91,10 @@ export async function importBlock(
   )
 }
 
-/** Checked blocks. An undecided block arrives more than once. */
+/** Cache of decoded and checked blocks. A block that waits for evidence of its commit is imported more than once. */
 const read = new WeakMap<Uint8Array, DecodedBlock>()
 
-/** Throws the errors of `readSyncedBlock`, and `PROTOCOL_INVALID_BLOCK` for a wrong transactions root. */
+/** Decodes a block once and checks its transactions root. Throws the errors of `readSyncedBlock`, and `PROTOCOL_INVALID_BLOCK`. */
 function readOnce(
   bytes: Uint8Array,
   terms: {
@@ -144,7 +144,7 @@ async function addToChain(
   try {
     const verdict = consensus.checkSyncedBlock(block, hash, rules.evidence)
     if (verdict?.refusal !== undefined) return refused(verdict.refusal)
-    // An own engine may be plain JavaScript. Its `false`, or a promise, must not count as consent.
+    // A custom engine may be plain JavaScript. If it returns `false` or a promise, that must not count as acceptance.
     if (!Array.isArray(verdict?.signatures)) return failed(NO_VERDICT)
     if (!verdict.isDecided && !rules.isOverdue) return { type: 'undecided' }
     const executed = components.executor.execute(block)
@@ -161,7 +161,10 @@ async function addToChain(
   }
 }
 
-/** Whether a database server does not answer. A full disk pauses the whole group, which then starts anew. */
+/**
+ * Whether an error, or its cause, says that the database server does not answer. A full disk does not count, because it
+ * pauses and restarts the whole group.
+ */
 function isOutage(error: unknown): boolean {
   return (
     isBcosError(error, 'STORAGE_UNAVAILABLE') || (error instanceof Error && isOutage(error.cause))

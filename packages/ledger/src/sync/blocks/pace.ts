@@ -18,7 +18,7 @@ const BYTES_MIN = 262_144
 /** A slow peer gets no request while another one is this many times faster. */
 const OUTPACED = 8
 
-/** The pace that a peer has shown with a request that is complete now. */
+/** Computes a peer's speed and the size of its next request, from a request that it has just completed. */
 export function paceOf({ first, last, askedAtMs, bytes }: Shard, { nowMs }: Moment): Pace {
   const tookMs = Math.max(1, nowMs - askedAtMs)
   const growth = Math.min(Math.max(PLANNED_MS / tookMs, BYTES_MIN / bytes), GROWTH_MAX)
@@ -31,7 +31,7 @@ export function blocksFor({ pace, offences }: Source): number {
   return pace?.blocks ?? (offences > 0 ? 1 : BLOCKS_FIRST)
 }
 
-/** The sources that may get a further request. Only one that has answered in time gets two at once. */
+/** The peers that may get another request now. Only a peer that has answered in time gets two at once. */
 export function readySources(found: readonly Source[], shards: readonly Shard[]): Source[] {
   const fastest = Math.max(...found.map(({ pace }) => pace?.bytesPerMs ?? 0))
   return found.filter(({ peer, pace }) => {

@@ -4,7 +4,7 @@ const LINE_MS = 10_000
 export interface ProgressLine {
   readonly number: number
   readonly known: number
-  /** Blocks since the previous log message. */
+  /** Download rate since the previous log message. */
   readonly blocksPerSecond: number
   /** Estimated seconds to the end. */
   readonly leftSeconds: number

@@ -13,8 +13,8 @@ const describe = ({ number, peer }: Fork): string =>
   `the chain has forked: sealer ${peer.slice(0, 8)} has another block ${number} than this node`
 
 /**
- * Notices that a sealer of Raft has committed another block than this node. That takes lost votes, or a C++ node. Raft
- * trusts its sealers, so the word of one is enough.
+ * Detects that another Raft sealer has committed a different block than this node at the same height. Only lost votes
+ * or a C++ node can cause such a fork. Raft trusts its sealers, so the claim of one sealer is enough.
  */
 export class RaftForkWatch {
   readonly #host: Host
@@ -30,7 +30,10 @@ export class RaftForkWatch {
     return this.#fork && describe(this.#fork)
   }
 
-  /** A fork ends when the other sealer leaves. The only sealer of a group has its own guard. */
+  /**
+   * Compares the chain with those of the other sealers, and forgets a fork once its sealer has left. A group with a
+   * single sealer is checked by `SoleSealerGuard` instead.
+   */
   check(state: BlockSyncState): void {
     const { consensusNodes } = state.view
     if (this.#fork !== undefined && !state.peers.has(this.#fork.peer)) this.#fork = undefined

@@ -11,7 +11,7 @@ import {
   OUTSIDERS_MAX,
 } from './state.ts'
 
-/** The nodes to notify, for the group of `view`. */
+/** The removed members that must be notified after the membership changes to `view`, each with the block of its removal. */
 export function removedMembers(
   { view: before, removed, head }: BlockSyncState,
   view: GroupView,
@@ -26,7 +26,7 @@ export function removedMembers(
   return next
 }
 
-/** Sends the block number of their removal to connected nodes. */
+/** Sends each connected removed member a status that names the block of its removal. */
 export function notifyRemoved(
   { removed, view }: BlockSyncState,
   isWanted: (id: NodeId) => boolean = () => true,
@@ -36,7 +36,7 @@ export function notifyRemoved(
     .map(([id, of]) => ({ type: 'sendStatus', to: [id], of }))
 }
 
-/** A node that has the block needs no further notification. */
+/** Takes a removed member off the list once its height shows that it has the block of its removal. */
 export function withoutNotified(
   removed: ReadonlyMap<NodeId, ChainPoint>,
   id: NodeId,

@@ -12,7 +12,7 @@ const PAUSE_MS = 15
 const WAITING_MAX = 1024
 /** Pause when the outgoing bandwidth is used up. */
 const NO_PERMIT_PAUSE_MS = 200
-/** C++ nodes count the compressed size of a block, which they estimate as a quarter (protocol/p2p §14). */
+/** Assumed compression ratio for the bandwidth limit. C++ nodes also count a quarter of a block's size (protocol/p2p §14). */
 const COMPRESSION = 4
 
 export interface BlockServerComponents {
@@ -20,14 +20,14 @@ export interface BlockServerComponents {
   readonly timers: Timers
   readonly logger: Logger
   readonly send: (to: NodeId, blocks: readonly Uint8Array[]) => void
-  /** Takes permits for outgoing bytes. The answer is delayed when there are none. */
+  /** Rate limiter: reserves outgoing bandwidth for this many bytes. If it returns `false`, the answer is delayed. */
   readonly mayServe: (bytes: number) => boolean
 }
 
 /** Sends requested blocks to peers in turn, one packet at a time. */
 export class BlockServer {
   readonly #components: BlockServerComponents
-  /** In the order of their turns. */
+  /** The ranges that each peer still waits for. The first peer is served next. */
   readonly #waiting = new Map<NodeId, BlockRanges>()
   #cancel: (() => void) | undefined
 
@@ -35,10 +35,10 @@ export class BlockServer {
     this.#components = components
   }
 
-  /** Limits a request to existing blocks, to what the peer may see, and to a maximum number. */
+  /** Queues a peer's request, limited to existing blocks, to the block `most`, and to `WAITING_MAX` blocks per peer. */
   request(peer: NodeId, { from, count }: BlockRange, most: number): void {
     const { chain } = this.#components
-    // A node that joined from a snapshot does not have them yet. The peer asks others when no answer comes.
+    // A node that joined from a snapshot may lack these old blocks. The peer asks others when no answer comes.
     if (from < chain.firstBlock()) return
     const last = Math.min(from + count - 1, chain.height(), most)
     if (last < from) return
@@ -105,7 +105,10 @@ export class BlockServer {
     return { blocks, rest: undefined }
   }
 
-  /** Does not send a damaged block. The peer gets it from others. */
+  /**
+   * Reads a block to send. Returns `'later'` while the storage is still loading it, and `undefined` for a missing or
+   * damaged block, which the peer then gets from others.
+   */
   #read(number: number): Uint8Array | 'later' | undefined {
     const { chain, logger } = this.#components
     try {

@@ -33,8 +33,8 @@ export interface BlockSyncOptions {
   /** Maximum size of the blocks that wait for execution. */
   readonly queueBytesMax: number
   /**
-   * Time limit for a block without certainty that it was committed, ms. `Infinity` when all members have this
-   * implementation, because every node that has committed a block can prove it.
+   * How long a downloaded block waits for evidence that it was committed, ms. Use `Infinity` when all members run
+   * bcos-ts, because every such node can prove its commits.
    */
   readonly undecidedWaitMs: number
 }
@@ -48,20 +48,23 @@ export const BLOCK_SYNC_DEFAULTS: BlockSyncOptions = {
   undecidedWaitMs: 20_000,
 }
 
-/** A block of a chain. */
+/** Identifies a block by its number and hash. */
 export interface ChainPoint {
   readonly number: number
   readonly hash: HashText
 }
 
-/** Status of a peer, and whether its blocks confirmed it. */
+/** What this node knows about a peer's chain, and how well the peer has served blocks. */
 export interface PeerState {
   readonly latest: ChainPoint
-  /** Its height at the start of this session. Consensus does not deliver these blocks again. */
+  /** The peer's height in its first status since it connected. Consensus does not deliver those blocks again. */
   readonly arrivedWith: number | undefined
-  /** A block of this peer was committed since this node fell behind. */
+  /** Whether a block that this peer sent has been committed since this node fell behind. */
   readonly isProven: boolean
-  /** Absent until the peer has completed a request of the current download, and after an offence. */
+  /**
+   * The peer's download speed. Absent until it has completed a request of the current download, and after a timeout or
+   * invalid data.
+   */
   readonly pace?: Pace | undefined
 }
 
@@ -100,13 +103,13 @@ export interface BlockCandidate extends ChainPoint {
   readonly from: NodeId
 }
 
-/** Evidence for the next block when it is executed. */
+/** The evidence that the next block was committed, as known when its import starts. */
 export interface Knowledge {
-  /** Its hash according to peers. */
+  /** The hash that each peer claims for this block. */
   readonly claims: ReadonlyMap<NodeId, HashText>
-  /** The block received as its successor. */
+  /** The received block of the following height, if any. */
   readonly next: BlockCandidate | undefined
-  /** Proof of its commit, from a peer of this implementation. */
+  /** A proof that the block was committed, from a bcos-ts peer. */
   readonly proof: Uint8Array | undefined
 }
 
@@ -114,13 +117,13 @@ export interface Knowledge {
 export interface Undecided {
   readonly hash: HashText
   readonly sinceMs: number
-  /** Evidence at the last attempt. The next attempt needs more. */
+  /** The evidence at the last import attempt. Another attempt is made only with new evidence, or after the time limit. */
   readonly tried: Knowledge
   /** Time of the last request for proofs. */
   readonly askedAtMs: number
 }
 
-/** A block in execution, and the reason why it may be committed. */
+/** The block that is being imported, with the evidence that it was committed. */
 export interface Applying {
   readonly candidate: BlockCandidate
   readonly knowledge: Knowledge
@@ -134,14 +137,14 @@ interface Obstacle {
 }
 
 /**
- * The next block has signatures of a quorum and another result on this node. Execution continues only when a peer sends
- * another block of this height.
+ * Synchronisation has halted: the next block is signed by a quorum, but has a different result on this node. Execution
+ * continues only when a peer sends another block of this height.
  */
 export interface Halt {
   readonly number: number
   /** Hashes of blocks with another result on this node, in order of detection. They are not executed again. */
   readonly hashes: readonly HashText[]
-  /** Peers that have sent one of these blocks or did not answer. They are not asked again. */
+  /** Peers that have already sent a block in `hashes`. Those peers are not asked again. */
   readonly heard: ReadonlySet<NodeId>
   readonly remindAtMs: number
 }
@@ -167,17 +170,17 @@ export interface BlockSyncState {
   /** Average size of recent blocks; 0 before the first. */
   readonly averageBytes: number
   readonly applying: Applying | undefined
-  /** Claimed successors of the head. */
+  /** The hash that each peer claims for the block after the head. */
   readonly claims: ReadonlyMap<NodeId, HashText>
-  /** Proofs that peers sent for their claims. */
+  /** Commit proofs that peers have sent for the blocks in `claims`. */
   readonly proofs: ReadonlyMap<NodeId, Uint8Array>
   readonly undecided: Undecided | undefined
   readonly obstacle: Obstacle | undefined
   readonly halt: Halt | undefined
   readonly isDownloading: boolean
-  /** The blocks come from a snapshot. No block is requested until it is certain that there is none. */
+  /** Whether downloads are suspended because the node tries to join from a snapshot. They resume if it gives that up. */
   readonly isHeld: boolean
-  /** Time since which some peer has more blocks and none was added here. */
+  /** Since when some peer has had more blocks while this node has added none. */
   readonly behindSinceMs: number | undefined
   readonly isStatusDue: boolean
   readonly lastStatusMs: number
@@ -187,15 +190,15 @@ export interface BlockSyncState {
 /** Result of an attempt to add a block. */
 export type ImportOutcome =
   | { readonly type: 'committed' }
-  /** Consensus has committed it already. */
+  /** Consensus has already committed a block of this height. */
   | { readonly type: 'stale' }
-  /** Its signatures are valid, but another block of this height may have been committed. */
+  /** The block's signatures are valid, but another block of this height may have been committed. */
   | { readonly type: 'undecided' }
   /** The block is invalid. */
   | { readonly type: 'refused'; readonly reason: string }
-  /** Its signatures are valid, but it could not be executed or stored. An outage of the storage ends by itself. */
+  /** The block's signatures are valid, but it could not be executed or stored. `isOutage` marks an unreachable database server. */
   | { readonly type: 'failed'; readonly reason: string; readonly isOutage?: boolean }
-  /** Its signatures are valid, but execution has another result. */
+  /** The block's signatures are valid, but its execution has a different result on this node. */
   | { readonly type: 'differs'; readonly hash: HashText; readonly reason: string }
 
 export type BlockSyncEvent = { readonly moment: Moment } & (
@@ -223,7 +226,7 @@ export type BlockSyncEvent = { readonly moment: Moment } & (
 )
 
 export type BlockSyncEffect =
-  /** Requests the latest block, or another one. */
+  /** Sends a status that names this node's latest block, or the block `of`. */
   | { readonly type: 'sendStatus'; readonly to: readonly NodeId[]; readonly of?: ChainPoint }
   | {
       readonly type: 'requestBlocks'
@@ -236,7 +239,7 @@ export type BlockSyncEffect =
       readonly type: 'apply'
       readonly candidate: BlockCandidate
       readonly knowledge: Knowledge
-      /** The time limit for certainty has passed. */
+      /** Whether the wait for evidence of the block's commit has timed out. */
       readonly isOverdue: boolean
     }
   /** Asks peers that support it for a proof that this block was committed. */
@@ -268,21 +271,21 @@ export type SyncReport =
       readonly reason: string
       readonly forMs: number
     }
-  /** A block waits for certainty, or its time limit has passed. */
+  /** A block waits for evidence that it was committed. With `isOverdue`, the wait has timed out and the block is accepted. */
   | {
       readonly type: 'undecided'
       readonly point: ChainPoint
       readonly peer: NodeId
       readonly isOverdue: boolean
     }
-  /** The group has stopped on this node: first message, or a repetition. */
+  /** Synchronisation has halted because a block has a different result on this node. Reminders have no `reason`. */
   | {
       readonly type: 'halted'
       readonly number: number
       readonly hash: HashText
       readonly reason: string | undefined
     }
-  /** A matching block has arrived. */
+  /** The halt has ended, because a block of that height has been committed. */
   | { readonly type: 'resumed'; readonly number: number }
 
 export interface BlockSyncTransition {

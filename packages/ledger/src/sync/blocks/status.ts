@@ -9,7 +9,7 @@ import { notifyRemoved } from './removed-members.ts'
 import type { BlockSyncEffect, BlockSyncState, BlockSyncTransition } from './state.ts'
 
 const STATUS_INTERVAL_MS = 5000
-/** Minimum interval while many blocks are added. */
+/** Minimum interval between status messages during a download. */
 const STATUS_WHILE_DOWNLOADING_MS = 200
 
 /** Announces a new block, or repeats the status. Nodes outside of the group send nothing. */

@@ -44,7 +44,7 @@ const OBSTACLE_MAX_MS = 600_000
 const OUTAGE_RETRY_MS = 2000
 const OUTAGE_REPORT_EVERY = 30
 
-/** Deterministic: the same state and event give the same result. */
+/** Applies one event to block synchronisation, and returns the new state and the effects to execute. Deterministic. */
 export function stepBlockSync(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransition {
   const reacted = react(state, event)
   const advanced = advance(reacted.state, event.moment)
@@ -76,7 +76,7 @@ function react(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransitio
 
 const stay = (state: BlockSyncState): BlockSyncTransition => ({ state, effects: [] })
 
-/** Members or connections have changed (protocol/synchronisation §1). */
+/** Updates the peers after the members or the connections have changed (protocol/synchronisation §1). */
 function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
   const peers = new Map<NodeId, PeerState>()
   const members = new Set(view.members)
@@ -128,7 +128,10 @@ function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): Bloc
   return stay(noteClaim({ ...state, removed, peers }, from, latest))
 }
 
-/** Accepts a status of an unknown node with more blocks. A former member learns of new members this way. */
+/**
+ * Whether an unknown node becomes a peer, which requires that it claims more blocks. A removed member learns of new
+ * members this way.
+ */
 function isWelcome(
   { head, peers, view }: BlockSyncState,
   from: NodeId,
@@ -148,7 +151,7 @@ function onMalformed(
   return avoid(state, { peer: from, isLie: true, reason, nowMs: moment.nowMs })
 }
 
-/** The chain has grown, by consensus or synchronisation. */
+/** Updates the state after the chain has grown, by consensus or synchronisation. */
 function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
   const queue = new Map(state.queue)
   let { queueBytes } = state
@@ -162,7 +165,7 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     head,
     queue,
     queueBytes,
-    // A peer that has not answered yet must still prove its claim.
+    // Requests without any answer stay open, so that a peer which never sends its claimed blocks is still excluded.
     shards: state.shards.filter(({ last, bytes }) => last > head.number || bytes === 0),
     lapsed: state.lapsed.filter(({ last }) => last > head.number),
     obstacle:
@@ -204,7 +207,7 @@ function onApplied(
   }
 }
 
-/** The failure was not caused by the peer. An immediate retry would fail again. */
+/** Schedules a retry with backoff after a valid block has failed on this node. The peer is not at fault. */
 function onFailed(
   state: BlockSyncState,
   failure: {
@@ -227,7 +230,7 @@ function onFailed(
   }
 }
 
-/** Applies every rule that the current time and state allow. */
+/** Does what is due after any event: expires requests, requests and imports blocks, and announces the status. */
 function advance(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const lapsed = lapse(state, moment)
   const downloaded =
@@ -262,7 +265,7 @@ function download(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   return { state: asked.state, effects: [...effects, ...applied.effects, ...asking] }
 }
 
-/** Only another block of the next height helps. */
+/** Replaces the download while the node is halted: only looks for another block of the next height, and tries that block. */
 function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const reminded = remind(state, moment)
   const applied = applyNext(reminded.state, moment)
@@ -276,7 +279,7 @@ function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition 
 function isTimeToAsk(state: BlockSyncState, known: ChainPoint, moment: Moment): boolean {
   const { head, view, behindSinceMs, queue, peers } = state
   const { nowMs, sending = [], isConsensusWriting = false } = moment
-  // The block is already in the chain.
+  // No need to wait for consensus if the next block is already queued, or if this node does not vote.
   if (queue.has(head.number + 1) || !view.consensusNodes.includes(view.self)) return true
   // Consensus may be writing the next block.
   if (isConsensusWriting) return false
@@ -311,7 +314,7 @@ function applyNext(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   }
 }
 
-/** No available peer has more blocks. */
+/** Ends the download when no available peer has more blocks, and reports peers with a different block at this height. */
 function finish(state: BlockSyncState): BlockSyncTransition {
   if (!state.isDownloading) {
     return stay(state.behindSinceMs === undefined ? state : { ...state, behindSinceMs: undefined })
@@ -321,7 +324,7 @@ function finish(state: BlockSyncState): BlockSyncTransition {
   for (const [peer, known] of state.peers) {
     peers.set(peer, { ...known, isProven: false, pace: undefined })
     const { number, hash } = known.latest
-    // An excluded peer counts too, because the blocks of another chain get it excluded.
+    // Excluded peers are compared too, because a peer on another chain gets excluded for its blocks.
     if (number !== state.head.number || hash === state.head.hash) continue
     effects.push(reported({ type: 'otherHead', peer, own: state.head, theirs: hash }))
   }

@@ -20,7 +20,7 @@ import type { SuccessorClaim } from '@bcos-ts/protocol/ports'
 const BLOCK_ITEMS = 5
 const HEADER_ITEMS = 13
 const NUMBER_ITEM = 6
-/** Enough for headers and signature lists of thousands of sealers. */
+/** Size limits for a block's header and signature list, enough for thousands of sealers. */
 const HEADER_BYTES_MAX = 262_144
 const SIGNATURES_BYTES_MAX = 524_288
 
@@ -34,7 +34,10 @@ export function pointOfBlock(
   return { number, hash: toHex(hash(list.raw(0))) }
 }
 
-/** Evidence in an encoded block for its predecessor; `undefined` when it cannot be decoded. */
+/**
+ * Reads from an encoded block what it says about its parent: the parent hash, with its own hash and signatures.
+ * `undefined` if the block cannot be decoded.
+ */
 export function successorOf(
   bytes: Uint8Array,
   { hash }: Pick<CryptoSuite, 'hash'>,

@@ -1,6 +1,6 @@
 /**
- * Selects trustworthy peers. A peer that does not answer or sends invalid data is excluded for an increasing time.
- * Claims are limited to what at least one honest node must confirm.
+ * Decides which peers to download from, and which claimed height to believe. A peer that does not answer or sends
+ * invalid data is excluded for an increasing time.
  * @module
  */
 import type { NodeId } from '@bcos-ts/protocol'
@@ -57,7 +57,7 @@ export function avoid(state: BlockSyncState, offence: Offence): BlockSyncTransit
   }
 }
 
-/** A block of the peer was committed: its claims are trusted again. */
+/** Records that a block of this peer was committed. Its claimed height is believed again, and its timeouts are forgiven. */
 export function trust(state: BlockSyncState, peer: NodeId): BlockSyncState {
   const known = state.distrust.get(peer)
   const distrust =
@@ -117,7 +117,7 @@ export interface Source {
   readonly latest: ChainPoint
   readonly isProven: boolean
   readonly pace: Pace | undefined
-  /** Sort key; the lowest value is best. */
+  /** Number of the peer's timeouts and invalid answers. Peers with fewer are asked first. */
   readonly offences: number
 }
 
@@ -132,7 +132,7 @@ export function sources(state: BlockSyncState, nowMs: number): readonly Source[]
   return found
 }
 
-/** The highest block that any of them claims. */
+/** The highest block that any of these peers claims, or `head` if none is higher. */
 export function highest(found: readonly Source[], head: ChainPoint): ChainPoint {
   let best = head
   for (const { latest } of found) if (latest.number > best.number) best = latest
@@ -156,7 +156,7 @@ export function credibleBlock(
     ahead.filter(({ isProven }) => isProven),
     head,
   )
-  // An observer that has failed to send its blocks must not stop the only sealer again.
+  // If this node is the only sealer, it ignores peers that have failed to send their blocks, so that they cannot stop it again.
   if (view.sealers.length === 1 && view.sealers[0] === view.self)
     return highest(
       ahead.filter(({ offences }) => offences === 0 && !ignoresClaims),
@@ -167,7 +167,7 @@ export function credibleBlock(
   for (const [peer, { latest }] of state.peers) {
     if (sealers.has(peer) && !isAvoided(state, peer, nowMs)) claims.push(latest)
   }
-  // No known sealer is connected: this node may have been offline for long.
+  // No known sealer is connected. This node may have been offline for long, so it believes any peer.
   if (claims.length === 0) return highest(ahead, head)
   const faulty = maxFaulty(view.sealers.length)
   const ranked = claims.toSorted((a, b) => b.number - a.number)

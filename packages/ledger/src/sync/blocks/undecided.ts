@@ -21,12 +21,15 @@ import {
 } from './state.ts'
 import { type Source, sources } from './trust.ts'
 
-/** Interval of requests for proofs. Some peers are recognised only by their first votes. */
+/**
+ * Interval between requests for proofs. Requests are repeated, because some peers are recognised as bcos-ts only by
+ * their first votes.
+ */
 const ASK_AGAIN_MS = 200
 /** Maximum size of a proof, enough for commit votes of thousands of sealers. */
 const PROOF_BYTES_MAX = 1_048_576
 
-/** One proof per peer, for the block that it claims. */
+/** Stores a peer's commit proof. Only one per peer is kept, and only for the block that the peer claims. */
 export function noteProof(
   state: BlockSyncState,
   {
@@ -52,7 +55,7 @@ export function knowledgeOf(
   return { claims, next: queue.get(head.number + 2), proof: latest }
 }
 
-/** Whether there is no new evidence since the last attempt. */
+/** Whether the import of an undecided block must wait, because there is no new evidence and the time limit has not passed. */
 export function isHeldBack(
   state: BlockSyncState,
   candidate: BlockCandidate,
@@ -66,7 +69,7 @@ export function isHeldBack(
   return !isNews && !isOverdue(state, candidate, moment)
 }
 
-/** Whether the time limit has passed and no peer can send another block. */
+/** Whether an undecided block is accepted without evidence: its time limit has passed, and no peer can send another block. */
 export function isOverdue(
   state: BlockSyncState,
   { hash, number }: BlockCandidate,
@@ -80,7 +83,7 @@ export function isOverdue(
   )
 }
 
-/** Returns the block to the queue. */
+/** Puts a block back into the queue after its import has found too little evidence that it was committed. */
 export function onUndecided(
   state: BlockSyncState,
   applying: Applying | undefined,
@@ -89,7 +92,7 @@ export function onUndecided(
   if (applying === undefined) return { state, effects: [] }
   const { candidate, knowledge: tried } = applying
   const { number, hash, bytes } = candidate
-  // Consensus was faster.
+  // Consensus has filled this height in the meantime.
   if (number !== state.head.number + 1) return { state, effects: [] }
   const isKnown = state.undecided?.hash === hash
   const undecided: Undecided =
@@ -131,8 +134,8 @@ export function requestProofs(state: BlockSyncState, { nowMs }: Moment): BlockSy
 }
 
 /**
- * The successor does not always decide, for example after a large change of sealers or when one of the blocks is
- * malicious. Then peers that are ahead are asked for their block of this height.
+ * Asks the peers that are ahead for their block of the undecided height. This is needed when the successor block does
+ * not settle the question, for example after a large change of sealers, or when one of the blocks is malicious.
  */
 export function requestOpinions(
   state: BlockSyncState,

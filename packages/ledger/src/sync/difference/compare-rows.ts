@@ -54,7 +54,7 @@ function cellsOf(tables: readonly HashedRows[]): Map<string, Cell> {
   return cells
 }
 
-/** The written rows for the report, at most `most`. */
+/** Lists at most `most` of the rows that this node wrote, for the report, and counts the rows that are left out. */
 export function writtenRows(
   own: readonly HashedRows[],
   { writers, suite, most }: { writers: Writers; suite: CryptoSuite; most: number },
@@ -88,7 +88,8 @@ export interface RowComparison {
 }
 
 /**
- * The first different row, in the order of the transactions that wrote it here. Rows without a transaction come last.
+ * Counts the rows that differ between the group and this node, and returns the first one. Rows are ordered by the
+ * transaction that wrote them on this node, and rows without a transaction come last.
  */
 export function compareRows(
   sides: { readonly expected: readonly HashedRows[]; readonly own: readonly HashedRows[] },
@@ -130,7 +131,7 @@ interface Pair {
 
 const ascending = (a: number, b: number): number => (a === b ? 0 : a - b)
 
-/** Pairs the rows of both sides. Missing rows are `undefined`. */
+/** Pairs up the rows that only one side has. If one side has fewer such rows, its half of a pair is `undefined`. */
 function unequal(expected: readonly HashedRow[], own: readonly HashedRow[]): Pair[] {
   const theirs = without(expected, own)
   const ours = without(own, expected)

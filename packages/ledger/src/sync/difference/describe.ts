@@ -1,5 +1,5 @@
 /**
- * Describes a block with another result on this node, without data of peers.
+ * Builds the report on a block whose execution result on this node differs from the group's, without asking any peer.
  * @module
  */
 import { bytesToText, equalBytes, isBcosError, to0x, toHex } from '@bcos-ts/common'
@@ -29,14 +29,14 @@ const BLOCK_ITEMS = 5
 const RECEIPTS_ITEM = 4
 const WRITTEN_MAX = 2000
 
-/** A difference, and the data to compare rows. */
+/** The report on a differing block, with the data that a later comparison of rows needs. */
 export interface Described {
   readonly difference: ExecutionDifference
   readonly writers: Writers
   readonly transactions: readonly PlacedTransaction[]
 }
 
-/** Executes the block again serially and records the writes of each transaction, if the executor supports that. */
+/** Builds the report. If the executor supports tracing, executes the block again serially to record each transaction's writes. */
 export function describeDifference(
   { bytes, block, hash, own }: DifferingBlock,
   components: {
@@ -87,7 +87,7 @@ function traced(
   try {
     return executor.trace(block)
   } catch (error) {
-    // The second execution may fail. The report is then created without it.
+    // If the second execution fails, the report is created without a trace.
     if (!isBcosError(error)) throw error
     return undefined
   }
@@ -118,7 +118,10 @@ interface Side {
   readonly receipts: readonly Receipt[] | undefined
 }
 
-/** Includes equal fields, because equal transactions are useful information. */
+/**
+ * Lists the roots and the total gas of both sides. Equal fields are included, because an equal transactions root is
+ * useful to know.
+ */
 function headerFields(expected: Side, own: Side): readonly DifferingField[] {
   const names = ['stateRoot', 'receiptsRoot', 'transactionsRoot', 'dbHash'] as const
   return [
@@ -140,7 +143,7 @@ function gasOf(receipts: readonly Receipt[] | undefined): string | null {
   return String(receipts.reduce((sum, { gasUsed }) => sum + gasUsed, 0n))
 }
 
-/** Without the state root, which every receipt of a block contains. */
+/** Lists the receipts that differ, with their differing fields. Ignores the state root, which would differ in every receipt. */
 function compareReceipts(
   expected: readonly Receipt[],
   own: readonly Receipt[],

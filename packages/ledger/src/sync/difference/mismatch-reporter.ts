@@ -8,7 +8,7 @@ import { compareRows } from './compare-rows.ts'
 import { type Described, describeDifference } from './describe.ts'
 import { RowAsker, type RowsFound } from './row-asker.ts'
 
-/** Keeps what is found, and gives it back as it is kept: with its place, and with what was known before. */
+/** Saves the report on a differing block. Returns the report as saved: with its location, and merged with earlier findings. */
 export type KeepDifference = (difference: ExecutionDifference) => ExecutionDifference
 
 export interface MismatchReporterComponents {
@@ -31,7 +31,7 @@ const NOBODY =
   'none: no node of this implementation with the written rows was available; ' +
   'compare with the data folder of another node (bcos-ts difference --with)'
 
-/** Makes the report on a block that has another result here, and completes it by the rows of a peer. */
+/** Creates the report on a block whose result differs on this node, and completes it with the rows that a peer wrote. */
 export class MismatchReporter {
   readonly #components: MismatchReporterComponents
   readonly #asker: RowAsker

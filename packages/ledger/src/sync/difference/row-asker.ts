@@ -8,7 +8,7 @@ import { listedRowBytes } from './row-server.ts'
 const ANSWER_MS = 5000
 /** Pause between two requests, which matches the rate limit of the other side. */
 const NEXT_MS = 100
-/** Number and interval of attempts. Some peers are recognised only later. */
+/** Number of rounds through the peers, with `ROUND_MS` between them. Some peers are recognised as bcos-ts only later. */
 const ROUNDS_MAX = 6
 const ROUND_MS = 10_000
 /** Maximum amount of data from one peer. */
@@ -17,7 +17,7 @@ const BYTES_MAX = 134_217_728
 
 export interface RowAskerComponents {
   readonly suite: Pick<CryptoSuite, 'hash'>
-  /** @default hash of the suite */
+  /** Hash function of state roots. @default hash of the suite */
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
   readonly timers: Timers
   readonly send: (to: NodeId, packet: SyncPacket) => void
@@ -51,8 +51,8 @@ interface Search {
 }
 
 /**
- * Requests the written rows of a block from peers of this implementation in turn, until those of one match the state
- * root that the group signed. Other rows are discarded.
+ * Requests the rows that a block wrote from one bcos-ts peer after the other, until a peer's rows hash to the state
+ * root that the group signed. Rows that do not match are discarded.
  */
 export class RowAsker {
   readonly #components: RowAskerComponents

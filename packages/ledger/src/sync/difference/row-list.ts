@@ -17,7 +17,7 @@ export interface ListedRow {
 }
 
 const HEAD_ITEMS = 2
-/** Encoding of the removed flag. */
+/** Encoded in place of a row's removed flag (0 or 1), to mark a table that the block has only read. */
 const ONLY_READ = 2
 const FIELD_ITEMS_MAX = 2048
 
@@ -40,7 +40,7 @@ export function tablesOf(rows: readonly ListedRow[]): HashedRows[] {
   return [...tables.values()]
 }
 
-/** Zero for an empty list. */
+/** Computes the state root from the rows that a block wrote. The root of an empty list is the zero hash. */
 export function stateRootOf(
   tables: readonly HashedRows[],
   hash: (message: Uint8Array) => Uint8Array,
@@ -57,7 +57,7 @@ export function stateRootOf(
   return hash(concatBytes(...hashes))
 }
 
-/** `[table, key field]`, followed by `removed, name, value, name, value, …` for a row. */
+/** Encodes the RLP list `[table, key field]`, followed by `removed, name, value, name, value, …` if there is a row. */
 export function encodeListedRow({ table, keyField, row, isOnlyRead }: ListedRow): Uint8Array {
   const head = [encodeText(table), encodeText(keyField)]
   if (isOnlyRead === true) return encodeList([...head, encodeInteger(ONLY_READ)])
@@ -69,7 +69,7 @@ export function encodeListedRow({ table, keyField, row, isOnlyRead }: ListedRow)
   ])
 }
 
-/** Throws `PROTOCOL_INVALID_RLP`. */
+/** Decodes the entry at `index` of a list of rows. Throws `PROTOCOL_INVALID_RLP`. */
 export function decodeListedRow(rows: RlpList, index: number): ListedRow {
   const list = rows.list(index, FIELD_ITEMS_MAX)
   const text = (item: number): string => bytesToText(list.bytes(item))

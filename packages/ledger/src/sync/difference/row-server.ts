@@ -23,11 +23,11 @@ export interface RowServerComponents {
 
 type Request = Extract<SyncPacket, { readonly type: 'rowsRequest' }>
 
-/** Sends the writes of recent blocks to peers of this implementation, in parts. */
+/** Sends the rows that recent blocks wrote to bcos-ts peers that ask for them, one part per request. */
 export class RowServer {
   readonly #components: RowServerComponents
   readonly #answeredMs = new Map<NodeId, number>()
-  /** The last requested list. The next request usually continues it. */
+  /** The rows of the block that was requested last. Cached, because the next request usually asks for the next part. */
   #listed: { readonly hash: HashText; readonly rows: readonly ListedRow[] } | undefined
 
   constructor(components: RowServerComponents) {

@@ -7,7 +7,7 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { DifferingField } from '@bcos-ts/protocol/ports'
 
 const SHOWN_MAX = 512
-/** Length of the hash for truncated text. */
+/** Number of hexadecimal digits of the hash that is shown after a truncated value. */
 const DIGEST_DIGITS = 16
 /** Number of equal characters shown before the first difference of long values. */
 const BEFORE_MAX = 32
@@ -19,7 +19,7 @@ export function shownValue(value: ByteText, suite: Pick<CryptoSuite, 'hash'>): s
   return `${text.slice(0, SHOWN_MAX)}${restOf(value, suite)}`
 }
 
-/** Both values of a field. Long values start shortly before their first difference. */
+/** Formats the expected value of a field and this node's value. Long values are shown from shortly before their first difference. */
 export function differingField(
   field: string,
   sides: { readonly expected: ByteText | undefined; readonly own: ByteText | undefined },

@@ -5,7 +5,7 @@ import type { ExecutedBlock, HashedRows, StateTables } from '@bcos-ts/protocol/p
 const BLOCKS_MAX = 64
 const TRANSACTIONS_MAX = 4096
 
-/** The part of an executed block that is needed. Receipts and transactions would use more memory. */
+/** What is kept of an executed block. Its receipts and transactions are left out to save memory. */
 interface Written {
   readonly tables: StateTables
   readonly transactions: number
@@ -19,7 +19,7 @@ export class WrittenBlocks {
   readonly #blocks = new Map<number, Written>()
   #transactions = 0
 
-  /** Called after a commit. Rows are collected only when a peer requests them. */
+  /** Remembers a committed block, and forgets the oldest ones beyond the limits. Rows are listed only when a peer requests them. */
   note({ block, tables }: ExecutedBlock): void {
     const { number: latest } = block.header
     if (tables.hashedRows === undefined) return
@@ -33,7 +33,7 @@ export class WrittenBlocks {
     }
   }
 
-  /** Without the row that indexes the block, which is written after the state root. */
+  /** The rows that a recent block wrote, if still known. Omits the row from number to hash, which is written after the state root. */
   rowsOf(number: number): readonly HashedRows[] | undefined {
     const tables = this.#blocks.get(number)?.tables.hashedRows?.()
     return tables?.filter(({ table }) => table !== SystemTableName.numberToHash)

@@ -7,16 +7,16 @@ import type { Parcel, Piece } from './inbox.ts'
 const PUBLIC_KEY_BYTES = 64
 /** Minimum number of signatures for joint verification. Fewer keys are recovered one by one. */
 const CLAIMS_MIN = 8
-/** Time for which a node with a false claim is ignored. */
+/** After a false claim about a signer, the claims of that source are ignored for this long. */
 const DISTRUST_MS = 600_000
 const DISTRUSTED_MAX = 1024
 
-/** Has a transaction for each position. */
+/** Part of a received packet, with the decoded transaction for each of its positions. */
 export interface DecodedPiece extends Piece {
   readonly transactions: readonly Transaction[]
 }
 
-/** Transactions with a claimed signer, and the parcel of each. */
+/** Transactions with a claimed signer, and for each the packet in which it arrived. */
 interface Claims {
   readonly transactions: readonly Transaction[]
   readonly parcels: readonly Parcel[]
@@ -39,12 +39,13 @@ export function claimantOf(from: NodeId, startIndex: number | undefined): string
 }
 
 /**
- * Uses claims of peers of this implementation about signers. To verify a signature with a known key costs a fraction of
- * a recovery. A false claim costs that fraction, and its source is then ignored. Claims are always verified.
+ * Verifies the public keys that bcos-ts peers claim for the signers of their transactions. Verifying a signature with a
+ * known key costs a fraction of recovering the key. A false claim wastes only that fraction, and its source is then
+ * ignored.
  */
 export class SignerClaims {
   readonly #host: ClaimsHost
-  /** End of the exclusion of each source. */
+  /** For each source of a false claim, the time until which its claims are ignored. */
   readonly #distrusted = new LruMap<string, number>(DISTRUSTED_MAX)
 
   constructor(host: ClaimsHost) {
@@ -59,14 +60,14 @@ export class SignerClaims {
     return untilMs === undefined || clock.nowMs() >= untilMs
   }
 
-  /** Sets the senders of transactions with true claims, on other threads if available. */
+  /** Verifies the claimed signers, on other threads if available, and sets the sender of each transaction whose claim is true. */
   async check(pieces: readonly DecodedPiece[]): Promise<void> {
     const { signatures } = this.#host
     const claims = this.#believed(pieces)
     if (signatures && claims) this.#conclude(claims, await signatures.verify(claims.batch))
   }
 
-  /** The same synchronously. */
+  /** Like {@link check}, but synchronous. */
   checkNow(pieces: readonly DecodedPiece[]): void {
     const { signatures } = this.#host
     const claims = this.#believed(pieces)
@@ -81,7 +82,7 @@ export class SignerClaims {
       const { parcel, positions } = piece
       const { signers, claimant } = parcel
       if (signers === undefined || !this.believes(claimant)) continue
-      // The keys of neighbours are copied together.
+      // The keys of adjacent transactions are copied as one range.
       let start = 0
       let end = 0
       for (let i = 0; i < positions.length; i++) {

@@ -1,7 +1,7 @@
 /**
- * The wait of transactions that have found no contract at an address (protocol/shares §8). Another transaction may be
- * about to create it. So they wait until the transactions that are under way have their blocks, and this node has those.
- * An address may stay without a contract for ever, so each transaction waits only once.
+ * Delays the verdict on a transaction that has called an address without a contract (protocol/shares §8). Another
+ * transaction may be about to create that contract. So the caller waits until the transactions in flight are in blocks,
+ * and this node has those blocks. An address may stay without a contract for ever, so each transaction waits only once.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
@@ -10,9 +10,9 @@ import type { HeadCheck } from './head-check.ts'
 
 /** Time in which a transaction that another node has accepted reaches the pool of a sealer. */
 const GOSSIP_MS = 1000
-/** Other nodes never see that transaction, so they allow time for its block. */
+/** Replaces `GOSSIP_MS` on a node that does not vote. Such a node never sees the creating transaction, so it waits for the block. */
 const BLOCK_MS = 2000
-/** A pending transaction may never get a block. */
+/** Time limit for the pending transactions to leave the pool, because one may never get into a block. */
 const PENDING_MS = 10_000
 
 export interface ContractWaitHost {
@@ -24,12 +24,12 @@ export interface ContractWaitHost {
   readonly isPending: (hash: HashText) => boolean
 }
 
-/** One wait, for all tickets that were taken before it began. */
+/** One wait, shared by all transactions that arrived before it began. A ticket of `HeadCheck` marks that moment. */
 interface Wait {
   readonly ticket: number
   readonly gossipEndsMs: number
   earlier?: HashText[]
-  /** Taken when the earlier transactions have left the pool. */
+  /** The ticket of the final head check, taken when the earlier transactions have left the pool. */
   lastTicket?: number
 }
 
@@ -42,7 +42,7 @@ export class ContractWait {
     this.#host = host
   }
 
-  /** Whether the transaction with this ticket must still wait. The first question starts the wait. */
+  /** Whether the transaction that arrived with this ticket must still wait. Starts a wait if none is running. */
   holds(ticket: number): boolean {
     if (ticket <= this.#ended) return false
     const { clock, head, isVoting } = this.#host
@@ -53,7 +53,7 @@ export class ContractWait {
     return true
   }
 
-  /** Returns whether a wait has ended with this call. */
+  /** Ends the current wait if its conditions are met. Returns whether it has ended with this call. */
   advance(): boolean {
     const { clock, head, underWay, isPending } = this.#host
     const wait = this.#wait

@@ -2,7 +2,7 @@ import type { Timers } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 
 const RETRY_MS = 250
-/** Announcements are optional, and are repeated. Further ones of a peer are dropped. */
+/** Maximum number of deferred hashes per peer. Dropping the rest is safe, because peers repeat their announcements. */
 const PEER_HASHES_MAX = 10_000
 
 export interface DeferredMentionsHost {
@@ -13,8 +13,8 @@ export interface DeferredMentionsHost {
 }
 
 /**
- * Holds announcements back while a message is still arriving, because it probably has the announced transactions. On a
- * narrow link, each request would bring them once more.
+ * Defers announcements of transaction hashes while a member's message is still arriving, because that message probably
+ * contains the transactions. Requesting them would send them a second time over a slow link.
  */
 export class DeferredMentions {
   readonly #host: DeferredMentionsHost

@@ -73,18 +73,18 @@ const SHARED_SLICE = 512
  * cheaper per signature.
  */
 const SLICE = 256
-/** Cost of a signature with an unknown signer relative to a known one. */
+/** Cost of recovering an unknown signer, as a multiple of the cost of verifying a known one. */
 const RECOVERY_COST = 4
 /**
- * Transactions that stay in the pool are announced again. Otherwise only this node could seal them, and another one may
- * lead for long.
+ * Interval at which transactions that stay in the pool are announced again. Otherwise a transaction that only this node
+ * has would wait for as long as another node leads.
  */
 const REMIND_MS = 5000
-/** A later bundle may be due before the one for which the timer was set. */
+/** Maximum delay of the announcement timer. The timer is not reset, and a newer announcement may be due before the awaited one. */
 const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
-/** Refusals that are not permanent. */
+/** Statuses of refusals that may end, so that the transaction is checked again if it arrives again. */
 const PASSING: ReadonlySet<number> = new Set([
   alreadyKnown,
   txPoolIsFull,
@@ -97,7 +97,7 @@ export interface GossipHost
   extends OutboxHost, Omit<ScreeningHost, 'head' | 'isVoting' | 'isNeeded'> {
   /** Whether a member that has sent no status yet may be a C++ node, although the pool does not count it as one. */
   readonly mayMeetCpp: () => boolean
-  /** Verifies signatures on other cores. Without it, this thread does. */
+  /** Verifies signatures on other cores. If absent, this thread verifies them. */
   readonly signatures?: SignatureBatches | undefined
   readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
   readonly random: RandomSource
@@ -108,7 +108,7 @@ type Happening = EventWithout<GossipEvent, 'moment'>
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
-  /** Needs the statuses and the packets of blocks that members send. */
+  /** Checks that this node has the latest blocks. The caller must pass it the members' statuses and block packets. */
   readonly head: HeadCheck
   readonly #host: GossipHost
   readonly #inbox: TransactionInbox
@@ -118,14 +118,14 @@ export class GossipDriver {
   readonly #holders: Holders
   readonly #mentions: DeferredMentions
   readonly #screening: Screening
-  /** Transactions that were mined, or refused permanently. */
+  /** Recent transactions that were mined or refused permanently. Copies that arrive later are ignored. */
   readonly #settled = new RecentHashes()
   readonly #early = new EarlyTransactions()
   #state: GossipState
   #cancelTick: (() => void) | undefined
-  /** Transactions in the pool at the last check. */
+  /** The transactions that were in the pool at the last reminder. Those that are still there at the next one are announced again. */
   #waiting: ReadonlySet<HashText> = new Set()
-  /** Tells the transactions of gossip from those that consensus adds to the pool. */
+  /** True while gossip adds a transaction to the pool. Tells such transactions from those that consensus adds for a proposal. */
   #isImporting = false
   #subscriptions: readonly (() => void)[] = []
 
@@ -201,8 +201,9 @@ export class GossipDriver {
   }
 
   /**
-   * `payload` is the complete packet, which is forwarded unchanged, except that 2.x nodes do not receive the signers.
-   * Throws `PROTOCOL_INVALID_BLOCK`.
+   * Forwards a peer's packet of transactions along the tree, and queues the new ones for the pool. `payload` is the
+   * encoded packet, which is forwarded unchanged, except that C++ nodes do not receive the signers. Throws
+   * `PROTOCOL_INVALID_BLOCK`.
    */
   onTransactions(
     from: NodeId,
@@ -210,12 +211,12 @@ export class GossipDriver {
     { payload, packetType }: { readonly payload: Uint8Array; readonly packetType: number },
   ): void {
     const { view } = this.#state
-    // A node outside of the group ignores them (protocol/synchronisation §1).
+    // A node outside of the group ignores transactions of peers (protocol/synchronisation §1).
     if (!isMember(view)) return
     const startIndex = packetType === FIRST_HOP ? packet.startIndex : undefined
     const claimant = claimantOf(from, startIndex)
     const isPlace = startIndex === undefined || startIndex < view.consensusNodes.length
-    // Untrusted claims are not forwarded.
+    // The claimed signers are stripped from the packet if their source is not trusted.
     const isAsItCame =
       packet.type === 'transactions' || (isPlace && this.#claims.believes(claimant))
     const told = isAsItCame ? packet : withoutSigners(packet)
@@ -252,7 +253,7 @@ export class GossipDriver {
     this.#outbox.answer(from, allowed)
   }
 
-  /** Whether a verdict on a transaction of the pool could rest on a head that peers have passed. */
+  /** Whether this node may lack a block that a pending transaction depends on. Always `false` without C++ members. */
   isHeadInDoubt(hash: HashText): boolean {
     const { pool } = this.#host
     const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined
@@ -260,17 +261,17 @@ export class GossipDriver {
     return this.#screening.awaitsHead(transaction) || this.head.isBehind()
   }
 
-  /** Consensus needs these transactions immediately, on this node and on the others. */
+  /** Sends and imports these transactions without the usual delay, because consensus needs them now. */
   prioritize(hashes: readonly HashText[]): void {
     this.#gathering.prioritize(hashes)
     this.#inbox.readFirst(hashes)
   }
 
   #onAdded(transaction: Transaction, from: NodeId | undefined): void {
-    // After an outage of the storage, the node itself brings its earlier pool back.
+    // `from` is this node when it restores its own pool after a storage outage. That counts as a client's submission.
     if (from === undefined || from === this.#state.view.self)
       return this.#screening.add(transaction)
-    // Only a transaction that is new for this node is announced to others.
+    // Frees the signer's public key. Only the node that gets a transaction from a client passes that key on.
     transaction.dropSigner()
     if (!this.#isImporting) this.#screening.addProposed(transaction)
   }
@@ -354,7 +355,7 @@ export class GossipDriver {
     for (const piece of pieces) this.#import(piece)
   }
 
-  /** The pool refuses a malformed signature without its sender. */
+  /** The transactions whose sender must still be recovered. Skips malformed signatures, which the pool refuses anyway. */
   #withoutSender(pieces: readonly DecodedPiece[]): Transaction[] {
     return pieces.flatMap(({ transactions }) =>
       transactions.filter((one) => !one.isSenderKnown && one.isWellFormed(this.#host.suite)),
@@ -367,7 +368,7 @@ export class GossipDriver {
     const positions: number[] = []
     for (const position of all) {
       const hashText = hashes[position]!
-      // It may have arrived in a proposal or a block in the meantime.
+      // The transaction may have arrived in a proposal or a block in the meantime.
       if (this.#isProcessed(batch, position, hashText)) continue
       try {
         transactions.push(batch.decode(position, hashText))
@@ -381,7 +382,7 @@ export class GossipDriver {
     return { parcel, positions, transactions }
   }
 
-  /** Synchronous, so that a transaction costs little more than its signature check. */
+  /** Adds decoded transactions to the pool. Synchronous, so that a transaction costs little more than its signature check. */
   #import({ parcel: { from, holders, isByTree }, transactions }: DecodedPiece): void {
     this.#host.pool.prefetch(transactions)
     const isBacklog = this.#hasBacklog()
@@ -403,7 +404,7 @@ export class GossipDriver {
   #remind(): void {
     const { pool, suite } = this.#host
     this.#screening.screenProposed()
-    // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
+    // Skips transactions behind a nonce gap. Nodes would keep sending them to each other, so they would never expire.
     const isSealable = (one: Transaction): boolean =>
       !one.ethereum || one.nonce < pool.nextNonce(one.sender(suite) ?? '')
     const first = this.#pending(ROUND_MAX)
@@ -422,7 +423,7 @@ export class GossipDriver {
   #sendGathered(gathered: readonly Transaction[]): void {
     const hashes = gathered.map(({ hashText }) => hashText)
     this.#submit({ type: 'submitted', hashes, bytes: encodedBytesOf(gathered) })
-    // Signers that are unknown now stay unknown.
+    // Frees the signers' public keys, which only the first transmission includes.
     for (const transaction of gathered) transaction.dropSigner()
   }
 

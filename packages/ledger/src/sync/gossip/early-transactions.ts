@@ -7,7 +7,7 @@ import {
 } from '@bcos-ts/protocol'
 import type { ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 
-/** Refusals that a later block can end: by a registration, a payment, or the use of an earlier nonce. */
+/** Refusals that depend on the state, so that a later block can end them by a registration, a payment, or an earlier nonce. */
 const OF_STATE: ReadonlySet<number> = new Set([
   Status.permissionDenied,
   Status.notEnoughCash,
@@ -28,8 +28,8 @@ interface Early {
 }
 
 /**
- * Refused transactions of peers that may be a few blocks ahead. What does not fit here comes back with the next
- * announcement of its holder.
+ * Keeps transactions of peers that the pool refused because of the state, and retries them for a few blocks. The peer
+ * may be ahead of this node. A transaction that does not fit here comes back when a peer announces it again.
  */
 export class EarlyTransactions {
   readonly #kept = new Map<HashText, Early>()
@@ -45,7 +45,7 @@ export class EarlyTransactions {
     this.#kept.set(transaction.hashText, { transaction, from, blocks: 0 })
   }
 
-  /** After each block. */
+  /** Offers the kept transactions to the pool again. Call this after each block. */
   offerTo(pool: Pick<TxPool, 'import'>): void {
     for (const [hash, early] of this.#kept) {
       const { transaction, from } = early

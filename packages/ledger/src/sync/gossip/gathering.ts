@@ -27,7 +27,7 @@ export class Gathering {
     this.#sendLater()
   }
 
-  /** Sends at once if the oldest transaction is among these. */
+  /** Sends the collected transactions at once if the oldest of them is in `hashes`. */
   prioritize(hashes: readonly HashText[]): void {
     const [oldest] = this.#transactions
     if (oldest !== undefined && hashes.includes(oldest.hashText)) this.#send()

@@ -1,9 +1,10 @@
 /**
- * Finds out when this node has every block that existed at a given moment (protocol/shares §8). The statuses that it has
- * received cannot tell, because newer ones may be on their way. So it asks the sealers a question. A connection keeps its
- * order, and so an answer arrives after the status of every earlier block.
+ * Finds out when this node has every block that existed at a given moment (protocol/shares §8). A *ticket* marks that
+ * moment. The statuses received so far cannot tell, because newer ones may be in flight. So the node sends each sealer
+ * a probe request. A connection keeps its order, so the answer arrives after the status of every earlier block.
  *
- * The height to reach is fixed when the answers are in. A node that is always a block behind therefore passes each check.
+ * The height to reach is fixed when the answers are in. A node that is always a block behind therefore passes each
+ * check.
  * @module
  */
 import type { Clock, Logger } from '@bcos-ts/common'
@@ -13,17 +14,20 @@ import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { pointOfBlock } from '../blocks/synced-block.ts'
 import type { GroupView } from '../group-view.ts'
 
-/** The question. C++ nodes answer no request for a status, but each has block 0, which no download asks for. */
+/**
+ * The probe request, which asks for block 0. C++ nodes answer no request for a status, but each has block 0, and no
+ * download asks for that block.
+ */
 export const GENESIS_REQUEST = { type: 'blocksRequest', from: 0, count: 1 } as const
 
-/** Time for the other answers after a majority has been heard. */
+/** How long to wait for the remaining sealers after a majority has responded. */
 const ANSWER_MS = 1000
-/** Time for absent members after the first one has been heard. Peers dial every ten seconds. */
+/** How long to wait for absent members after the first one has responded. Peers reconnect every ten seconds. */
 const ABSENT_MS = 12_000
 const ASK_AGAIN_MS = 3000
-/** Time for blocks that so few peers claim that all of them may lie. */
+/** How long to wait for blocks that so few peers claim that all those peers may be lying. */
 const CLAIM_MS = 3000
-/** C++ sealers send their status only to other sealers and down a tree. Other nodes give it this time to arrive. */
+/** A node that does not vote delays its probe by this time, because the status of a C++ sealer reaches it only through a tree. */
 const TREE_MS = 250
 const WARN_MS = 30_000
 
@@ -37,29 +41,29 @@ export interface HeadCheckHost {
   readonly ask: (to: NodeId) => void
 }
 
-/** One check, for all tickets that were taken before it began. */
+/** One round of probes. The round serves all tickets that were taken before it began. */
 interface Round {
   readonly ticket: number
   readonly askAtMs: number
   readonly answered: Set<NodeId>
-  /** These have answered or sent a status. Older releases of bcos-ts do only the latter. */
+  /** The peers that have answered the probe or sent a status. Older releases of bcos-ts only send a status. */
   readonly heard: Set<NodeId>
-  /** The end of the wait for answers, and then of that for doubtful claims. */
+  /** The deadline for answers. Once those are in, the deadline for blocks that only a few peers claim. */
   deadlineMs: number
-  /** The height to reach. It is set when the answers are in. */
+  /** The height that this node must reach. Set when the answers are in. */
   target: number | undefined
   hasWarned: boolean
 }
 
 export class HeadCheck {
   readonly #host: HeadCheckHost
-  /** The latest claims of the connected members. */
+  /** The latest height that each connected member has claimed. */
   readonly #heights = new Map<NodeId, number>()
-  /** A peer has one open question at a time, because answers look alike. */
+  /** The unanswered probe of each peer. A peer has only one at a time, because answers cannot be told apart. */
   readonly #open = new Map<NodeId, { readonly round: Round; readonly atMs: number }>()
-  /** No round waits for these until they answer in time again. */
+  /** Sealers that have missed a deadline. No round waits for them until they answer in time again. */
   readonly #silent = new Set<NodeId>()
-  /** These have claimed blocks that did not come. Their word alone counts again when others confirm it. */
+  /** Peers that have claimed blocks that never came. Their claims are ignored until enough sealers confirm their height. */
   readonly #doubted = new Set<NodeId>()
   readonly #everHeard = new Set<NodeId>()
   #meetsUntilMs = Infinity
@@ -71,7 +75,7 @@ export class HeadCheck {
     this.#host = host
   }
 
-  /** Marks this moment. Later tickets are higher. */
+  /** Returns a ticket for the present moment, to be passed to {@link hasPassed}. Later tickets are higher. */
   ticket(): number {
     return (this.#issued += 1)
   }
@@ -104,14 +108,17 @@ export class HeadCheck {
       this.#meetsUntilMs = Math.min(this.#meetsUntilMs, this.#host.clock.nowMs() + ABSENT_MS)
   }
 
-  /** For members only. */
+  /** Records the height in a status message. Call this only for members of the group. */
   onStatus(from: NodeId, height: number): void {
     this.#heights.set(from, height)
     this.#everHeard.add(from)
     this.#round?.heard.add(from)
   }
 
-  /** Takes an answer out of a packet, and returns the other blocks. Throws a typed error for a malformed block. */
+  /**
+   * Removes the answer to a probe from a packet of blocks, and returns the other blocks. Throws a typed error for a
+   * malformed block.
+   */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): readonly Uint8Array[] {
     const { suite, clock } = this.#host
     const question = this.#open.get(from)
@@ -124,7 +131,7 @@ export class HeadCheck {
     return blocks.slice(1)
   }
 
-  /** Call it again and again while a ticket waits. */
+  /** Sends probes and checks their deadlines. Call this repeatedly while a ticket has not passed. */
   advance(): void {
     if (this.hasPassed(this.#issued)) return
     const nowMs = this.#host.clock.nowMs()
@@ -152,7 +159,10 @@ export class HeadCheck {
     }
   }
 
-  /** Asks the sealers that have not answered. Without a word from any of them, there is no time limit. */
+  /**
+   * Probes the sealers that have not answered, and returns whether the wait for answers is over. The time limit starts
+   * only when one of them has responded.
+   */
   #hasAnswers(round: Round, nowMs: number): boolean {
     const { consensusNodes, connected, self } = this.#host.view()
     const others = consensusNodes.filter((id) => id !== self)
@@ -170,16 +180,19 @@ export class HeadCheck {
     return true
   }
 
-  /** A C++ node ignores the requests of a peer until it sends its status to that peer. */
+  /** Sends or repeats a probe. Waits for the peer's first status, because a C++ node ignores requests until it has sent that. */
   #ask(id: NodeId, round: Round, nowMs: number): void {
     const askedAtMs = this.#open.get(id)?.atMs ?? -Infinity
     if (!this.#heights.has(id) || nowMs < askedAtMs + ASK_AGAIN_MS) return
-    // The answer may still be that to the first question, so it counts for the round of that one.
+    // An answer may still belong to the first probe, so a repeated probe stays with the round of the first.
     this.#open.set(id, { round: this.#open.get(id)?.round ?? round, atMs: nowMs })
     this.#host.ask(id)
   }
 
-  /** The node that has given a receipt may be the only one with its block, so one claim is enough. */
+  /**
+   * The highest height that a trusted peer claims. One claim is enough, because the node that gave a client its receipt
+   * may be the only one with that block.
+   */
   #claimedHeight(): number {
     const certain = this.#certainHeight() ?? 0
     let claimed = certain
@@ -190,7 +203,7 @@ export class HeadCheck {
     return claimed
   }
 
-  /** After the time limit, the node waits only for blocks that certainly exist. */
+  /** Whether this node has reached the round's target. After the deadline, the target falls to the height that certainly exists. */
   #hasBlocks(round: Round, nowMs: number): boolean {
     if (round.target === undefined) return false
     const height = this.#host.chain.height()
@@ -203,8 +216,8 @@ export class HeadCheck {
   }
 
   /**
-   * The lowest of the f + 1 highest claims of sealers. Unlike `credibleBlock`, it believes no single peer that has sent
-   * blocks before, and it does not forget a sealer that is slow to send them.
+   * The height that certainly exists: the lowest of the f + 1 highest claims of sealers. Unlike `credibleBlock`, this
+   * never believes a single peer that has sent blocks before, and does not ignore a sealer that is slow to send them.
    */
   #certainHeight(): number | undefined {
     const { sealers, self } = this.#host.view()

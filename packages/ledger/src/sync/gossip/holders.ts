@@ -33,7 +33,7 @@ export class Holders {
     this.#host = host
   }
 
-  /** Resolves with `false` when too few nodes have it within the time limit. */
+  /** Resolves with `true` when enough sealers have the transaction, and with `false` if the time limit passes first. */
   wait(hash: HashText, timeoutMs: number): Promise<boolean> {
     return new Promise((resolve) => {
       const wanted = this.#wanted.get(hash) ?? { holders: new Set(), waiting: new Set() }
@@ -51,7 +51,7 @@ export class Holders {
     })
   }
 
-  /** A peer has proven that these transactions are in its pool. */
+  /** Records that a peer has these transactions in its pool. */
   note(from: NodeId, hashes: Iterable<HashText>): void {
     if (this.#wanted.size === 0) return
     for (const hash of hashes) {
@@ -62,7 +62,7 @@ export class Holders {
     }
   }
 
-  /** A quorum has committed them. */
+  /** Ends the waits for these transactions with success, because a block has committed them. */
   committed(transactions: readonly Transaction[]): void {
     if (this.#wanted.size === 0) return
     for (const { hashText } of transactions) settleAll(this.#wanted.get(hashText), true)
@@ -77,7 +77,7 @@ export class Holders {
     if (this.#missing(wanted) <= 0) settleAll(wanted, true)
   }
 
-  /** Number of further sealers that are needed. */
+  /** How many more sealers must have the transaction. */
   #missing({ holders }: Wanted): number {
     const { consensusNodes, self } = this.#host.view()
     const held = consensusNodes.filter((id) => id === self || holders.has(id)).length
@@ -92,7 +92,7 @@ export class Holders {
     })
   }
 
-  /** Asks only as many peers as necessary, in random order. */
+  /** Requests each awaited transaction from as many random sealers as are still needed. An answer shows that a sealer has it. */
   #ask(): void {
     const { consensusNodes, connected } = this.#host.view()
     const peers = shuffled(
@@ -113,8 +113,8 @@ export class Holders {
 }
 
 /**
- * One more than the number of malicious or failed nodes, and at least two if possible, because the node that received
- * the transaction may fail.
+ * How many sealers must have a transaction: one more than can be faulty. At least two if possible, because the node
+ * that received the transaction may fail.
  */
 function holdersNeeded(sealers: number): number {
   return Math.min(sealers, Math.max(2, maxFaulty(sealers) + 1))

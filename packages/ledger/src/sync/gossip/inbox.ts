@@ -8,31 +8,35 @@ import { NO_SLOT, type Slot, SlotSupply } from '../../slots/slot-list.ts'
 /** Maximum size of transactions that wait to be decoded, in total and per peer. */
 const BYTES_MAX = 67_108_864
 const PEER_BYTES_MAX = 33_554_432
-/** Shorter entries count as this size, which limits the number of slots. A signature alone is as long. */
+/** A shorter transaction counts as this size, which bounds the number of queued ones. A signature alone is this long. */
 const ENTRY_BYTES_MIN = 64
 
 /** The transactions of one packet. */
 export interface Parcel {
   readonly from: NodeId
   readonly batch: TransactionBatch
-  /** The hashes of their bytes; empty texts for those that were known. */
+  /** The hash of each transaction's bytes, or an empty string for a transaction that this node already knew. */
   readonly hashes: readonly HashText[]
-  /** Public keys of their signers according to the sender, X || Y each. */
+  /**
+   * The public key of each transaction's signer as claimed by the peer, 64 bytes (X
+   *
+   * Y) each.
+   */
   readonly signers: Uint8Array | undefined
-  /** Nodes that have them. */
+  /** The nodes that have these transactions already. */
   readonly holders: readonly NodeId[]
-  /** Source of the claims about their signers. */
+  /** Identifies the source of `signers`, which is distrusted after a false claim. See `claimantOf`. */
   readonly claimant: string
   readonly isByTree: boolean
 }
 
-/** Some transactions of a parcel. */
+/** Some transactions of a received packet, by their positions in it. */
 export interface Piece {
   readonly parcel: Parcel
   readonly positions: readonly number[]
 }
 
-/** Cost limit of one batch. */
+/** Limits the size of one batch: the costs of its transactions add up to about `budget`. */
 export interface SliceTerms {
   readonly budget: number
   readonly costsOf: (parcel: Parcel) => (position: number) => number
@@ -40,13 +44,13 @@ export interface SliceTerms {
 
 /** Verifies signatures and adds valid transactions to the pool. */
 export interface Reader {
-  /** Cost of a transaction. */
+  /** Returns the cost limit of the next batch, and the cost of each transaction. */
   readonly terms: () => SliceTerms
   /** Time to wait for further transactions, ms, when this many are queued. */
   readonly delayMs: (queued: number) => number
-  /** Processes parts of parcels in order. The next batch waits until it resolves. Never rejects. */
+  /** Processes a batch of transactions in order. The next batch waits until the result resolves. Never rejects. */
   readonly read: (slice: readonly Piece[]) => void | Promise<void>
-  /** The same synchronously. */
+  /** Like {@link read}, but synchronous. */
   readonly readNow: (slice: readonly Piece[]) => void
 }
 
@@ -58,11 +62,11 @@ export class TransactionInbox {
   readonly #timers: Timers
   readonly #reader: Reader
   readonly #queue: Piece[] = []
-  /** How many positions of the first piece have been taken. */
+  /** How many transactions of the first entry of `#queue` have already been taken into batches. */
   #taken = 0
   readonly #slots = new SlotSupply()
   readonly #byHash = new SlotIndex()
-  // Where the transaction of each slot is.
+  // For each slot, the packet that contains its transaction, and the position in that packet.
   readonly #parcels: (Parcel | undefined)[] = []
   readonly #positions: number[] = []
   readonly #bytesOf = new Map<NodeId, number>()
@@ -79,12 +83,12 @@ export class TransactionInbox {
     return this.#slotOfHash(hash) !== NO_SLOT
   }
 
-  /** The same for a position in a batch, whose hash is `hash`. */
+  /** Like {@link has}, for the transaction at `position` of a batch, whose hash is `hash`. */
   hasAt(batch: TransactionBatch, position: number, hash: HashText): boolean {
     return this.#slotAt(batch, position, hash) !== NO_SLOT
   }
 
-  /** Returns `false` when the queue is full. */
+  /** Queues transactions of a packet. Returns `false` and drops them if the queue or the peer's part of it is full. */
   add(piece: Piece): boolean {
     const { parcel, positions } = piece
     const { from, batch, hashes } = parcel
@@ -151,7 +155,7 @@ export class TransactionInbox {
     this.#finish(slice)
   }
 
-  /** They counted as pending until now, so that nobody requested them again. */
+  /** Removes a processed batch. Its transactions stayed in the index until now, so that they were not requested again. */
   #finish(slice: readonly Piece[]): void {
     for (const piece of slice) this.#remove(piece)
     this.#schedule()
@@ -167,7 +171,7 @@ export class TransactionInbox {
       const positions: number[] = []
       while (left > 0 && this.#taken < all.length) {
         const position = all[this.#taken++]!
-        // It may have been processed earlier.
+        // Skips a duplicate, or a transaction that `readFirst` has already processed.
         if (this.#ownSlot(parcel, position) === NO_SLOT) continue
         positions.push(position)
         left -= costOf(position)
@@ -189,7 +193,7 @@ export class TransactionInbox {
     this.#count(parcel.from, -bytes)
   }
 
-  /** Returns the size that its transaction has counted as. */
+  /** Frees a slot, and returns the bytes that its transaction counted towards the limits. */
   #release(slot: Slot): number {
     const { batch } = this.#parcels[slot]!
     this.#parcels[slot] = undefined
@@ -198,7 +202,7 @@ export class TransactionInbox {
     return Math.max(ENTRY_BYTES_MIN, batch.length(this.#positions[slot]!))
   }
 
-  /** Returns the bytes that the peer then has. */
+  /** Adds `bytes`, which can be negative, to the queued bytes of a peer. Returns the peer's new total. */
   #count(from: NodeId, bytes: number): number {
     const ofPeer = (this.#bytesOf.get(from) ?? 0) + bytes
     this.#bytes += bytes
@@ -207,7 +211,7 @@ export class TransactionInbox {
     return ofPeer
   }
 
-  /** `NO_SLOT` unless this very copy of the transaction waits. */
+  /** The slot of a queued transaction, or `NO_SLOT` unless the queued copy is the one at this position of this packet. */
   #ownSlot(parcel: Parcel, position: number): Slot {
     const slot = this.#slotAt(parcel.batch, position, parcel.hashes[position]!)
     const isOwn =

@@ -31,7 +31,7 @@ export class TransactionOutbox {
     this.#host = host
   }
 
-  /** Only nodes of this implementation receive the signers. `payload` contains the encoded packet. */
+  /** Sends a packet of transactions to peers. Only bcos-ts nodes receive the signers. `payload` is the packet if already encoded. */
   spread(
     to: readonly NodeId[],
     packet: TransactionsPacket,
@@ -54,7 +54,7 @@ export class TransactionOutbox {
     this.sendWhole([to], hashes, kind)
   }
 
-  /** The requested transactions that are still in the pool, in packets of limited size. */
+  /** Sends those of the given transactions that are still in the pool, in packets of limited size. */
   sendWhole(
     to: readonly NodeId[],
     hashes: readonly HashText[],

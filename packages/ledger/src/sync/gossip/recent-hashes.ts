@@ -5,9 +5,9 @@ import { hashWordOf } from '../../slots/slot-index.ts'
 const BUCKETS = 16_384
 /** Hashes per bucket. */
 const WAYS = 4
-/** Stored words of a hash. They have 95 bits, and the bucket stands for 14 more. */
+/** Number of 32-bit words stored per hash. They hold 95 bits of the hash, and the bucket index covers 14 more. */
 const WORDS = 3
-/** Set in the last stored word, so that no hash equals an empty entry. */
+/** A bit that is set in the last stored word of each hash, so that no hash equals an empty entry. */
 const TAKEN = 1
 const BUCKET_WORDS = WAYS * WORDS
 

@@ -25,18 +25,21 @@ const GATHER_MS = 5
 const BATCH_MAX = 512
 /** Only the first new transaction of a batch may run beyond this time. */
 const BATCH_MS = 50
-/** The time for transactions that run again. A sender whose pending ones need longer waits for a block. */
+/** Time limit for executing a sender's pending transactions again. If they need longer, the sender waits for a block. */
 const REPEAT_MS = 200
-/** Senders rest this many times as long as their pending transactions have run again, so that a stream is judged in few batches. */
+/**
+ * After its pending transactions were executed again, a sender waits this multiple of the time that they took. So a
+ * stream of transactions is screened in few batches.
+ */
 const REST_FACTOR = 8
 const RETRY_MS = 1000
 
 type Finding = WorkExcess | UnsafeTransaction
 
-/** The part of one sender in a batch. */
+/** The transactions of one sender in a batch. `fresh` are those that have not been screened yet. */
 interface Turn {
   readonly sender: Address
-  /** These were passed on earlier, and are in no block yet. */
+  /** The sender's transactions that were screened and passed on earlier, and are in no block yet. */
   readonly pending: readonly Transaction[]
   readonly fresh: readonly Transaction[]
 }
@@ -46,14 +49,14 @@ export interface ScreeningHost extends Pick<
   'suite' | 'chain' | 'executor' | 'pool' | 'committer' | 'timers'
 > {
   readonly clock: Clock
-  /** Contracts see its time. */
+  /** Supplies the block timestamp that contracts see during screening. */
   readonly wallClock: Clock
   readonly logger: Logger
   readonly head: Pick<HeadCheck, 'ticket' | 'hasPassed' | 'advance'>
   readonly isVoting: () => boolean
   /** Whether the group has C++ members, or it is too early to tell. */
   readonly isNeeded: () => boolean
-  /** Refuses a transaction, or leaves it to the sealers. Without a hazard, it needs too much work. */
+  /** Refuses a transaction, or leaves the decision to the sealers. No `hazard` means that the transaction needs too much work. */
   readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
 }
 
@@ -61,16 +64,19 @@ export class Screening {
   readonly #host: ScreeningHost
   readonly #passOn: (transaction: Transaction) => void
   readonly #contracts: ContractWait
-  /** The transactions of each sender, with the tickets of their arrival. The sender that has waited longest is first. */
+  /**
+   * The unscreened transactions of each sender, each with the `HeadCheck` ticket of its arrival. The longest waiting
+   * sender is first.
+   */
   readonly #queues = new Map<Address, Map<HashText, number>>()
-  /** These have come in a proposal. Its leader has tried them only for that block. */
+  /** Transactions that arrived in a proposal. They are not gossiped unscreened, because the leader tried them only for that block. */
   readonly #proposed = new Set<HashText>()
   readonly #passedOn = new Map<Address, HashText[]>()
   readonly #restsUntilMs = new Map<Address, number>()
-  /** The order matters for the transactions of these senders, so their next turn has only one. */
+  /** Senders whose transactions have failed in reverse order. Their next batch contains only one new transaction. */
   readonly #oneByOne = new Set<Address>()
   #refreshed = { height: -1, atMs: 0 }
-  /** It is set from the first waiting transaction until the pause after the last one has ended. */
+  /** Cancels the timer of the next batch. Set from the first queued transaction until the pause after the last batch has ended. */
   #cancelTimer: (() => void) | undefined
 
   constructor(host: ScreeningHost, passOn: (transaction: Transaction) => void) {
@@ -83,7 +89,7 @@ export class Screening {
     })
   }
 
-  /** Without C++ members, the transaction is passed on at once. */
+  /** Queues a transaction for screening. In a group without C++ members, passes it on at once. */
   add(transaction: Transaction): void {
     if (this.#queues.size === 0 && !this.#host.isNeeded()) return this.#passOn(transaction)
     const sender = this.#senderOf(transaction)
@@ -92,7 +98,7 @@ export class Screening {
     if (this.#cancelTimer === undefined) this.#runAfter(GATHER_MS)
   }
 
-  /** Keeps a transaction of a proposal from gossip. Usually its block follows, and it needs no screening. */
+  /** Withholds a transaction that arrived in a proposal from gossip. Usually its block follows, and it needs no screening. */
   addProposed({ hashText }: Transaction): void {
     if (this.#host.isNeeded()) this.#proposed.add(hashText)
   }
@@ -160,7 +166,10 @@ export class Screening {
     this.#runAfter(Math.max(pauseMs, clock.nowMs() - startedMs))
   }
 
-  /** After a block, every sender gets another try. The same happens each second, because transactions also leave without one. */
+  /**
+   * Lets all waiting senders try again after each block. Also does so every second, because transactions can leave the
+   * pool without a block.
+   */
   #refresh(): void {
     const { chain, clock, pool } = this.#host
     const { height, atMs } = this.#refreshed
@@ -199,14 +208,18 @@ export class Screening {
     const first: Transaction[] = []
     for (const [hash, ticket] of queue) {
       const transaction = pool.get(hash)
-      // This node may have sealed it meanwhile.
+      // The transaction has left the pool, for example because this node has sealed it.
       if (transaction === undefined) queue.delete(hash)
       else if (!head.hasPassed(ticket) || first.push(transaction) === limit) break
     }
     return first
   }
 
-  /** Returns what lies before the first finding. Another sender may be its cause, so it counts only for the first one. */
+  /**
+   * Executes a batch in order, and returns the part that passed before the first unsafe or too expensive transaction.
+   * That transaction can be refused only if it is the first of the batch, because otherwise an earlier one may be the
+   * cause.
+   */
   #judgeInOrder(turns: readonly Turn[]): readonly Turn[] {
     const [first] = turns
     if (first === undefined) return turns
@@ -225,7 +238,7 @@ export class Screening {
     return []
   }
 
-  /** Ends each turn before its first transaction that must wait. */
+  /** Cuts each sender's new transactions before the first one that must wait. */
   #before(mustWait: (one: Transaction) => boolean, turns: readonly Turn[]): readonly Turn[] {
     const before: Turn[] = []
     for (const turn of turns) {
@@ -236,7 +249,7 @@ export class Screening {
     return before
   }
 
-  /** Runs each transaction before the earlier ones of its sender. Returns the turns that have passed. */
+  /** Executes each sender's new transactions in reverse order, because a C++ leader keeps no order. Returns those that have passed. */
   #judgeReversed(turns: readonly Turn[]): readonly Turn[] {
     const tried = turns.filter(({ pending, fresh }) => pending.length + fresh.length > 1)
     if (tried.length === 0) return turns
@@ -263,13 +276,17 @@ export class Screening {
     const { pool, refuse } = this.#host
     const transaction = fresh[0]!
     refuse(transaction.hashText, hazard)
-    // The pool keeps a transaction that this node has proposed, but a fatal one must still reach no C++ pool.
+    // The pool keeps a transaction that this node has proposed. One that would crash C++ nodes must still not be passed on.
     if (hazard === 'endsCppNodes' && pool.workRefusalOf(transaction.hashText) === undefined)
       this.#waitForBlock(sender)
     else this.#release(transaction)
   }
 
-  /** The first `repeated` transactions have run before. Those that find no contract at an address are added to `lacking`. */
+  /**
+   * Executes transactions on the latest state, and returns the first one that exceeds a limit or is unsafe. The first
+   * `repeated` transactions have been screened before. Those that call an address without a contract are added to
+   * `lacking`.
+   */
   #execute(
     transactions: readonly Transaction[],
     repeated: number,
@@ -338,7 +355,7 @@ export class Screening {
   }
 }
 
-/** The turns without the transactions from this position of their batch on. */
+/** Cuts a batch before the transaction at `index`, which counts pending and new transactions of all senders. */
 function cutAt(turns: readonly Turn[], index: number): readonly Turn[] {
   const before: Turn[] = []
   let left = index
@@ -353,7 +370,7 @@ function cutAt(turns: readonly Turn[], index: number): readonly Turn[] {
 
 function batchDeadline(clock: Clock, repeated: number): WorkWatch {
   let endMs = Infinity
-  /** The position of the running transaction, unless it may finish. */
+  /** The position of the running transaction, or `undefined` if that transaction may run to its end. */
   let interruptible: number | undefined
   return {
     laneMs: BATCH_MS,

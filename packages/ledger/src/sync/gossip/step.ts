@@ -10,7 +10,7 @@ import { firstTargets } from '../tree.ts'
 
 /** Maximum number of transactions per packet and per round. */
 export const ROUND_MAX = 1000
-/** Maximum number of bundles between their arrival and their announcement. */
+/** Maximum number of bundles of transactions that wait for their announcement. */
 export const BUNDLES_MAX = 4096
 /** Maximum number of requests in progress. Each contains at most one packet of hashes. */
 export const REQUESTS_MAX = 256
@@ -18,11 +18,12 @@ export const REQUESTS_MAX = 256
 /** Delay between the arrival and the announcement of transactions, in which the tree distributes them. */
 const MENTION_DELAY_MS = 50
 /**
- * The same for transactions in the tree, at a node that reaches all consensus nodes. The tree then probably works, and
- * an announcement that overtook it would have them sent twice. Many are mined by then and need none.
+ * Delay of the announcement for transactions that travel along the tree, if this node is connected to all consensus
+ * nodes. The tree then probably works, and an announcement that overtook it would cause duplicate transfers. Many
+ * transactions are mined by then and need no announcement.
  */
 const CONNECTED_DELAY_MS = 1000
-/** In the tree, both delays grow by the time that the transactions need on a narrow link, at this rate. */
+/** Assumed speed of a slow link. Transactions in the tree are announced later by the time that they need at this speed. */
 const NARROW_BYTES_PER_MS = 100
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
@@ -77,9 +78,12 @@ export type GossipEvent = { readonly moment: Moment } & (
       readonly type: 'imported'
       readonly hashes: readonly HashText[]
       readonly holders: readonly NodeId[]
-      /** They wait for a later block. Only `waiting` announces them; a sealer can also request them with the proposal. */
+      /**
+       * Whether the pool has a backlog. The transactions are then announced only after a `waiting` event. A sealer can
+       * also request them for a proposal.
+       */
       readonly isBacklog?: boolean
-      /** They travel along the tree. */
+      /** Whether the transactions travel along the tree. */
       readonly isByTree?: boolean
       /** The size of the transactions. */
       readonly bytes?: number
@@ -107,7 +111,7 @@ export type GossipEffect =
   | { readonly type: 'request'; readonly to: NodeId; readonly hashes: readonly HashText[] }
   /** This node no longer seals. Its pending transactions are sent to a sealer. */
   | { readonly type: 'handOver'; readonly to: NodeId }
-  /** Nobody may know the pending transactions. They must be `submitted` again. */
+  /** This node has reached the sealers again. Its pending transactions may be unknown to them, and must be `submitted` again. */
   | { readonly type: 'submitPool' }
 
 export interface GossipTransition {
@@ -127,7 +131,7 @@ export function nextDueMs({ bundles }: GossipState): number | undefined {
   return due
 }
 
-/** Deterministic: the same state and event give the same result. */
+/** Applies one event to transaction gossip, and returns the new state and the effects to execute. Deterministic. */
 export function stepGossip(state: GossipState, event: GossipEvent): GossipTransition {
   const { moment } = event
   switch (event.type) {
@@ -150,7 +154,7 @@ export function stepGossip(state: GossipState, event: GossipEvent): GossipTransi
 
 const stay = (state: GossipState): GossipTransition => ({ state, effects: [] })
 
-/** Nodes outside of the group send no transactions. */
+/** Schedules the announcement of these transactions. A node outside of the group announces nothing. */
 function mentionLater(
   state: GossipState,
   { hashes, holders, isByTree = false, bytes = 0 }: Arrival,
@@ -167,7 +171,10 @@ function mentionLater(
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
 }
 
-/** Joins an announcement that is half the delay or all of it away, so that many small packets cause few messages. */
+/**
+ * The time for a delayed announcement. Reuses the time of the last one if that is between half the delay and the whole
+ * delay away, so that many small packets cause few messages.
+ */
 function sharedDueMs({ bundles }: GossipState, fromMs: number): number {
   const lastMs = bundles.at(-1)?.dueMs ?? fromMs
   const isNear = lastMs - fromMs >= CONNECTED_DELAY_MS / 2 && lastMs - fromMs <= CONNECTED_DELAY_MS
@@ -201,7 +208,7 @@ function onView(state: GossipState, view: GroupView, { dice, nowMs }: Moment): G
     dice,
   )
   if (hasLeft && heir !== undefined) effects.push({ type: 'handOver', to: heir })
-  // Transactions that were on their way through a node that has gone may never arrive.
+  // Announces earlier if a node that should forward the transactions has disconnected, because they may never arrive.
   const isGone = (id: NodeId): boolean => before.connected.has(id) && !view.connected.has(id)
   const reviewed = (bundle: Bundle): Bundle =>
     bundle.holders.some(isGone)
@@ -270,7 +277,7 @@ function onSubmitted(
   return { state: mentionLater(state, { hashes, holders: to, isByTree, bytes }, moment), effects }
 }
 
-/** All bundles prefer the same few sealers, and each of those gets its hashes together. */
+/** Announces the due bundles to a few random sealers. All bundles prefer the same sealers, so that their hashes share packets. */
 function mentions(
   { view, options }: GossipState,
   bundles: readonly Bundle[],
@@ -291,7 +298,7 @@ function mentions(
   )
 }
 
-/** Announces to random sealers. Those that have the transactions ignore it. The first announcement is not overtaken. */
+/** Announces long-waiting transactions again to random sealers, except those whose first announcement is still scheduled. */
 function remind(
   { view, options, bundles }: GossipState,
   waiting: readonly HashText[],

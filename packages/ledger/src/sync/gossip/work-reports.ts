@@ -8,8 +8,9 @@ import type { Hazard } from '@bcos-ts/protocol/ports'
 const REPORTED_MAX = 4096
 
 /**
- * Only sealers that execute a transaction see that it needs too much work, or is unsafe. They report it, so that it also leaves the
- * other pools, and the node of its sender can give the reason.
+ * Collects the reports of sealers that a transaction needs too much work or is unsafe. Only a node that executes the
+ * transaction can see that. The reports remove it from the other pools too, and let the node of its sender give the
+ * reason.
  */
 export class WorkReports {
   readonly #pool: Pick<CompletePool, 'dropForWork'>
@@ -21,7 +22,7 @@ export class WorkReports {
     this.#toleratesLiars = toleratesLiars
   }
 
-  /** Drops the transaction when an honest one of the voting `sealers` must be among its reporters. */
+  /** Records a report. Drops the transaction once so many voting `sealers` have reported it that one of them must be honest. */
   note(
     { hash, hazard }: { readonly hash: HashText; readonly hazard?: Hazard },
     from: NodeId,
