@@ -37,13 +37,13 @@ export const CODE_BYTE = 200
 export interface Outcome {
   readonly status: number
   readonly gasLeft: number
-  /** Remaining gas beyond the range of a number, if the message had any. */
+  /** Remaining gas in addition to `gasLeft`, if the message had more gas than a `number` can hold. */
   readonly spareGas?: bigint
   readonly output: Uint8Array
   readonly createdAddress?: Address
 }
 
-/** The status of a receipt for each end of code. */
+/** The receipt status for each way in which the virtual machine can stop. */
 export const VM_STATUS: Readonly<Record<VmStatus, number>> = {
   success: Status.none,
   revert: Status.revertInstruction,
@@ -58,38 +58,41 @@ export const VM_STATUS: Readonly<Record<VmStatus, number>> = {
 }
 
 /**
- * Milliseconds of work in native contracts beyond its gas, for one transaction. The fixed prices of 2.x would allow hours
- * of signature checks, during which a group stands still.
+ * Limit for the estimated time that one transaction spends in native contracts beyond what its gas pays for, ms. The
+ * fixed prices of 2.x would allow hours of signature checks, during which a group stands still.
  */
 export const NATIVE_WORK_MAX_MS = 5000
 
-/** Failures that use no gas (protocol/execution §16). */
+/** Failures after which a frame returns all its gas, as in 2.x (protocol/execution §16). */
 const KEEPS_ALL_GAS: ReadonlySet<VmStatus> = new Set(['outOfGas', 'permissionDenied'])
 
 const BURNT: Outcome = { status: Status.revertInstruction, gasLeft: 0, output: EMPTY_BYTES }
 
-/** Running code, and the function that processes its end. */
+/** A running call frame, with the function that turns its result into an outcome. */
 interface Activation {
   readonly frame: VmFrame
   readonly message: VmMessage
   readonly finish: (result: VmResult) => Outcome
 }
 
-/** The frames of one transaction, in a list instead of the process stack. */
+/** Runs the call frames of one transaction under the rules of 2.x. Frames are kept in a list, and not on the JavaScript stack. */
 export class CallFrames implements VmHost {
   readonly context: VmTransactionContext
   readonly deadline: Deadline | undefined
-  /** For machines that do not know `deadline`. */
+  /** The same object as `deadline`, under the name that older virtual machines read. */
   readonly patience: Deadline | undefined
   readonly tracer: World['tracer']
   readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()
   readonly #world: World
   #nativeWorkMs = 0
-  /** All native calls of the transaction share these two functions. */
+  /** Callbacks for native contracts, created once and shared by all native calls of the transaction. */
   #onNativeLog: ((entry: LogEntry) => void) | undefined
   #onNativeWork: ((ms: number) => boolean) | undefined
-  /** The savepoints of open frames are then too high, so a failure can undo only a part of a native call. */
+  /**
+   * Whether a refused creation has rolled the tables back. The savepoints of open frames are then too high, so that a
+   * failure could undo only part of a native call. Later native calls are therefore static.
+   */
   #hasRefusedCreation = false
 
   constructor(world: World, context: VmTransactionContext) {
@@ -182,12 +185,12 @@ export class CallFrames implements VmHost {
     return code
   }
 
-  /** The signer has a key, so no contract can come to its address. */
+  /** Reports an address without a contract. The signer's address is exempt, because no contract can ever be created there. */
   #noteMissing(address: Address): void {
     if (address !== this.context.origin) this.#world.work?.noteMissingContract()
   }
 
-  /** Checks whether the contract is frozen, for the transaction itself and for every creation. */
+  /** The failure for a frozen origin account, which is checked for the transaction itself and for every creation. */
   #frozenOrigin(gasLeft: number): Outcome {
     const output = errorOutput(`Frozen account:0x${this.context.origin}`, this.#world)
     return { status: Status.accountFrozen, gasLeft, output }
@@ -208,7 +211,7 @@ export class CallFrames implements VmHost {
       : { status: Status.none, gasLeft: gas - Number(cost), output }
   }
 
-  /** Native contracts are charged after they run. Their writes are reverted when the gas is not enough. */
+  /** Calls a native contract and charges its gas afterwards. Reverts its writes if it fails or the gas is not enough. */
   #callNative(message: VmMessage): Outcome {
     const point = this.#undoPoint()
     const { work } = this.#world
@@ -225,7 +228,7 @@ export class CallFrames implements VmHost {
       mayWork: (this.#onNativeWork ??= this.#mayWork.bind(this)),
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
-    // Throws again when the contract has caught the error of the limit.
+    // Throws the work limit error again if the native contract has caught it.
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
       this.substate.note(noteOfNativeCall(message, outcome.output, this.#world))
@@ -268,7 +271,7 @@ export class CallFrames implements VmHost {
     return this.substate.mark(this.#world.tables.savepoint())
   }
 
-  /** Reverts later changes of rows, logs and refunds. */
+  /** Reverts the rows, logs and refunds that have changed since `point`. */
   #undo(point: Mark): void {
     this.#world.tables.rollback(point.savepoint)
     this.substate.undoTo(point)
@@ -294,7 +297,7 @@ export class CallFrames implements VmHost {
     const { sender, value } = message
     const canPay = accounts.canPay(sender, value)
     if (!canPay) {
-      // Reported as a success that created nothing (protocol/contract-creation §3).
+      // An unaffordable value is reported as a success that creates nothing (protocol/contract-creation §3).
       return {
         status: Status.none,
         gasLeft: message.gas,
@@ -326,7 +329,7 @@ export class CallFrames implements VmHost {
       : undefined
   }
 
-  /** The origin. For a creation by a contract also that contract's managers. */
+  /** The managers of a new contract: the origin and, if a contract creates it, that contract's managers. */
   #managers(sender: Address): Address[] {
     const { origin } = this.context
     if (!this.#world.rules.hasManagers) return []
@@ -395,7 +398,7 @@ export class CallFrames implements VmHost {
     return this.#world.accounts.balance(address)
   }
 
-  /** 1 for native contracts, so that the compiler's check for a contract succeeds (protocol/execution §6). */
+  /** The code size at an address. 1 for native contracts, so that Solidity's check for a contract passes (protocol/execution §6). */
   getCodeSize(address: Address): number {
     return this.#world.native.isNative(address) ? 1 : this.getCode(address).length
   }
@@ -424,14 +427,14 @@ export class CallFrames implements VmHost {
     this.substate.addRefund(gas)
   }
 
-  /** No value is transferred, because accounts have no balance. */
+  /** Marks a contract as destroyed. No value is transferred, because accounts have no balance under the rules of 2.x. */
   selfDestruct(address: Address, beneficiary: Address): void {
     this.#world.tracer?.destroy?.(address, beneficiary, 0n)
     this.substate.destroy(address)
   }
 }
 
-/** protocol/contract-creation §1. */
+/** The address of a contract that CREATE or CREATE2 creates (protocol/contract-creation §1). */
 export function newAddress(message: VmMessage, nonce: bigint, suite: CryptoSuite): Address {
   const sender = fromHex(message.sender)
   const preimage =
@@ -447,7 +450,8 @@ export function newAddress(message: VmMessage, nonce: bigint, suite: CryptoSuite
 }
 
 /**
- * Gas beyond the range of a number is lost with the rest. It is returned when no code ran or the code ran out of gas.
+ * Adds to an outcome what remains of the message's spare gas, the part that a `number` cannot hold. Spare gas is lost
+ * when the other gas is. All of it is returned when no code ran, or after a failure in `KEEPS_ALL_GAS`.
  */
 function withSpareGas(outcome: Outcome, message: VmMessage, result?: VmResult): Outcome {
   const { spareGas } = message

@@ -69,7 +69,7 @@ export class UnsafeTransactionError extends ExecutorError<
   }
 }
 
-/** A part that knows only the rules of 2.x is used in a group with the extension `ethereum`. */
+/** A component, such as a custom virtual machine, lacks a method that the extension `ethereum` or a tracer needs. */
 export class OlderPartError extends ExecutorError<
   'EXECUTOR_OLDER_PART',
   { readonly part: string }
@@ -123,7 +123,7 @@ export class CallsWaitError extends ExecutorError<
   }
 }
 
-/** The node does not know the state after a block. */
+/** The node no longer has, or does not yet have, the state after the requested block. */
 export class NoHistoryError extends ExecutorError<
   'EXECUTOR_NO_HISTORY',
   { readonly block: number; readonly oldest: number; readonly latest: number }

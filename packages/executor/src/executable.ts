@@ -1,5 +1,5 @@
 /**
- * What goes into the execution of a transaction, and what comes out, under either set of rules.
+ * The input and the output of executing a transaction, under the rules of 2.x and of Ethereum.
  * @module
  */
 import type { Address, Receipt } from '@bcos-ts/protocol'
@@ -14,14 +14,14 @@ export interface ExecutableTransaction {
   readonly data: Uint8Array
   readonly gas: bigint
   readonly gasPrice: bigint
-  /** Only signed transactions are charged to an account. */
+  /** `false` for a read-only call or a simulation. Only signed transactions are charged to an account. */
   readonly isSigned: boolean
   /**
-   * Makes it an Ethereum transaction, whose limit is `gas`. An unsigned one is a simulation: nonce, chain id and the code of
-   * its sender are not checked, it pays no fee if it offers none, and the output of a creation is its code.
+   * Present for an Ethereum transaction, whose gas limit is `gas`. An unsigned one is a simulation: its nonce, chain id
+   * and sender's code are not checked, it pays no fee if it offers none, and the output of a creation is the code.
    */
   readonly ethereum?: EthereumTerms | undefined
-  /** With the extension `work_receipts`, sealers have found that it needs too much work. It fails without running. */
+  /** Set if sealers have found that the transaction needs too much work (extension `work_receipts`). It then fails without running. */
   readonly isOverWorkLimit?: true
 }
 
@@ -32,10 +32,10 @@ export type EthereumTerms = Pick<
 > &
   Partial<Pick<EthereumFields, 'chainId' | 'nonce'>>
 
-/** A receipt without the fields that depend on the complete block. */
+/** A receipt whose state root and gas can still change, because they depend on the complete block. */
 export type UnrootedReceipt = Omit<Receipt, 'stateRoot' | 'gasUsed'> & {
   stateRoot: Uint8Array
   gasUsed: bigint
-  /** They move into the notes of the block. */
+  /** Facts for the index, such as payments, that no hash covers. They are moved into the notes of the block. */
   notes?: readonly ExecutionNote[] | undefined
 }

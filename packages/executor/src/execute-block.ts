@@ -46,9 +46,9 @@ export interface ExecutorComponents extends WorldComponents {
   readonly chain: ChainHead
   /** Creates tables on the committed state. The argument is the number of the latest block. */
   readonly openTables: (parentNumber: number) => TrackedTables
-  /** Lanes in addition to the caller's own. Without them, transactions are executed serially. */
+  /** Additional threads (lanes) for parallel execution. If absent, transactions are executed serially. */
   readonly parallel?: ParallelInit
-  /** What a proposed block may contain although it is unsafe. @default nothing */
+  /** The kinds of unsafe behaviour that a proposed block may contain nevertheless. @default nothing */
   readonly tolerated?: readonly Hazard[] | undefined
 }
 
@@ -65,7 +65,7 @@ class TableBlockExecutor implements BlockExecutor {
   constructor(components: ExecutorComponents) {
     this.#components = components
     const { parallel, rules = DEFAULT_RULES } = components
-    // Lanes do not exchange which tables they have only read.
+    // No parallel execution if the state root includes tables that were only read, because lanes do not report those.
     const hasLanes = parallel !== undefined && !rules.countsReadTables
     this.#parallel = hasLanes ? new ParallelExecution(parallel, components) : undefined
   }
@@ -74,13 +74,14 @@ class TableBlockExecutor implements BlockExecutor {
     let run = this.#prepare(block, options)
     let receipts: UnrootedReceipt[] | undefined
     try {
-      // Lanes do not receive the mark of the header, and report no missing contract.
+      // Lanes know neither the header's work limit mark nor `onMissingContract`, so such blocks run serially.
       const isSerial = isMarked(block.header, run.world) || options?.onMissingContract !== undefined
       const parallel = isSerial ? undefined : this.#parallel
       receipts = parallel === undefined ? executeInOrder(run) : parallel.execute(run)
       receipts ??= executeInOrder((run = this.#prepare(block, options)))
     } catch (error) {
-      // The earlier transactions have passed the limits, so the second execution counts no work.
+      // With `work_receipts`, marks the last transaction as over the limit and executes again, without counting work.
+      // Otherwise rethrows.
       return this.execute(markedAfter(error, block, run.world))
     }
     const executed = this.#conclude(block, run.place, receipts)
@@ -88,8 +89,9 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   /**
-   * A group may have committed a mistake of a custom native contract with a release that did not check it. Such a block
-   * keeps its result. A proposal has no receipts root, and is always checked.
+   * If a committed block's roots differ from the result, executes it again without the checks of custom native
+   * contracts, and returns that result if it matches. An earlier release without those checks may have committed the
+   * block. A proposal has no receipts root, and is always checked.
    */
   #asCommitted(block: Block, checked: ExecutedBlock): ExecutedBlock | undefined {
     const native = this.#components.native.unchecked
@@ -196,7 +198,7 @@ class TableBlockExecutor implements BlockExecutor {
     return (request) => executeCall(request, world)
   }
 
-  /** `header` is visible to contracts. `parentNumber` is the block whose state is used. */
+  /** Opens the state after block `parentNumber`, for contracts that see `header`. */
   #place(header: BlockHeader, parentNumber: number): WorldPlace<TrackedTables> {
     const { chain, openTables } = this.#components
     const parentHash = chain.hashOf(parentNumber)
@@ -236,7 +238,7 @@ function takeNotes(receipts: readonly UnrootedReceipt[]): string {
   return JSON.stringify(all)
 }
 
-/** Each receipt contains the accumulated gas. */
+/** Replaces the gas of each receipt with the cumulative gas of the block so far. */
 function sumGas(receipts: readonly UnrootedReceipt[]): void {
   let sum = 0n
   for (const receipt of receipts) {

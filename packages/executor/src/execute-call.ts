@@ -25,11 +25,14 @@ export function executeCall(request: CallRequest, world: World): CallResult {
   const value = asValue(request.value ?? 0n)
   const terms = { gas: CALL_GAS, gasPrice: CALL_GAS_PRICE, isSigned: false }
   const { status, output } = executeTransaction({ origin: from, to, value, data, ...terms }, world)
-  // Results of native contracts share their bytes with receipts.
+  // Copies the output, because native contracts may return bytes that receipts share.
   return { status, output: new Uint8Array(output) }
 }
 
-/** Another spelling would name an account without code, and the call would succeed with an empty output. */
+/**
+ * Validates and normalises an address. A malformed one would name an account without code, and the call would succeed
+ * with an empty output.
+ */
 function asAddress(address: unknown, argument: string): Address {
   if (typeof address === 'string' && /^(?:0x)?[\da-f]{40}$/i.test(address)) return bareHex(address)
   throw new InvalidArgumentError(argument, 'must be 40 hexadecimal digits')
@@ -41,7 +44,7 @@ function asValue(given: bigint | number): bigint {
   throw new InvalidArgumentError('value', 'must be a bigint from 0')
 }
 
-/** The same without a chain, such as in another thread. Errors of `deadline` are rethrown. */
+/** Executes a read-only call on the given state, without a chain, for example in another thread. Errors of `deadline` are rethrown. */
 export function callAt(
   request: CallRequest,
   components: WorldComponents,

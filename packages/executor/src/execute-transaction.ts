@@ -28,7 +28,7 @@ const ZERO_BYTE_GAS = 4
 const BYTE_GAS = 68
 const DESTROY_REFUND = 24_000
 
-/** Largest gas amount that a frame gets as a number, with room for sums. Few chains allow more. */
+/** Largest amount of gas that a frame gets as a `number`, so that sums stay exact. The rest is passed as `spareGas`. */
 const FRAME_GAS_MAX = 2 ** 52
 
 /** Base gas of the transaction, with Ethereum's prices before Istanbul (protocol/execution §2). */
@@ -38,7 +38,7 @@ export function intrinsicGas(data: Uint8Array, isCreation: boolean): number {
   return (isCreation ? CREATION_GAS : CALL_GAS) + ofData
 }
 
-/** Executes, then drops the information for a rollback. */
+/** Executes a transaction under the rules of its group, and then discards the undo log of the tables. */
 export function executeTransaction(
   transaction: ExecutableTransaction,
   world: World,
@@ -57,9 +57,9 @@ class TransactionRun {
   readonly #frames: CallFrames
   readonly #successorCall: SuccessorCall | undefined
   readonly #standardBaseGas: number
-  /** Charged in any case. */
+  /** The gas that the transaction is charged before any code runs. */
   readonly #baseGas: number
-  /** That of the world. Rounded only where it is above {@link FRAME_GAS_MAX}. */
+  /** The group's gas limit per transaction, as a `number`. Inexact only above {@link FRAME_GAS_MAX}. */
   readonly #gasLimit: number
 
   constructor(transaction: ExecutableTransaction, world: World) {
@@ -87,7 +87,7 @@ class TransactionRun {
       const output = errorOutput(refusal, this.#world)
       return { ...this.#unexecuted(Status.permissionDenied, txGasLimit), output }
     }
-    // Before the checks of gas, which any account of an open group could use to prevent it.
+    // Closing the group comes before the gas checks, because any account of an open group could use those to block it.
     if (to === GROUP_MEMBERS_ADDRESS && native.gate?.close(data) === true) {
       return this.#unexecuted(Status.none, txGasLimit)
     }
@@ -136,7 +136,7 @@ class TransactionRun {
       remainGas: this.#remainGas() ?? 0n,
       logs: substate.logs,
     }
-    // The failure of a whole transaction undoes all its writes.
+    // A failed transaction keeps no notes, because all its writes are undone.
     const notes = outcome.status === Status.none ? substate.notes : undefined
     if (notes !== undefined) receipt.notes = notes
     return receipt
@@ -150,14 +150,17 @@ class TransactionRun {
     return BigInt.asUintN(256, this.#settle(left, this.#refund(left, BigInt(refunds))))
   }
 
-  /** The cap underflows when the gas limit is below the remaining gas, and then has no effect (protocol/execution §4). */
+  /**
+   * The refund, capped at half of the transaction's `gas` field minus the remaining gas. If that difference is
+   * negative, it wraps around as in 2.x, and the cap has no effect (protocol/execution §4).
+   */
   #refund(left: bigint, refunds: bigint): bigint {
     if (refunds === 0n) return 0n
     const cap = BigInt.asUintN(256, this.#transaction.gas - left) / 2n
     return refunds < cap ? refunds : cap
   }
 
-  /** Gas used, after refunds and, if enabled, after the sender's account has paid (protocol/execution §14). */
+  /** Returns the gas used after refunds. With account gas, also deducts it from the sender's account (protocol/execution §14). */
   #settle(left: bigint, refund: bigint): bigint {
     const { txGasLimit, charging, accounts } = this.#world
     if (!charging.isOn) return txGasLimit - left - refund
@@ -172,7 +175,8 @@ class TransactionRun {
   }
 
   /**
-   * The difference underflows when the base gas alone exceeds the limit. Such a transaction costs an account nothing.
+   * The gas limit minus the base gas. If negative, the result wraps around as in 2.x, so that the transaction costs an
+   * account nothing.
    */
   #gasAfterBase(): bigint {
     return BigInt.asUintN(256, this.#world.txGasLimit - BigInt(this.#baseGas))
@@ -182,7 +186,7 @@ class TransactionRun {
     return this.#world.charging.isOn && this.#transaction.isSigned && !this.#isAdministrative()
   }
 
-  /** Transactions of governance and of gas chargers work without account gas. */
+  /** Whether the transaction needs no account gas, because it governs the group or its sender is exempt. */
   #isAdministrative(): boolean {
     const { to, origin } = this.#transaction
     const { charging, native } = this.#world
@@ -195,7 +199,10 @@ class TransactionRun {
     return this.#world.accounts.remainGas(this.#transaction.origin)
   }
 
-  /** Not executed but settled like any other: an account with gas pays nothing, and its gas is written again. */
+  /**
+   * The receipt of a transaction that does not run. Its gas is settled as usual: an account pays nothing, but its gas
+   * row is written again.
+   */
   #unexecuted(status: number, left: bigint): UnrootedReceipt {
     return {
       stateRoot: ZERO_HASH,

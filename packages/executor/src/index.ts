@@ -2,7 +2,7 @@
  * Executes blocks of a BCOS chain. The caller chooses virtual machine, storage and native contracts.
  * @module
  */
-/** It lives with the other roots of a block. */
+/** Re-exported from `protocol`, which computes all roots of a block. */
 export { receiptsRoot } from '@bcos-ts/protocol'
 export { callAt } from './execute-call.ts'
 export { createBlockExecutor, type ExecutorComponents } from './execute-block.ts'

@@ -1,7 +1,10 @@
 const words = new Int32Array(256)
 const bytes = new Uint8Array(words.buffer)
 
-/** For the gas of call data. Counts by words, because a loop over the bytes costs a tenth of a cheap call. */
+/**
+ * Counts the nonzero bytes of call data, for its gas. Reads 32-bit words, because a loop over bytes would cost a tenth
+ * of a cheap call.
+ */
 export function nonzeroBytes(data: Uint8Array): number {
   let count = 0
   for (let at = 0; at < data.length; at += bytes.length) {
@@ -12,7 +15,7 @@ export function nonzeroBytes(data: Uint8Array): number {
     for (let i = 0; i < end; i++) {
       const word = words[i]!
       if (word === 0) continue
-      // The highest bit of each byte says whether it has any bit. The product adds these four.
+      // Sets the highest bit of each nonzero byte. The multiplication then adds up these four bits.
       const flags = (((word & 0x7f7f_7f7f) + 0x7f7f_7f7f) | word) & 0x8080_8080
       count += Math.imul(flags >>> 7, 0x0101_0101) >>> 24
     }

@@ -29,7 +29,7 @@ import type { EthereumParameters, SeenHeader, World } from './world.ts'
 
 const HASHES_SEEN = 256
 
-/** Parts that execute transactions, the same in every lane. */
+/** The components that execute transactions. Every thread of parallel execution has the same ones. */
 export interface WorldComponents {
   readonly suite: CryptoSuite
   /** Rules of the chain's format version. @default those of 2.9 */
@@ -40,20 +40,21 @@ export interface WorldComponents {
   readonly vm: VirtualMachine
   readonly isFreeStorage: boolean
   /**
-   * `tx_execute.enable_parallel=false` on a chain before 2.3. All nodes have the same value. Without parallel planning
-   * the state roots differ. Independent of lanes. @default false
+   * Mirrors `tx_execute.enable_parallel=false` on a chain before 2.3. All nodes need the same value, because the
+   * planning step of C++ nodes changes the state roots. The option does not affect whether this node uses lanes.
+   * @default false
    */
   readonly isWithoutPlan?: boolean
   /** Replaces parameters of the extension `ethereum`, for Ethereum's own tests. */
   readonly ethereumParameters?: Partial<EthereumParameters> | undefined
 }
 
-/** State and block of a world. */
+/** The state and the block on which transactions are executed. */
 export interface WorldPlace<TTables extends StateTables = StateTables> {
   /** Header that contracts see. */
   readonly header: SeenHeader
   readonly tables: TTables
-  /** Number of the block whose state the tables contain. */
+  /** Hash of the block whose state the tables contain. */
   readonly parentHash: Uint8Array
   /** Hash of a committed block. */
   readonly hashOf: (number: number) => Uint8Array | undefined
@@ -90,7 +91,10 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   return withExtension(world, reopen, components.ethereumParameters)
 }
 
-/** The world for the transactions of a block, or of a batch in a lane. Both have the same members, which keeps hot code fast. */
+/**
+ * Builds the execution environment for a block, or for a batch in a lane. Both get the same object shape, which keeps
+ * hot code fast.
+ */
 export function worldOfBlock(world: World, work: World['work'], onTip?: World['onTip']): World {
   const { suite, rules, tables, accounts, native, ethereum, vm, header, blockHash } = world
   const { txGasLimit, isFreeStorage, isWithoutPlan, charging, extension } = world
@@ -114,7 +118,7 @@ export function worldOfBlock(world: World, work: World['work'], onTip?: World['o
   }
 }
 
-/** Parts of a world with state that one transaction leaves for the next. */
+/** Opens the accounts and the native contracts, which keep state from one transaction to the next. */
 function openSession(
   components: WorldComponents,
   place: WorldPlace,

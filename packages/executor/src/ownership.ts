@@ -14,18 +14,21 @@ import type { World } from './world.ts'
 const ECRECOVER: Address = '1'.padStart(40, '0')
 const ADDRESS_BYTES = 20
 
-/** The call that runs instead of the transaction, in the name of a retired account. The signer still pays the gas. */
+/**
+ * If a transaction is a successor's call in the name of a retired account, returns the call to run instead. The signer
+ * still pays the gas.
+ */
 export function successorCallOf(
   { origin, to, value, data }: ExecutableTransaction,
   { native, accounts }: World,
 ): SuccessorCall | undefined {
   if (to !== SUCCESSORS_ADDRESS || value !== 0n) return undefined
   const call = native.successorCall(origin, data)
-  // The transaction of a frozen signer runs as any other, and so fails.
+  // A frozen signer gets no successor call. Its transaction runs as an ordinary one, and so fails.
   return call === undefined || accounts.isFrozen(origin) ? undefined : call
 }
 
-/** The log that shows an audit who has acted for the account. */
+/** The log that records for audits which signer has acted for the retired account. */
 export function logOfSuccessor(
   { account }: SuccessorCall,
   signer: Address,

@@ -25,7 +25,7 @@ export function executeInOrder({
   return receipts
 }
 
-/** The same, and records the writes of each. */
+/** Like {@link executeInOrder}, and also records the cells that each transaction writes. */
 export function traceInOrder({
   calls,
   world,
@@ -50,8 +50,9 @@ export function traceInOrder({
 }
 
 /**
- * C++ nodes plan parallel execution first and open tables while they plan. That determines which access lists apply in
- * the block (protocol/permissions §2, protocol/parallel-execution §1). With account gas they do not plan.
+ * Opens the tables that C++ nodes open while they plan parallel execution. That determines which access lists apply in
+ * the block (protocol/permissions §2, protocol/parallel-execution §1). With account gas, C++ nodes do not plan, so
+ * nothing is opened.
  */
 export function openConflicts(
   calls: readonly Pick<ExecutableTransaction, 'to' | 'data'>[],

@@ -1,5 +1,5 @@
 /**
- * The rules of calls and transactions on accounts alone: without blocks, tables, built-in native contracts and fees.
+ * Executes calls and transactions on accounts alone: without blocks, tables, built-in native contracts and fees.
  * @module
  */
 import { DEFAULT_RULES, type LogEntry } from '@bcos-ts/protocol'
@@ -44,14 +44,14 @@ interface UndoableAccounts extends CompleteAccounts, Pick<EthereumAccountState, 
 interface StandaloneInit
   extends Pick<WorldComponents, 'suite' | 'rules' | 'vm' | 'ethereum'>, Pick<World, 'tracer'> {
   readonly accounts: UndoableAccounts
-  /** The native contracts of the program. @default none */
+  /** Custom native contracts that the host program supplies. @default none */
   readonly native?: Pick<CompleteSession, 'isNative' | 'call'> | undefined
   readonly isFreeStorage?: boolean | undefined
   /** With a chain id, the rules of the extension `ethereum` apply. */
   readonly chainId: bigint | undefined
 }
 
-/** The caller sets `header` and `txGasLimit` in a copy for each transaction. */
+/** Creates an execution environment without a chain. For each transaction, the caller sets `header` and `txGasLimit` in a copy. */
 export function standaloneWorld(init: StandaloneInit): World {
   const { suite, rules = DEFAULT_RULES, accounts, vm, tracer, chainId } = init
   const rollback = (savepoint: number): void => accounts.rollback(savepoint)

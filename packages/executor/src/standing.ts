@@ -28,19 +28,22 @@ const ORDINARY: SenderStanding = {}
 const VOTE: SenderStanding = { isVote: true }
 const OF_NODES: SenderStanding = { isVote: true, member: 'nodes' }
 const GOVERNANCE: Address = addressOfNative('chainGovernance')
-/** Tables keep what they have read, and strangers choose the keys. */
+/** The tables are reopened after this many lookups, because they cache what they read, and any sender can choose the keys. */
 const LOOKUPS_MAX = 10_000
 
-/** Waiting transactions that lack the signatures of the nodes. To check them again would be slow. */
+/** Waiting transactions that were found to lack the signatures of all nodes. Cached, because that check is slow. */
 const unsigned = new WeakSet<Transaction>()
 
-/** Valid for the state after one block. */
+/**
+ * Checks the senders of pool transactions: their membership, their right to vote, and their funds. Valid for the state
+ * after one block.
+ */
 export class Standings {
   readonly #open: () => World
   readonly #closed: ClosedGroup | undefined
   readonly #committee: ReadonlySet<Address>
   readonly #isPriced: boolean
-  /** Registered accounts of a closed group, in their ordinary transactions. */
+  /** Cache of the standing of a closed group's registered accounts, for their ordinary transactions. */
   readonly #registered = new Map<Address, SenderStanding>()
   #world: World
   #lookups = 0
@@ -54,14 +57,17 @@ export class Standings {
     this.#isPriced = charging.isOn || (extension?.baseFee ?? 0n) > 0n
   }
 
-  /** `reserved` is the sum of the fees of the other waiting transactions of the sender. */
+  /**
+   * The standing of a transaction's sender, or a refusal. `reserved` is the sum of the fees of the sender's other
+   * waiting transactions.
+   */
   of(transaction: Transaction, sender: Address, reserved: bigint): SenderStanding | ImportResult {
     const { to, ethereum } = transaction
     const is2x = ethereum === undefined
-    // The pool takes heartbeats only from sealers.
+    // A heartbeat gets the priority of a vote. The pool accepts heartbeats only from sealers.
     if (is2x && to === HEARTBEAT_ADDRESS && this.#world.extension !== undefined) return VOTE
     const standing = this.#closed ? this.#ofMember(this.#closed, sender, to) : ORDINARY
-    // An Ethereum transaction names its own fee, and cannot overtake earlier nonces as a vote.
+    // An Ethereum transaction is never a vote, which would overtake earlier nonces. The pool checks its fee.
     if (!is2x || 'status' in standing) return standing
     if (to === GROUP_MEMBERS_ADDRESS && this.#isOfAllNodes(transaction)) return OF_NODES
     if (this.#isVote(sender, transaction)) return { ...standing, isVote: true }
@@ -86,9 +92,10 @@ export class Standings {
     if (reason !== undefined) {
       return { status: Status.permissionDenied, reason: `SenderNotRegistered: ${reason}` }
     }
-    // Any member can register any account. It must not thereby draw the account of another into its own share.
+    // An account that several members have registered gets a separate share, so that no member can draw another's
+    // account into its own.
     const standing = { member: this.#membersOf(group, sender, 'write').join() || sender }
-    // Observers and nodes may write to these two only.
+    // Observers and nodes may write only to these two contracts, so a write there proves no registration and is not cached.
     if (to !== group.observerContract && to !== DOCUMENTS_ADDRESS)
       this.#registered.set(sender, standing)
     return standing
@@ -103,16 +110,16 @@ export class Standings {
       .filter((member) => given.includes(`${member}:${right}`) || given.includes(`${member}:vote`))
   }
 
-  /** Any account of an open group may hand in the signatures that close or extend it. */
+  /** Whether a transaction carries the node signatures that close or extend an open group. Any account may submit those. */
   #isOfAllNodes(transaction: Transaction): boolean {
     if (this.#closed !== undefined || unsigned.has(transaction)) return false
-    // The check writes, so it gets tables of its own.
+    // The check writes rows, so it runs on separate tables.
     if (this.#open().native.gate?.close(transaction.data) === true) return true
     unsigned.add(transaction)
     return false
   }
 
-  /** No vote pays a fee. */
+  /** Whether a transaction is a vote: an administrative call by a sender with the right to vote. Votes pay no fee. */
   #isVote(sender: Address, transaction: Transaction): boolean {
     const { to } = transaction
     const { native } = this.#world

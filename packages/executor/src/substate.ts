@@ -4,7 +4,7 @@ import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 
 export interface Mark {
-  /** Of the tables. */
+  /** The savepoint of the tables. */
   readonly savepoint: number
   readonly hasUndoneWrites: boolean
   readonly logs: number
@@ -15,12 +15,12 @@ export interface Mark {
 
 const NOTHING: ReadonlySet<Address> = new Set()
 
-/** Effects of a transaction apart from rows: logs, refunds, destroyed contracts. They are reverted with their frame. */
+/** The effects of a transaction other than rows: logs, refunds and destroyed contracts. A failed frame reverts its own. */
 export class Substate {
   readonly logs: LogEntry[] = []
   /**
-   * A refused creation has undone writes, and no frame that began before the first write has failed since. Sealers refuse
-   * such a transaction, and the index marks it.
+   * Whether a refused creation has undone earlier writes, and no frame that began before those writes has failed since.
+   * Sealers refuse such a transaction, and the index marks it.
    */
   hasUndoneWrites = false
   #notes: ExecutionNote[] | undefined
@@ -53,11 +53,12 @@ export class Substate {
     this.#destroyed.push(address)
   }
 
-  /** A refused creation has rolled the tables back from one savepoint to the start of the transaction. */
+  /** Records that a refused creation has rolled the tables back from the savepoint `from` to `start`, that of the transaction. */
   noteRollback(from: number, start: number): void {
     this.hasUndoneWrites ||= from > start
     this.#start = start
-    // The log of a hidden payment is evidence, so it must end with the payment. Open frames have counted it, so its place stays.
+    // Blanks the logs of undone hidden payments, because such a log proves a payment. The entries stay, because open
+    // frames have counted them.
     for (const [at, { address, topics }] of this.logs.entries())
       if (address === HIDDEN_ASSET_ADDRESS && topics.length === 1)
         this.logs[at] = { address, topics: [], data: EMPTY_BYTES }

@@ -14,17 +14,17 @@ import type { World } from './world.ts'
 
 const MARK = utf8('over_work_limit')
 
-/** This text is part of receipts, so a change would change the hashes of blocks. */
+/** The error text for a transaction above the work limit. Receipts contain it, so changing it would change the hashes of blocks. */
 export const TOO_MUCH_WORK =
   'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
-/** Whether the last transaction of the block fails without running. */
+/** Whether the header marks the block's last transaction as above the work limit, so that it fails without running. */
 export function isMarked({ extraData }: BlockHeader, { extension }: World): boolean {
   const [first] = extraData
   return extension?.hasWorkReceipts === true && first !== undefined && equalBytes(first, MARK)
 }
 
-/** The transactions of a block, with the mark of its header applied to the last one. */
+/** The transactions of a block, with `isOverWorkLimit` set on the last one if the header has the mark. */
 export function applyMark(
   calls: readonly ExecutableTransaction[],
   header: BlockHeader,
@@ -36,8 +36,9 @@ export function applyMark(
 }
 
 /**
- * The block to execute instead, after the execution of `block` has thrown `error`. Throws that error unless the extension
- * covers it, and the error of the block's limit if other transactions follow the one that is above its limit.
+ * Returns `block` with the work limit mark in its header, after its execution has thrown `error`. Rethrows any error
+ * that the extension does not cover. If other transactions follow the one above the limit, throws a limit error that
+ * ends the block after it.
  */
 export function markedAfter(error: unknown, block: Block, { extension }: World): Block {
   if (!(error instanceof WorkLimitError) || extension?.hasWorkReceipts !== true) throw error

@@ -15,35 +15,43 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
-/** Limits, as multiples of the gas limit of a transaction. */
+/** Work limits of a transaction and of a block, as multiples of the gas limit of a transaction. */
 const TRANSACTION_FACTOR = 1.5
 const BLOCK_FACTOR = 5
 
-/**
- * Groups with the extension `ethereum` (protocol/ethereum-execution §7). Their unit is at most 10 ns.
- */
+/** Work limits and prices in groups with the extension `ethereum` (protocol/ethereum-execution §7). One unit takes at most 10 ns. */
 const ETHEREUM = {
   /**
-   * The limits with the default gas limit. The work that the gas of instructions pays for is exempt from that of a
-   * transaction. An endless loop therefore gets its receipt and uses its nonce, so that later transactions can follow.
+   * The limits of a transaction and of a block, at the default gas limit. Work that the gas of instructions pays for is
+   * *exempt*: it does not count towards the transaction's limit. An endless loop therefore gets its receipt and uses
+   * its nonce, so that later transactions can follow.
    */
   transaction: 125_000_000,
   block: 120_000_000,
-  /** One gas of the slowest instructions. */
+  /** Work per gas, measured with the slowest instructions. */
   gas: 4,
   receiptByte: 4,
-  /** Output and logs must fit into a block, so each of their bytes takes back more exemption than its gas gives. */
+  /**
+   * Each byte of output and logs reduces the exempt work by this much. That exceeds what its gas adds, because receipts
+   * must fit into a block.
+   */
   unexemptByte: 64,
-  /** The exempt part of the work for a key. About as many keys then fit as without the extension. */
+  /**
+   * The part of the work for a key that is exempt from the transaction's limit. About as many keys then fit as without
+   * the extension.
+   */
   exemptKey: 7500,
-  /** The exempt work for one gas of a precompiled contract. It covers the hashes and ecrecover. */
+  /** The exempt work per gas of a precompiled contract, enough for the hash functions and ecrecover. */
   exemptPrecompiledGas: 5,
-  /** The transactions of a block together could empty the caches, so each has less code for free. */
+  /**
+   * Bytes of code that a transaction may load without being charged. Kept low, because the transactions of a block
+   * together could evict the caches.
+   */
   freeCodeBytes: 131_072,
-  /** Preparing code of the shortest basic blocks, in addition to `codeByte`. */
+  /** Work per byte of init code in addition to `codeByte`, for the worst case of very short basic blocks. */
   initCodeByte: 48,
   message: 300,
-  /** Deeper frames allocate their stack. */
+  /** From this call depth on, a message costs `deepMessage`, because its frame must allocate a stack. */
   shallowDepth: 64,
   deepMessage: 5000,
   contract: 5000,
@@ -52,57 +60,60 @@ const ETHEREUM = {
   listedKey: 100,
 } as const
 
-/** The parts of Ethereum's prices that pay for space or for its trie, and not for time here. */
+/**
+ * The parts of Ethereum's gas prices that pay for storage space or for its trie. They cost no time here, so they do not
+ * count as work.
+ */
 export const IDLE_GAS = {
   newSlot: 19_500,
   changedSlot: 2400,
   coldSlot: 1800,
   coldAccount: 2000,
-  /** For a log, and for each topic. */
+  /** Gas that is discounted for a log, and again for each of its topics. */
   logWord: 250,
 } as const
 
-/** Work that gas does not cover. */
+/** Prices of the work that gas does not cover. */
 const WORK = {
-  /** Copying the input of a call. */
+  /** Work per byte for copying the input of a call. */
   copiedByte: 1 / 32,
-  /** Preparing code that is in no cache. */
+  /** Work per byte for preparing code that is in no cache. */
   codeByte: 8,
   nativeCall: 1500,
-  /** Decoding the input of a native contract, or encoding its output. */
+  /** Work per byte for decoding the input of a native contract, or encoding its output. */
   nativeByte: 4,
-  /** Cryptography that a native contract has estimated. */
+  /** Work per millisecond of cryptography, as estimated by a native contract. */
   nativeMs: 100_000,
   searchedField: 10,
   searchedByte: 1 / 2,
   writtenByte: 10,
-  /** A key that may be in no cache. A database server needs a round trip for it. */
+  /** Work for reading a key that may be in no cache. A database server needs a round trip for it. */
   key: 10_000,
-  /** Output and logs stay in the block, which must fit into one frame to a peer. */
+  /** Work per byte of output and logs. These stay in the block, which must fit into one network message. */
   receiptByte: 32,
 } as const
 
 const WORD_BYTES = 32
-/** A key that was read may be written. It counts as these bytes, and as this part of a new table. */
+/** A key that was read may also be written, so it is charged as this many stored bytes, and as `KEY_TABLES` of a new table. */
 const KEY_BYTES = 100
 const KEY_TABLES = 1 / 128
 
-/** Work between two notes to a watch: about a millisecond. */
+/** Work between two progress reports to the `WorkWatch`: about a millisecond. */
 const NOTED_WORK = 100_000
 
-/** Caches keep the prepared form of so many bytes of code. */
+/** The caches of the virtual machine keep the prepared form of this many bytes of code. */
 const CACHED_CODE_BYTES = 1_048_576
 
-/** Ordinary transactions read fewer keys, and need no list of them. */
+/** The first reads of a transaction are free and not tracked. Ordinary transactions stay below this number. */
 const FREE_READS = 128
 
-/** The work of one transaction in tables. */
+/** Counts the work that one transaction causes in the tables. */
 class TableWork implements TableMeter {
   created = 0
-  /** Estimated bytes for the storage, with the receipt. */
+  /** Estimated number of bytes that the transaction stores, including its receipt. */
   stored = 0
   endsCppNodes = false
-  /** Different keys that were read after the free reads. */
+  /** Number of distinct keys that were read after the first `FREE_READS` reads. */
   keys = 0
   #work = 0
   #reads = 0
@@ -137,7 +148,7 @@ class TableWork implements TableMeter {
     this.endsCppNodes = true
   }
 
-  /** The work since the last call. */
+  /** Returns the work since the last call, and resets it. */
   take(): number {
     const work = this.#work
     this.#work = 0
@@ -155,12 +166,15 @@ class TableWork implements TableMeter {
   }
 }
 
-/** The same block on the same state gives the same counts on every node. */
+/**
+ * Counts the work of a block's transactions, and enforces the limits. The same block on the same state gives the same
+ * counts on every node.
+ */
 export class WorkMeter {
   readonly #tables = new TableWork()
   readonly #transactionMax: number
   readonly #blockMax: number
-  /** Code that the current transaction has called. */
+  /** Hashes of the code that the current transaction has called. */
   readonly #codes = new Set<string | undefined>()
   #codeBytes = 0
   #index = -1
@@ -196,12 +210,12 @@ export class WorkMeter {
     return this.#used
   }
 
-  /** Tables that the current transaction has created, and a fraction for each of many keys. */
+  /** Number of tables that the current transaction has created, plus a fraction for each key beyond its free reads. */
   get tables(): number {
     return this.#tables.created
   }
 
-  /** Estimate of what the current transaction stores. */
+  /** Estimated number of bytes that the current transaction stores. */
   get storedBytes(): number {
     return this.#tables.stored
   }
@@ -210,13 +224,13 @@ export class WorkMeter {
     return this.#watch?.laneMs ?? 0
   }
 
-  /** Call it before the first transaction. */
+  /** Reports the progress of the block to `watch`, which can end it. Call this before the first transaction. */
   reportTo(watch: WorkWatch): void {
     this.#watch = watch
     watch.startPass()
   }
 
-  /** Reports to the listeners among the options. Call it before the first transaction. */
+  /** Registers the listeners in the execution options. Call this before the first transaction. */
   follow({ watch, onMissingContract }: ExecutionOptions): void {
     this.#onMissingContract = onMissingContract
     if (watch !== undefined) this.reportTo(watch)
@@ -231,7 +245,7 @@ export class WorkMeter {
     this.#note(0)
   }
 
-  /** Throws {@link WorkLimitError} when the block has no work left for another transaction. */
+  /** Starts counting the next transaction. Throws {@link WorkLimitError} when the block has no work left for it. */
   beginTransaction(isOfLane = false): void {
     this.#index += 1
     this.#watch?.begin(this.#index, isOfLane)
@@ -246,7 +260,7 @@ export class WorkMeter {
     throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#blockMax })
   }
 
-  /** Also counts the work in tables since the last call. Throws {@link WorkLimitError}. */
+  /** Adds `work`, and the work in the tables since the last call, to the current transaction. Throws {@link WorkLimitError}. */
   count(work: number): void {
     this.#used += work + this.#tables.take()
     const limit = this.#transactionMax
@@ -268,10 +282,14 @@ export class WorkMeter {
       throw new WorkLimitError({ scope: 'block', index, limit: this.#ofEarlier })
   }
 
-  /** For a hazard that has outlasted the current transaction. Throws {@link UnsafeTransactionError} unless it is tolerated. */
+  /**
+   * Refuses the current transaction for unsafe behaviour that it has not reverted. Throws {@link
+   * UnsafeTransactionError}, unless that hazard is tolerated.
+   */
   refuse(hazard: Hazard): void {
     if (this.#tolerated.includes(hazard)) return
-    // Rows or objects of an earlier transaction may be the cause, so it is judged as the first one of a later block.
+    // An earlier transaction's rows or objects may be the cause. So the block ends here, and this one is judged first
+    // in a later block.
     if (hazard === 'endsCppNodes' && this.#index > 0)
       throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#ofEarlier })
     throw new UnsafeTransactionError({ index: this.#index, hazard })
@@ -283,7 +301,7 @@ export class WorkMeter {
     this.count(this.#hasEthereum ? ETHEREUM.gas * work : work)
   }
 
-  /** For a virtual machine that does not report its work, the gas of a frame that ran out of it is the estimate. */
+  /** Counts the gas of a frame that ran out of gas as its work, unless the virtual machine reports its work itself. */
   countReturned(gas: number): void {
     if (!this.#hasReports) this.count(gas)
   }
@@ -297,13 +315,13 @@ export class WorkMeter {
     this.count(depth < ETHEREUM.shallowDepth ? ETHEREUM.message : ETHEREUM.deepMessage)
   }
 
-  /** With `ethereum`, for a precompiled contract before it runs. */
+  /** Counts the work of a precompiled contract before it runs. Only for groups with the extension `ethereum`. */
   countPrecompiled(work: number, gas: number): void {
     this.#exempt += Math.min(work, ETHEREUM.exemptPrecompiledGas * gas)
     this.count(work)
   }
 
-  /** The table of a new contract. */
+  /** Counts the work of creating the table of a new contract, and of storing its code. */
   countContract(managers: number, codeBytes = 0): void {
     this.count(ETHEREUM.contract + ETHEREUM.manager * managers + WORK.writtenByte * codeBytes)
   }
@@ -312,17 +330,17 @@ export class WorkMeter {
     this.count(ETHEREUM.authorization)
   }
 
-  /** Accounts and slots of an access list. */
+  /** Counts the work for the accounts and slots of an access list. */
   countListed(keys: number): void {
     this.count(ETHEREUM.listedKey * keys)
   }
 
-  /** Takes {@link IDLE_GAS} that a frame has paid out of the count. */
+  /** Subtracts gas that a frame has paid, but that costs no time ({@link IDLE_GAS}), from the work. */
   discount(gas: number): void {
     this.#used -= ETHEREUM.gas * gas
   }
 
-  /** Code is free while all code of the transaction fits into the caches. */
+  /** Counts the work of preparing called code. Code is free while all code of the transaction fits into the caches. */
   countCode({ bytes, hash }: VmCode): void {
     const isNew = !this.#codes.has(hash)
     if (isNew) this.#codeBytes += bytes.length
@@ -344,7 +362,7 @@ export class WorkMeter {
     this.#onMissingContract?.(this.#index)
   }
 
-  /** The current call of a native contract would end a C++ node (protocol/tables §9). */
+  /** Records that the current call of a native contract would crash a C++ node (protocol/tables §9). */
   readonly noteCppCrash = (): void => this.#tables.noteCppCrash()
 
   countNativeCall(bytes: number): void {

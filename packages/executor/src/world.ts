@@ -28,15 +28,15 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import type { WorkMeter } from './work.ts'
 
-/** With the extension `ethereum`, contracts also see its sealer: see {@link sealerOf}. */
+/** The header fields that contracts see. With the extension `ethereum`, they also see the sealer: see {@link sealerOf}. */
 export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
 
-/** The node that has proposed the block, if the header names one. Without it, COINBASE is 0. */
+/** The node that has proposed the block. `undefined` if the header names none, in which case COINBASE is 0. */
 export function sealerOf({ sealer, sealerList }: Partial<BlockHeader>): NodeId | undefined {
   return sealerList?.[Number(sealer)]
 }
 
-/** Shared environment of the transactions in a block. */
+/** The execution environment that the transactions of a block share: state, rules, contracts and limits. */
 export interface World {
   readonly suite: CryptoSuite
   readonly rules: VersionRules
@@ -57,14 +57,17 @@ export interface World {
   readonly deadline?: Deadline | undefined
   /** Limits the work of a proposed block. */
   readonly work?: WorkMeter | undefined
-  /** In a lane: must call `pay`, which adds a tip to the sealer's balance. Nothing else in the transaction has used it. */
+  /**
+   * Set in a lane, to intercept tips. Must call `pay`, which adds the tip to the sealer's balance. The transaction has
+   * not otherwise used that balance.
+   */
   readonly onTip?: ((tip: bigint, pay: () => void) => void) | undefined
   readonly tracer?: CallTracer | undefined
-  /** Only in a group with the extension `ethereum`. Its transactions then follow the rules in `ethereum/`. */
+  /** Present only in a group with the extension `ethereum`, whose transactions follow the rules in the folder `ethereum/`. */
   readonly extension?: Extension | undefined
 }
 
-/** What differs between a group with the extension `ethereum` and Ethereum itself. */
+/** The parameters in which a group with the extension `ethereum` can differ from Ethereum itself. */
 export interface EthereumParameters extends EthereumBlock {
   readonly chainId: bigint
   /** Largest gas limit of a transaction. */
@@ -72,36 +75,39 @@ export interface EthereumParameters extends EthereumBlock {
   readonly codeBytesMax: number
   /** Whether every transaction may be signed without a chain id, and not only a creation without value. */
   readonly takesUnprotected: boolean
-  /** Whether a contract may be the sender, against EIP-3607. A development chain impersonates them. @default false */
+  /**
+   * Whether a contract may be the sender, against EIP-3607. A development chain needs this to impersonate contracts.
+   * @default false
+   */
   readonly takesSendersWithCode?: boolean
 }
 
-/** The extension `ethereum` in one block. `baseFee` is the gas price of the group. */
+/** The settings and components of the extension `ethereum` for one block. `baseFee` is the gas price of the group. */
 export interface Extension extends EthereumParameters {
   readonly vm: EthereumMachine
-  /** Whether a vote switched it on, so that there may be older contracts. */
+  /** Whether the extension was enabled by a vote after genesis, so that contracts from before it may exist. */
   readonly hasOlderContracts: boolean
   /** Whether the group has the extension `direct_calls`. @default false */
   readonly hasDirectCalls?: boolean
   /** Whether the group has the extension `work_receipts`. @default false */
   readonly hasWorkReceipts?: boolean
-  /** Native contracts without the objects of earlier transactions. */
+  /** Opens a fresh session of native contracts, without the objects that earlier transactions created. */
   readonly openNative: () => CompleteSession
 }
 
-/** `invalidInput`: a precompiled contract of Ethereum has failed. */
+/** Why code stopped: a status of the virtual machine, or `invalidInput` when a precompiled contract of Ethereum has failed. */
 export type StopReason = VmStatus | 'invalidInput'
 
-/** Learns of the frames of a transaction, also of those that run no code. */
+/** Receives the events of a transaction's call frames, including frames that run no code. */
 export interface CallTracer extends VmTracer {
-  /** The recipient of a creation is the new address, if it has one. */
+  /** Called when a frame begins. For a creation, `recipient` is the new address if that is known already. */
   enter(message: VmMessage): void
-  /** Before `exit`: how the code has ended, which the status of a receipt does not always tell. */
+  /** Called before `exit` with the reason why the code stopped, which the status of a receipt does not always tell. */
   stopped?(reason: StopReason): void
   exit(end: FrameEnd): void
-  /** Also logs that are reverted later. */
+  /** Called for each log, including logs that are reverted later. */
   log(entry: LogEntry): void
-  /** SELFDESTRUCT, within its frame. */
+  /** Called for SELFDESTRUCT, before its frame exits. */
   destroy?(address: Address, beneficiary: Address, balance: bigint): void
   /**
    * At the end of a transaction under Ethereum's rules: the accounts and slots that were warm at some time, without
@@ -110,7 +116,7 @@ export interface CallTracer extends VmTracer {
   accessed?(list: readonly AccessListEntry[]): void
 }
 
-/** `status` is that of a receipt. The output of a creation is its code. */
+/** The result of a call frame. `status` is a receipt status, and the output of a creation is the deployed code. */
 export interface FrameEnd {
   readonly status: number
   readonly gasLeft: number
@@ -124,7 +130,7 @@ export interface GasCharging {
   readonly isExempt: (account: Address) => boolean
 }
 
-/** An error message as in a receipt: `Error(string)`, or nothing on old chains. Messages of the node are ASCII. */
+/** Encodes an ASCII error message as the output of a receipt: `Error(string)`, or nothing on old chains. */
 export function errorOutput(
   text: string,
   { suite, rules }: Pick<World, 'suite' | 'rules'>,
@@ -132,7 +138,10 @@ export function errorOutput(
   return rules.explainsRefusals ? encodeErrorText(textToBytes(text), suite) : EMPTY_BYTES
 }
 
-/** What a successful call of a native contract has moved. Hidden assets of version 1 have neither logs nor records. */
+/**
+ * A note for the index on the hidden payment that a successful native call has made, if any. The note is needed because
+ * hidden assets of version 1 have neither logs nor records.
+ */
 export function noteOfNativeCall(
   { codeAddress, data }: VmMessage,
   output: Uint8Array,

@@ -21,7 +21,7 @@ export const NONCE_MAX: bigint = 2n ** 64n - 1n
 const MAGIC = Uint8Array.of(5)
 const EXISTING_ACCOUNT_REFUND = 12_500
 
-/** Applies the authorization, or skips it when it is invalid or its account is frozen or barred. */
+/** Applies an EIP-7702 authorization. Skips it when it is invalid, or when its account is frozen or may not write. */
 export function authorize(
   authorization: Authorization,
   state: TransactionState,
@@ -41,7 +41,7 @@ export function authorize(
   state.raiseNonce(authority)
 }
 
-/** An account with such code sends no transactions (EIP-3607). */
+/** Whether code is a real contract, and not empty or a delegation. An account with such code cannot send transactions (EIP-3607). */
 export function isContract(code: Uint8Array): boolean {
   return code.length > 0 && delegateIn(code) === undefined
 }

@@ -17,7 +17,7 @@ const SEALER_TYPES: ReadonlySet<string | undefined> = new Set(['sealer', 'wSeale
 
 /** Prices in wei for one gas. */
 export interface Fee {
-  /** What the sender must be able to pay. */
+  /** The maximum price that the transaction offers. The sender's balance must cover it for the whole gas limit. */
   readonly offered: bigint
   readonly price: bigint
   /** The part of `price` that the sealer gets. The rest is burnt. */
@@ -26,7 +26,7 @@ export interface Fee {
 
 const FREE: Fee = { offered: 0n, price: 0n, tip: 0n }
 
-/** `undefined` for an offer below the base fee, or below its own tip. */
+/** The gas prices of a transaction. `undefined` if its maximum fee is below the base fee, or below its own tip. */
 export function feeOf(
   transaction: ExecutableTransaction,
   world: World,
@@ -48,8 +48,9 @@ export function feeOf(
 export const least = (a: bigint, b: bigint): bigint => (a < b ? a : b)
 
 /**
- * The 2.x transactions that keep a group running, and that can lower a price that nobody can pay. They go straight to a
- * native contract, so they run no code of their sender's choice.
+ * Whether a 2.x transaction administers the group, and so is free. Such transactions keep a group running, and can
+ * lower a gas price that nobody can pay. They go straight to a native contract, so they run no code of their sender's
+ * choice.
  */
 function isAdministrative({ origin, to }: ExecutableTransaction, world: World): boolean {
   if (to === undefined || !world.native.isNative(to)) return false
@@ -66,7 +67,7 @@ function isSealer(account: Address, { tables, suite }: World): boolean {
     .some(({ fields }) => accountOfNode(fields.get('node_id'), suite) === account)
 }
 
-/** Consensus accepts any 128 characters as a node id. */
+/** The account address of a node id. `undefined` for an invalid id, because the consensus contract accepts any 128 characters. */
 export function accountOfNode(id: string | undefined, suite: CryptoSuite): Address | undefined {
   return id !== undefined && isHex(id, NODE_ID_BYTES)
     ? toHex(suite.address(fromHex(id)))

@@ -15,13 +15,13 @@ import { NONCE_MAX } from './delegation.ts'
 import type { Host, Payment } from './host.ts'
 import type { Mark, TransactionState } from './transaction-state.ts'
 
-/** No new code may start with it (EIP-3541). */
+/** Deployed code may not start with this byte (EIP-3541). */
 const RESERVED_BYTE = 0xef
 
 /** Why a transaction or a frame does not run. The text is part of the receipt. */
 export type Refusal = readonly [status: number, text: string]
 
-/** Running code. */
+/** A running call frame, with the point to which its failure reverts. */
 interface Activation {
   readonly frame: VmFrame
   readonly message: VmMessage
@@ -43,7 +43,7 @@ const done = (gasLeft: number, output = EMPTY_BYTES): FrameEnd => ({
   output,
 })
 
-/** The frames of one transaction, in a list instead of the process stack. */
+/** Runs the call frames of one transaction under Ethereum's rules. Frames are kept in a list, and not on the JavaScript stack. */
 export class Frames {
   readonly #host: Host
   readonly #world: World
@@ -59,7 +59,7 @@ export class Frames {
     this.#state = host.state
   }
 
-  /** Executes a message and all its calls. Its sender has the value. */
+  /** Executes a message and all its calls. The caller must have checked that the sender can pay the value. */
   execute(message: VmMessage): FrameEnd {
     let entered = this.#enter(message)
     for (;;) {
@@ -83,7 +83,7 @@ export class Frames {
     return end
   }
 
-  /** Why the origin may not create contracts or set delegations. */
+  /** The refusal if the acting account may not create contracts or set delegations; otherwise `undefined`. */
   deployRefusal(): Refusal | undefined {
     const { actor } = this.#host
     return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(actor) === false
@@ -132,7 +132,7 @@ export class Frames {
     const delegate = delegateIn(code.bytes)
     if (delegate !== undefined) {
       if (accounts.isFrozen(address)) return this.#refused(message.gas, frozenAccount(address))
-      // A barred account still takes plain payments, so that its successor can withdraw what contracts owe it.
+      // An account that may not write still accepts plain payments, so that its successor can withdraw what contracts owe it.
       if (this.#world.native.isBarred(address))
         return message.data.length === 0 ? done(message.gas) : this.#refused(message.gas, BARRED)
       if (this.#host.isBuiltIn(delegate)) return done(message.gas)
@@ -171,7 +171,10 @@ export class Frames {
     return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)
   }
 
-  /** The sender does not show whether a call is direct, because a delegated account runs code as the origin. */
+  /**
+   * Calls a native contract, and refuses or flags a nested call that administers the group. The depth tells whether a
+   * call is direct. The sender does not, because a delegated account runs code as the origin.
+   */
   #callNative(message: VmMessage): FrameEnd {
     const { native, block } = this.#host
     const { depth, codeAddress, data, gas } = message
@@ -189,7 +192,7 @@ export class Frames {
     return end
   }
 
-  /** Native contracts are charged after they run. */
+  /** Runs a native contract and charges its gas afterwards. Reverts its writes if it fails or the gas is not enough. */
   #runNative(message: VmMessage): FrameEnd {
     const { work } = this.#world
     const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
@@ -217,7 +220,7 @@ export class Frames {
       },
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
-    // Throws again when the contract has caught the error of the limit.
+    // Throws the work limit error again if the native contract has caught it.
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)

@@ -1,5 +1,5 @@
 /**
- * What the code of one transaction sees of the world, under Ethereum's rules.
+ * The host interface through which the code of one transaction reads and changes the state, under Ethereum's rules.
  * @module
  */
 import type { Address, LogEntry } from '@bcos-ts/protocol'
@@ -10,9 +10,9 @@ import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'
 import { TransactionState } from './transaction-state.ts'
 
-/** A call without data. It lends no permissions to its receiver. */
+/** A plain payment, which is a call without data. The receiver's code runs with its own permissions, and not with the payer's. */
 export interface Payment {
-  /** Whose permissions applied before. */
+  /** The account whose permissions applied before the payment. */
   readonly payer: Address
   readonly receiver: Address
 }
@@ -40,17 +40,20 @@ export class Host implements EthereumHost {
     this.countWork = world.work?.countInstructions
   }
 
-  /** Whose permissions apply. */
+  /** The account whose permissions apply: the origin, or the receiver of a plain payment while its code runs. */
   get actor(): Address {
     return this.payment?.receiver ?? this.context.origin
   }
 
-  /** Precompiled and native contracts. They are always warm, and a delegation to one runs no code. */
+  /** Whether an address has a precompiled or native contract. Those are always warm, and a delegation to one runs no code. */
   isBuiltIn(address: Address): boolean {
     return this.world.ethereum.has(address) || this.native.isNative(address)
   }
 
-  /** Whether the account is a contract from before the switch, with times in milliseconds and signatures for chain 0. */
+  /**
+   * Whether a contract was deployed before the group enabled the extension. Such a contract sees times in milliseconds,
+   * and chain id 0.
+   */
   isOlder(address: Address): boolean {
     return this.block.hasOlderContracts && this.state.isOlder(address)
   }
@@ -95,7 +98,10 @@ export class Host implements EthereumHost {
     return this.world.accounts.mayWriteStorage(address, this.writerOf(address))
   }
 
-  /** The access list of a receiver says who may pay it. */
+  /**
+   * The account that needs the permission to write this contract's storage. For the receiver of a plain payment, that
+   * is the payer.
+   */
   writerOf(address: Address): Address {
     return address === this.payment?.receiver ? this.payment.payer : this.actor
   }
@@ -149,7 +155,7 @@ export class Host implements EthereumHost {
     this.addLog(entry)
   }
 
-  /** Also for native contracts. */
+  /** Records a log without adjusting the work count. Native contracts call this directly. */
   addLog(entry: LogEntry): void {
     this.state.logs.push(entry)
     this.world.tracer?.log(entry)

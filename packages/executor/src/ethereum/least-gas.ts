@@ -1,5 +1,5 @@
 /**
- * Gas of a transaction before any code runs, on Osaka.
+ * The gas that a transaction costs before any code runs, under the rules of Ethereum's Osaka fork.
  * @module
  */
 import { bytesArgument } from '@bcos-ts/common/internal'
@@ -10,7 +10,7 @@ import { nonzeroBytes } from '../nonzero-bytes.ts'
 const TRANSACTION = 21_000
 const CREATION = 32_000
 const INIT_CODE_WORD = 2
-/** A zero byte of data is one token, and every other byte four (EIP-7623). */
+/** Gas per token of call data. A zero byte is one token, and every other byte is four (EIP-7623). */
 const TOKEN = 4
 const FLOOR_TOKEN = 10
 const LISTED_ACCOUNT = 2400
@@ -23,7 +23,7 @@ interface Priced {
   readonly ethereum?: Pick<EthereumFields, 'accessList' | 'authorizations'> | undefined
 }
 
-/** `intrinsic` is charged before the first frame. A transaction uses at least `floor`, even after refunds. */
+/** The base gas of a transaction. `intrinsic` is charged before any code runs, and `floor` is the minimum used, even after refunds. */
 export function baseGas({ data, to, ethereum }: Priced): { intrinsic: number; floor: number } {
   const tokens = data.length + 3 * nonzeroBytes(data)
   let intrinsic = TRANSACTION + TOKEN * tokens

@@ -11,12 +11,13 @@ import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
 import { type EthereumParameters, sealerOf, type World } from '../world.ts'
 import { accountOfNode, least } from './fees.ts'
 
-/** Frames count gas in numbers, with room for sums. */
+/** Upper bound of the gas limit. Frames count gas in a `number`, and sums of such amounts must stay exact. */
 const GAS_MAX = 2n ** 52n
 
 /**
- * For the start of a node: throws {@link OlderPartError} for a machine that cannot run the group, and
- * {@link EngineNeedsExtensionError} when `tx_execute.evm` names an engine that would execute nothing.
+ * Checks at the start of a node that its virtual machine fits the group. Throws {@link OlderPartError} for a machine
+ * that cannot run the group, and {@link EngineNeedsExtensionError} when `tx_execute.evm` names an engine that the group
+ * would never use.
  */
 export function assertMachine(
   vm: VirtualMachine,
@@ -33,7 +34,7 @@ function machineOf(vm: VirtualMachine): EthereumMachine {
   throw new OlderPartError(`the virtual machine "${vm.name}"`, 'ofEthereum')
 }
 
-/** A world of 2.x, with the rules of the extension instead. Throws {@link OlderPartError}. */
+/** Returns a copy of a 2.x execution environment that follows the rules of the extension instead. Throws {@link OlderPartError}. */
 export function withExtension(
   world: World,
   openNative: () => CompleteSession,

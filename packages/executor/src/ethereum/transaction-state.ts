@@ -12,7 +12,7 @@ import type { World } from '../world.ts'
 
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
 
-/** A value of the state. It is read at its first use. */
+/** A nonce, balance or storage slot: its stored value, which is read at its first use, and the value written since. */
 class Cell {
   stored: bigint | undefined = undefined
   written: bigint | undefined = undefined
@@ -39,16 +39,16 @@ class Account {
   readonly address: Address
   readonly nonce = new Cell()
   readonly balance = new Cell()
-  /** By text, because engines hash a bigint by its lowest 64 bits only. */
+  /** The storage slots in use. Keyed by text, because JavaScript engines hash a bigint by its lowest 64 bits only. */
   slots: Map<string, Slot> | undefined = undefined
   storedCode: VmCode | undefined = undefined
   newCode: (VmCode & { readonly digest: Uint8Array }) | undefined = undefined
-  /** Only of a contract that this transaction has created. */
+  /** The managers of the contract. Set only if this transaction has created it. */
   managers: readonly Address[] | undefined = undefined
   isDestroyed = false
   isWarm = false
   wasWarm = false
-  /** Whether `managers` and `newCode` are in the tables already. */
+  /** Whether the new contract's table has been created. `isCodeStored` says the same about its code. */
   hasTable = false
   isCodeStored = false
 
@@ -71,16 +71,19 @@ export class TransactionState implements NativeBalances {
   readonly logs: LogEntry[] = []
   readonly notes: ExecutionNote[] = []
   refund = 0
-  /** Of cold accesses. A frame may fail to pay for one, so only those of successful frames count. */
+  /**
+   * Gas of cold accesses that is deducted from the work count. A frame may fail to pay for an access, so only
+   * successful frames count.
+   */
   idleGas = 0
   readonly #world: World
   readonly #stored: EthereumAccountState
   readonly #accounts = new Map<Address, Account>()
-  /** Each function reverts one change. */
+  /** The undo log. Each function reverts one change. */
   readonly #journal: (() => void)[] = []
   /** New contracts that native contracts cannot see yet. */
   #unpublished: Account[] = []
-  /** SLOAD and SSTORE ask several times for the same slot. */
+  /** The slot that was used last. Cached, because SLOAD and SSTORE look up the same slot several times. */
   #last: { readonly account: Account; readonly slot: Slot } | undefined
 
   constructor(world: World) {
@@ -128,7 +131,7 @@ export class TransactionState implements NativeBalances {
     if (balance !== this.balance(address)) this.#write(this.#account(address).balance, balance)
   }
 
-  /** An amount of 0 does not even read the account, so it is no conflict between lanes. */
+  /** Adds to a balance. An amount of 0 does not even read the account, so it causes no conflict in parallel execution. */
   addBalance(address: Address, amount: bigint): void {
     if (amount !== 0n) this.setBalance(address, this.balance(address) + amount)
   }
@@ -164,7 +167,7 @@ export class TransactionState implements NativeBalances {
     if (account.managers !== undefined) this.#unpublished.push(account)
   }
 
-  /** EIP-161. */
+  /** Whether an account has no code, nonce or balance (EIP-161). */
   isEmpty(address: Address): boolean {
     return (
       this.code(address).bytes.length === 0 &&
@@ -173,7 +176,10 @@ export class TransactionState implements NativeBalances {
     )
   }
 
-  /** EIP-684 and EIP-7610. Slots cannot be listed, so an account with a table counts as one with storage. */
+  /**
+   * Whether a creation at this address collides (EIP-684, EIP-7610). Slots cannot be listed, so any account with a
+   * table counts as having storage.
+   */
   isTaken(address: Address): boolean {
     return this.nonce(address) > 0n || this.#stored.exists(address)
   }
@@ -200,7 +206,7 @@ export class TransactionState implements NativeBalances {
     this.#unpublished.push(account)
   }
 
-  /** EIP-6780. */
+  /** Sends the balance to the beneficiary. Destroys the contract only if this transaction has created it (EIP-6780). */
   selfDestruct(address: Address, beneficiary: Address): void {
     const balance = this.balance(address)
     if (beneficiary !== address) this.transfer(address, beneficiary, balance)
@@ -231,7 +237,7 @@ export class TransactionState implements NativeBalances {
     this.#set(this.#slot(address, slot), 'transient', value)
   }
 
-  /** Both return whether it was cold. */
+  /** Marks an account as accessed (EIP-2929), and returns whether it was cold. `warmSlot` does the same for a slot. */
   warmAccount(address: Address): boolean {
     return this.#warm(this.#account(address))
   }
@@ -240,7 +246,7 @@ export class TransactionState implements NativeBalances {
     return this.#warm(this.#slot(address, slot))
   }
 
-  /** Accounts and slots that were warm at some time. */
+  /** The accounts and slots that the transaction has accessed, including those of reverted frames. */
   accessed(): AccessListEntry[] {
     return [...this.#accounts.values()]
       .filter(({ wasWarm }) => wasWarm)
@@ -262,7 +268,10 @@ export class TransactionState implements NativeBalances {
     }
   }
 
-  /** A tip is a step of its own unless the transaction has used that balance, so that lanes can add tips in any order. */
+  /**
+   * Commits, and pays the tip to the sealer. Unless the transaction has read the sealer's balance, the tip is paid in a
+   * separate step, so that parallel lanes can add tips in any order.
+   */
   commitWithTip(sealer: Address, tip: bigint): void {
     const isSeparate = tip > 0n && this.#accounts.get(sealer)?.balance.stored === undefined
     if (!isSeparate) this.addBalance(sealer, tip)
@@ -273,12 +282,12 @@ export class TransactionState implements NativeBalances {
     else world.onTip(tip, () => payTip(world, sealer, tip))
   }
 
-  /** Writes the net changes. */
+  /** Writes the net changes of the transaction to the tables. */
   commit(): void {
     for (const account of this.#accounts.values()) {
       const { address, nonce, balance, isDestroyed } = account
       if (isDestroyed) {
-        // What it has received since its destruction is burnt.
+        // Coins that the contract has received since its destruction are burnt.
         this.notePayment('coin', [address, ZERO_ADDRESS], this.balance(address))
         nonce.written = balance.written = 0n
         if (account.hasTable) this.#stored.kill(address)
@@ -347,7 +356,7 @@ export class TransactionState implements NativeBalances {
   }
 }
 
-/** Adds to a balance in the tables. */
+/** Adds a tip to the sealer's balance, directly in the tables. */
 export function payTip({ accounts }: World, sealer: Address, tip: bigint): void {
   assert(isOfEthereum(accounts), 'a world with the extension has its accounts')
   accounts.setBalance(sealer, accounts.balance(sealer) + tip)

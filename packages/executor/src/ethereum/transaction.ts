@@ -1,5 +1,5 @@
 /**
- * Executes a transaction of either kind in a group with the extension `ethereum`, from its checks to its receipt
+ * Executes a 2.x or Ethereum transaction in a group with the extension `ethereum`, from its checks to its receipt
  * (protocol/ethereum-execution §2).
  * @module
  */
@@ -24,12 +24,12 @@ import { Frames, frozenAccount, type Refusal } from './frames.ts'
 import { Host } from './host.ts'
 import { baseGas } from './least-gas.ts'
 
-/** At most this part of the gas is refunded (EIP-3529). */
+/** At most the used gas divided by this number is refunded (EIP-3529). */
 const REFUND_DIVISOR = 5
 
 /**
- * Failures that use all gas, and of which a machine may find either first when a basic block has several. A block stores
- * them all as out of gas, so that machines agree.
+ * Failures that use all gas, and that receipts report as out of gas. When a basic block has several failures, virtual
+ * machines may detect them in different order, and must still produce the same receipt.
  */
 const UNORDERED: ReadonlySet<number> = new Set([
   Status.outOfStack,
@@ -43,7 +43,7 @@ const LOW_FEE: Refusal = [
   'max fee per gas less than block base fee or max priority fee per gas',
 ]
 
-/** Addresses from 0x1000 to 0xffff. */
+/** Matches the addresses of native contracts, from 0x1000 to 0xffff. */
 const NATIVE_ADDRESS = /^0{36}[1-9a-f]/
 
 export function runTransaction(
@@ -62,7 +62,10 @@ export function runTransaction(
   return receipt
 }
 
-/** Heartbeats, votes for extensions, and the 2.x transactions that a closed group refuses. */
+/**
+ * The receipt of a 2.x transaction that uses no gas: a heartbeat, a vote for an extension, or one that a closed group
+ * refuses. `undefined` for any other transaction.
+ */
 function withoutGas(
   { origin, to, data, isSigned }: ExecutableTransaction,
   world: World,
@@ -75,7 +78,10 @@ function withoutGas(
   return isVote ? skipped(undefined, world) : undefined
 }
 
-/** A retired key pays no fee. Otherwise a leader could burn its coin, by proposing what no pool accepts. */
+/**
+ * The failed receipt of a transaction whose key is retired, or `undefined`. Such a key pays no fee, because otherwise a
+ * leader could burn its coins by proposing transactions that no pool accepts.
+ */
 function ofRetiredKey(
   { origin, isSigned }: ExecutableTransaction,
   world: World,
@@ -149,7 +155,7 @@ class TransactionRun {
       : this.#run(Number(gas))
   }
 
-  /** A 2.x transaction gets the limit of the group, or as much as its sender can afford. */
+  /** The gas limit of the transaction. A 2.x transaction gets the limit of the group, or as much as its sender can afford. */
   #gasLimit(): bigint {
     const { origin, value, gas, isSigned, ethereum } = this.#transaction
     const { gasMax } = this.#host.block
@@ -158,7 +164,7 @@ class TransactionRun {
     return price === 0n ? gasMax : least(gasMax, (this.#host.state.balance(origin) - value) / price)
   }
 
-  /** Why the signature is not valid at this turn. */
+  /** Why a signed transaction is invalid in the current state: its chain id, its nonce, or a sender with code. */
   #signedFlaw(): Refusal | undefined {
     const { origin, to, value, isSigned, ethereum } = this.#transaction
     if (!isSigned) return undefined
@@ -197,7 +203,7 @@ class TransactionRun {
     return Math.max(this.#intrinsic, this.#floor)
   }
 
-  /** Why the group does not let the sender do this. */
+  /** Why the group's permissions forbid the transaction, or `undefined` if they allow it. */
   #refusal(): Refusal | undefined {
     const { origin, to, isSigned, ethereum } = this.#transaction
     const { native, accounts } = this.#world
@@ -212,7 +218,7 @@ class TransactionRun {
     return to === undefined || delegates === true ? this.#frames.deployRefusal() : undefined
   }
 
-  /** No coin is paid to a retired account. A successor overrides no freeze, and spends only what its account has. */
+  /** Refuses a payment to a retired account. Also refuses a successor's call if the retired account is frozen or lacks the value. */
   #refusalByOwnership(): Refusal | undefined {
     const { native, accounts } = this.#world
     const { to, value } = this.#successorCall ?? this.#transaction
@@ -224,13 +230,16 @@ class TransactionRun {
     return this.#host.state.balance(account) < value ? NO_FUNDS : undefined
   }
 
-  /** Programs of 2.x learn from this failure that a group lacks a native contract. */
+  /** Whether a 2.x transaction calls a native address without a contract. Programs of 2.x detect missing contracts by this failure. */
   #callsMissingContract(): boolean {
     const { to = '', ethereum } = this.#transaction
     return ethereum === undefined && NATIVE_ADDRESS.test(to) && this.#host.getCodeSize(to) === 0
   }
 
-  /** It pays no tip, through which a frozen account could pass its balance to a sealer. */
+  /**
+   * Fails the transaction without running it, and burns the base fee. No tip is paid, because a frozen account could
+   * pass its balance to a sealer that way.
+   */
   #refuse([status, text]: Refusal, gasUsed: number): UnrootedReceipt {
     const { origin, ethereum } = this.#transaction
     const { state } = this.#host
@@ -277,7 +286,10 @@ class TransactionRun {
     return receipt
   }
 
-  /** The changes that stay when the first frame fails. A creation raises the nonce itself. */
+  /**
+   * Raises the nonce, warms the access list and applies the authorizations. These changes stay even if the call fails.
+   * A creation raises the nonce later, in its frame.
+   */
   #prepare(): void {
     const { origin, to, ethereum } = this.#transaction
     const { state, block } = this.#host
@@ -314,7 +326,7 @@ class TransactionRun {
     }
   }
 
-  /** Only a simulation shows the new code, and the exact failure. */
+  /** The result as the receipt shows it. Only a simulation shows the deployed code and the exact kind of failure. */
   #shown(end: FrameEnd): FrameEnd {
     if (!this.#transaction.isSigned) return end
     if (end.createdAddress !== undefined) return { ...end, output: EMPTY_BYTES }

@@ -13,7 +13,7 @@ import type { World } from '../world.ts'
 import { FrameTracer, type TracedFrame } from './frame-tracer.ts'
 import { hex, quantity, STOP_TEXTS, type TraceBudget } from './trace-text.ts'
 
-/** Tools match the texts of geth. The others are failures that Ethereum does not have. */
+/** The error text of each status. Tools match geth's texts, so those are used for every failure that Ethereum has too. */
 const ERRORS: Readonly<Record<number, string>> = {
   [Status.outOfGasIntrinsic]: 'intrinsic gas too low',
   [Status.invalidNonce]: 'invalid nonce',
@@ -63,7 +63,7 @@ export function traceCalls(
   return jsonOf(tracer.tree({ ...transaction, gas }, receipt), world.suite, false)
 }
 
-/** The logs of a failed frame, and of the frames within it, are gone. */
+/** Converts a frame and its calls to geth's JSON. Omits the logs of a failed frame, and of the frames within it. */
 function jsonOf(frame: TracedFrame, suite: CryptoSuite, isUndone: boolean): JsonObject {
   const { kind, from, to, gas, gasUsed, input, output, value, status, calls, logs } = frame
   const isFailed = status !== Status.none

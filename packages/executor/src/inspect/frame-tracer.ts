@@ -18,15 +18,15 @@ export interface TracedFrame {
   readonly input: Uint8Array
   readonly value: bigint | undefined
   readonly calls: TracedFrame[]
-  /** Also those that are reverted later. `position` is the number of calls before a log. */
+  /** The frame's logs, including those that are reverted later. `position` is the number of calls that the frame made before a log. */
   readonly logs: (LogEntry & { readonly position: number })[]
-  /** The address of the code. A failed creation has none. */
+  /** The address of the code that runs. `undefined` for a failed creation. */
   to: Address | undefined
   gas: bigint
   gasUsed: bigint
-  /** That of a receipt. */
+  /** The result of the frame, as a receipt status. */
   status: number
-  /** More exact than the status. */
+  /** Why the code stopped, in more detail than `status`. */
   stop?: StopReason | 'tooDeep'
   output: Uint8Array
 }
@@ -42,12 +42,12 @@ function frameOf(start: Start): TracedFrame {
   return { ...start, calls: [], logs: [], gas: 0n, gasUsed: 0n, status: 0, output: EMPTY_BYTES }
 }
 
-/** Serves one transaction. Throws `EXECUTOR_TRACE_TOO_LARGE`. */
+/** Records the call tree of one transaction. Throws `EXECUTOR_TRACE_TOO_LARGE` when the trace exceeds its budget. */
 export class FrameTracer implements CallTracer {
   #root: TracedFrame | undefined
   readonly #options: FrameTracerOptions
   readonly #budget: TraceBudget
-  /** Frames that are left out have a place too. */
+  /** The stack of running frames. A frame that `onlyTopCall` leaves out is `undefined`. */
   readonly #open: (TracedFrame | undefined)[] = []
 
   constructor(options: FrameTracerOptions, budget: TraceBudget = new TraceBudget()) {
@@ -92,7 +92,7 @@ export class FrameTracer implements CallTracer {
   }
 
   skipped(message: VmMessage): void {
-    // Its data was copied for little gas, also if it is left out.
+    // Charges the call's data even if the frame is left out, because copying it cost little gas.
     if (this.#options.onlyTopCall === true) return this.#budget.spend(message.data.length)
     this.enter(message)
     if (message.depth > DEPTH_MAX) this.current!.stop = 'tooDeep'

@@ -1,5 +1,5 @@
 /**
- * The work of a `StateInspector` as plain data, so that any thread can do it.
+ * Describes the requests to a `StateInspector` as plain data and executes them, so that any thread can do the work.
  * @module
  */
 import { type Address, decodeBlock } from '@bcos-ts/protocol'
@@ -26,12 +26,12 @@ import { type InspectionSource, type TrackedWorld, worldsAfter } from './source.
 import { traceSteps } from './step-tracer.ts'
 import { TraceBudget } from './trace-text.ts'
 
-/** Reading an account executes nothing. */
+/** Placeholder header for reading an account or a slot, which executes no code. */
 const NO_HEADER: SeenHeader = { number: 0, timestamp: 0n, gasLimit: 0n }
 
 interface Simulated {
   readonly simulation: Simulation
-  /** Of the simulation's block. */
+  /** The header of the block on whose state the simulation runs. */
   readonly header: SeenHeader
 }
 
@@ -54,12 +54,12 @@ export type Inspection = { readonly block: number } & (
     }
 )
 
-/** What the method of that name returns. */
+/** The result of an inspection: what the `StateInspector` method with the name `TType` returns. */
 export type InspectionResult<TType extends Inspection['type'] = Inspection['type']> = Awaited<
   ReturnType<Required<StateInspector>[TType]>
 >
 
-/** Does the work on this thread. */
+/** Executes an inspection on the current thread. */
 export function inspect(job: Inspection, source: InspectionSource): InspectionResult {
   if (job.type === 'traceBlock') return traceBlock(job, source)
   if (job.type === 'simulateBlocks') return simulateBlocks(job.series, job.header, source)
@@ -101,12 +101,12 @@ function traceBlock(
   return traces
 }
 
-/** Transactions that follow each other, with one tracer. */
+/** Executes consecutive transactions on one state, and traces them with the chosen tracer. */
 class Tracing {
   readonly #choice: TracerChoice
   readonly #budget = new TraceBudget()
   readonly #world: TrackedWorld
-  /** Stays one transaction behind, to show the state before it. */
+  /** For `prestateTracer`, a second state that stays one transaction behind, to show the values before the traced one. */
   readonly #before: TrackedWorld
   #last: ExecutableTransaction | undefined
 

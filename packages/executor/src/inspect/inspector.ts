@@ -4,20 +4,20 @@ import { NoHistoryError } from '../errors.ts'
 import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
 import type { InspectionSource } from './source.ts'
 
-/** A chain, and the source of its old rows. */
+/** What an inspector needs: a chain, and a source of its historical state. */
 export interface InspectorInit {
   readonly chain: Pick<BlockStore, 'height' | 'header' | 'encodedBlock'>
   readonly source: InspectionSource
-  /** The oldest block that `source` knows. */
+  /** The oldest block whose state `source` can provide. */
   readonly oldestBlock: () => number
-  /** Calls `inspect` on some thread. @default on this one, with the deadline of `source` */
+  /** Runs an inspection, for example on a worker thread. @default on this one, with the deadline of `source` */
   readonly run?: (job: Inspection, client?: string) => InspectionResult | Promise<InspectionResult>
 }
 
-/** Reads and executes on the state after any block that a source of rows knows. */
+/** Creates an inspector, which reads, simulates and traces on the state after any block that `source` can provide. */
 export function createInspector(init: InspectorInit): StateInspector {
   const { chain, source, run = (job) => inspect(job, source) } = init
-  /** The history before a record that turned out to be damaged is of no use. */
+  /** The highest block whose history record was found damaged. Older states cannot be rebuilt. */
   let damaged = 0
   const oldestBlock = (): number => Math.min(chain.height(), Math.max(init.oldestBlock(), damaged))
   const unknown = (block: number) => new NoHistoryError(block, oldestBlock(), chain.height())

@@ -1,9 +1,9 @@
-/** A call with value passes on this much gas in addition. */
+/** The extra gas that the callee of a call with value receives. */
 const STIPEND = 2300n
 
 /**
- * The lowest gas limit that is enough for a transaction, which has used `used` of the limit `enough`. It is more than
- * `used` after a refund, and when a call keeps back a 64th of its gas.
+ * Searches the lowest gas limit with which a transaction succeeds, given that it used `used` gas under the limit
+ * `enough`. The result exceeds `used` after a refund, and when a call keeps back a 64th of its gas.
  */
 export function leastGasLimit(
   used: bigint,
@@ -18,7 +18,7 @@ export function leastGasLimit(
     if (isEnough(gas)) high = gas
     else low = gas
   }
-  // Most transactions need the gas that they use, or that and the part which a call keeps back.
+  // Tries two likely limits first: the gas used, and that plus the stipend and the 64th that a call keeps back.
   narrow(low + 1n)
   narrow(((low + STIPEND) * 64n) / 63n)
   const isOpen = (): boolean => high - low > 1n

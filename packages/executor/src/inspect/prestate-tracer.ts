@@ -23,7 +23,7 @@ interface Account {
   readonly storage: readonly (readonly [slot: bigint, value: bigint])[]
 }
 
-/** Two worlds with the same state. The transaction runs in the first one. */
+/** Two execution environments with the same state. The transaction runs in `world`, and `before` keeps the old values. */
 interface Worlds {
   readonly world: TrackedWorld
   readonly before: World
@@ -65,7 +65,7 @@ export function tracePrestate(
   return isDiff ? { post, pre } : pre
 }
 
-/** The new values, and the former ones of the changed slots. */
+/** Compares two versions of an account. Returns the new values of its changed fields, and the old values of its changed slots. */
 function differenceOf(old: Account, now: Account) {
   const isChanged = (_: unknown, at: number) => old.storage[at]?.[1] !== now.storage[at]?.[1]
   const changed: Partial<Account> = {
@@ -77,7 +77,10 @@ function differenceOf(old: Account, now: Account) {
   return { changed, storage: old.storage.filter(isChanged).filter(isSet) }
 }
 
-/** From the rows that the transaction touches, so that those of native contracts count too. */
+/**
+ * Executes a transaction, and lists the accounts and slots that it uses. They are derived from the rows that it
+ * touches, so that accesses by native contracts count too.
+ */
 function accountsUsed(transaction: ExecutableTransaction, world: TrackedWorld) {
   const used = new Map<Address, Set<bigint>>()
   const created = new Set<Address>()

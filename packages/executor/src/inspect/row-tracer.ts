@@ -1,5 +1,5 @@
 /**
- * The rows of applications' tables that a transaction changes.
+ * Traces the rows that a transaction changes in the tables of applications.
  * @module
  */
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
@@ -18,7 +18,10 @@ interface Written {
   readonly fields: Fields | undefined
 }
 
-/** Call it before a transaction, and its result after it. Contracts can edit rows directly, so states are compared. */
+/**
+ * Call this before a transaction, and call the returned function afterwards to get the rows that it changed. The states
+ * before and after are compared, because contracts can edit rows directly.
+ */
 export function watchRows(tables: TrackedTables, budget: TraceBudget): () => readonly TracedRow[] {
   const earlier = writtenRows(tables)
   return () =>

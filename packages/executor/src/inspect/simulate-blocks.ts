@@ -1,6 +1,6 @@
 /**
- * Unsigned transactions that follow each other through several blocks. They share one set of tables, so settings and
- * permissions stay as they are within a block.
+ * Simulates a series of unsigned transactions across several blocks. All blocks share one set of tables, so settings
+ * and permissions stay the same throughout, as they do within a real block.
  * @module
  */
 import { bigIntToBytes, fromHex } from '@bcos-ts/common'
@@ -24,15 +24,18 @@ import {
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
 import { TraceBudget } from './trace-text.ts'
 
-/** The coin as a token (ERC-7528), and the topic of `Transfer(address,address,uint256)`. */
+/**
+ * The pseudo-address under which coin payments are logged (ERC-7528). `TRANSFER` is the topic of
+ * `Transfer(address,address,uint256)`.
+ */
 const COIN: Address = 'ee'.repeat(20)
 const TRANSFER = fromHex('ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef')
-/** Topics, hashes and numbers of a log in the answer. */
+/** Estimated size of a log in the answer without its data: topics, hashes and numbers. */
 const LOG_BYTES = 400
-/** Less than for traces, because every client may ask. */
+/** Maximum size of an answer. Lower than for traces, because every client may request a simulation. */
 const ANSWER_BYTES_MAX = 8 * 1024 * 1024
 
-/** `parent` is the header of the simulation's block. */
+/** Simulates the blocks in order, and returns the results of their calls. `parent` is the header of the block that they start from. */
 export function simulateBlocks(
   simulation: BlockSimulation,
   parent: SeenHeader,
@@ -40,7 +43,7 @@ export function simulateBlocks(
 ): readonly (readonly SimulatedCall[])[] {
   const { block, blocks } = simulation
   const tableOf = (address: Address): string => accountTable(address, source.world.rules)
-  // To replace a storage, the slots that were used become 0, and the others are hidden.
+  // When an override replaces an account's storage, the slots used so far are set to 0, and its stored slots are hidden.
   const replaced = blocks.flatMap(({ overrides }) => overrides.filter((one) => one.replacesStorage))
   const used = new Map(replaced.map(({ address }) => [tableOf(address), new Set<string>()]))
   const emptied = new Set<string>()
@@ -92,7 +95,7 @@ function run(
       logs: [],
     }
   }
-  // Without the extension no value moves.
+  // Payments are logged only with the extension `ethereum`, because no value moves without it.
   const tracer = logsPayments && world.extension !== undefined ? new PaymentTracer() : undefined
   const receipt = executeNext(prepared.transaction, { ...prepared.world, tracer })
   return {
@@ -102,7 +105,7 @@ function run(
   }
 }
 
-/** The logs that stay, with one for each payment. */
+/** Collects the logs that are not reverted, and adds a `Transfer` log for each payment of coins. */
 class PaymentTracer implements CallTracer {
   readonly logs: LogEntry[] = []
   readonly #starts: number[] = []

@@ -22,9 +22,9 @@ import { type CallTracer, errorOutput, type SeenHeader, type World } from '../wo
 import { leastGasLimit } from './least-gas-limit.ts'
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
 
-/** Each list changes the gas, and so may lead the code elsewhere. */
+/** Maximum number of runs to find an access list. Each list changes the gas, and so may lead the code along another path. */
 const LIST_ROUNDS_MAX = 16
-/** An estimate does not know the settings of the sealers. */
+/** Hazards that a gas estimate tolerates, because whether sealers refuse them depends on settings that it does not know. */
 const BY_SETTING = ['indirectAdministration', 'endsCppNodes'] as const
 
 /** Runs one simulation any number of times. */
@@ -32,7 +32,7 @@ export class Simulator {
   readonly #simulation: Simulation
   readonly #open: () => TrackedWorld
 
-  /** `header` is that of the simulation's block. */
+  /** `header` belongs to the block on whose state the simulation runs. */
   constructor(simulation: Simulation, header: SeenHeader, source: InspectionSource) {
     const { block, nextTimestamp, overrides = [] } = simulation
     const seen =
@@ -54,7 +54,7 @@ export class Simulator {
     )
   }
 
-  /** A new world with the overrides, and the transaction for it. */
+  /** Opens a fresh state with the overrides applied, and builds the transaction to run on it. */
   prepare(changes: Partial<Simulation> = {}): Prepared {
     const world = this.#open()
     const simulation = { ...this.#simulation, ...changes }
@@ -80,14 +80,14 @@ export class Simulator {
     return { ...result, gas: leastGasLimit(result.gas, high, isEnough) }
   }
 
-  /** Empty without the extension, where every access has one price. */
+  /** Finds the access list of the simulation. Empty without the extension `ethereum`, where all accesses cost the same. */
   createAccessList(): SimulationResult & { readonly accessList: readonly AccessListEntry[] } {
     let accessList = this.#simulation.accessList ?? []
     for (let round = 1; ; round++) {
       const tracer = new AccessTracer()
       const result = this.#run({ accessList }, tracer)
       const found = tracer.list()
-      // A list warms all its entries, so the next one is never shorter.
+      // A list warms all its entries, so the next list is never shorter. An equal size therefore means an equal list.
       if (sizeOf(found) === sizeOf(accessList) || round === LIST_ROUNDS_MAX) {
         return { ...result, accessList: found }
       }
@@ -95,7 +95,7 @@ export class Simulator {
     }
   }
 
-  /** Sealers would drop a transaction with too much work, so it gets no estimate. */
+  /** Runs with the work limit of a proposal. A transaction with too much work fails, because sealers would drop it. */
   #runAsProposed(gas: bigint): SimulationResult {
     try {
       return this.#run({ gas }, undefined, true)
@@ -128,12 +128,12 @@ interface Prepared {
   readonly transaction: ExecutableTransaction
 }
 
-/** The transaction of a simulation, and the world with its limit. */
+/** Builds the unsigned transaction of a simulation, and an execution environment with its gas limit. */
 export function unsigned(simulation: Omit<Simulation, 'block'>, world: TrackedWorld): Prepared {
   const { from: origin, to, value, data, maxFeePerGas = 0n } = simulation
   const gas = min(simulation.gas ?? world.txGasLimit, world.txGasLimit)
   const transaction = { origin, to, value, data, gas, gasPrice: maxFeePerGas, isSigned: false }
-  // A transaction of 2.x has no limit of its own.
+  // A 2.x transaction has no gas limit of its own, so the group's limit is lowered instead.
   if (world.extension === undefined) return { world: { ...world, txGasLimit: gas }, transaction }
   const { maxPriorityFeePerGas = 0n, accessList = [], authorizations = [] } = simulation
   const ethereum = { maxFeePerGas, maxPriorityFeePerGas, accessList, authorizations }
@@ -150,14 +150,14 @@ export function resultOf(
   return { status, output, gas }
 }
 
-/** An address without code answers with nothing. */
+/** Turns the failure of a call to an address without code into a success with empty output, as on Ethereum. */
 export function asOnEthereum(result: SimulationResult): SimulationResult {
   return result.status === Status.callAddressError
     ? { ...result, status: Status.none, output: EMPTY_BYTES }
     : result
 }
 
-/** The same state in another block. */
+/** Returns an execution environment with the same state, in which the block's fields are overridden. */
 export function inBlock(world: TrackedWorld, override: BlockOverride | undefined): TrackedWorld {
   if (override === undefined) return world
   const { header, extension, txGasLimit } = world
@@ -171,7 +171,7 @@ export function inBlock(world: TrackedWorld, override: BlockOverride | undefined
   }
 }
 
-/** Changes an account in the tables of a world. It does not remove other slots. */
+/** Overrides the nonce, balance, code and given storage slots of an account. Its other slots stay. */
 export function applyOverride(
   { address, nonce, balance, code, storage }: AccountOverride,
   world: { readonly accounts: AccountState },
@@ -183,7 +183,10 @@ export function applyOverride(
   for (const [slot, value] of storage ?? []) accounts.setStorage(address, slot, value)
 }
 
-/** The limit for which the sender can pay. One who cannot pay at all gets the failure of the full limit. */
+/**
+ * The highest gas limit that the sender can pay for. If it cannot even pay the base gas, returns the full limit, so
+ * that the run fails for lack of funds.
+ */
 export function affordableGas(
   { origin, value, gas, gasPrice }: ExecutableTransaction,
   { extension, accounts }: World,
@@ -193,9 +196,9 @@ export function affordableGas(
   return affordable >= 21_000n ? min(gas, affordable) : gas
 }
 
-/** Collects what is worth a place in an access list. */
+/** Collects the accessed accounts and slots that belong in an access list. */
 class AccessTracer implements CallTracer {
-  /** Accounts that are warm without a list. They are listed only for their slots. */
+  /** Accounts that are warm without an access list. Such an account is listed only if its slots are accessed. */
   readonly #warm = new Set<Address | undefined>()
   #accessed: readonly AccessListEntry[] = []
 

@@ -7,20 +7,23 @@ import type { SeenHeader, World } from '../world.ts'
 
 export type Rows = Pick<TableStorage, 'select'>
 
-/** The parts of a chain, and its rows at any known block. */
+/** What an inspection needs: the components that execute transactions, and the rows of the chain at any known block. */
 export interface InspectionSource {
   readonly world: WorldComponents
-  /** The state after a block. It includes the hashes of the blocks up to that one. */
+  /** The state after a block, including the hashes of all blocks up to that one. */
   readonly rowsAt: (block: number) => Rows
   readonly tablesOn: (rows: Rows, parentNumber: number) => TrackedTables
-  /** Its errors are rethrown. */
+  /** Limits the time of an inspection. The errors that the deadline throws reach the caller. */
   readonly deadline?: Deadline | undefined
 }
 
-/** A world whose tables can record what is read. */
+/** An execution environment whose tables can record which rows are read and written. */
 export type TrackedWorld = World & { readonly tables: TrackedTables }
 
-/** Returns a function that opens a new world on the state after `block`. These worlds read each row once. */
+/**
+ * Returns a function that opens a fresh execution environment on the state after `block`. All these environments share
+ * one row cache.
+ */
 export function worldsAfter(
   source: InspectionSource,
   block: number,
@@ -49,5 +52,5 @@ export function worldsAfter(
   }
 }
 
-/** Slots are the keys of an account's table that are numbers. */
+/** Whether a key of an account's table is a storage slot. The keys of slots are decimal numbers. */
 export const isSlot = (key: ByteText): boolean => /^\d+$/.test(key)

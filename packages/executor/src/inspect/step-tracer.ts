@@ -16,7 +16,7 @@ type Options = Extract<TracerChoice, { name: 'stepTracer' }>
 type Step = Record<string, JsonValue> & { gasCost: number }
 
 const WORD = 32
-/** What a value of a stack takes in memory beside its digits. */
+/** Estimated memory of one stack value in a trace, without its digits. */
 const STACK_ITEM_BYTES = 16
 
 /** Executes a transaction and returns its trace. */
@@ -49,7 +49,7 @@ class StepTracer implements CallTracer {
   readonly #slots = new Map<Address, Map<string, string>>()
   #values: readonly bigint[] = []
   #texts: readonly string[] = []
-  /** `undefined` after the limit. */
+  /** The step that was recorded last. `undefined` once the limit of steps is reached. */
   #latest: Step | undefined
 
   constructor(options: Options, budget: TraceBudget) {
@@ -104,7 +104,7 @@ class StepTracer implements CallTracer {
     )
   }
 
-  /** Most values stay from step to step, and share their text. */
+  /** The stack as hexadecimal strings. Reuses the strings of the previous step, because most values stay the same. */
   #stackOf(seen: VmStep): readonly string[] {
     const values = seen.stack()
     this.#texts = values.map((value, at) =>
@@ -114,7 +114,7 @@ class StepTracer implements CallTracer {
     return this.#texts
   }
 
-  /** All slots of this account that the transaction has used so far. */
+  /** Adds to a step all slots of the current account that the transaction has used so far. */
   #addStorage(step: Step, seen: VmStep): void {
     const { recipient } = seen.message
     const [slot, written] = seen.stack().toReversed()

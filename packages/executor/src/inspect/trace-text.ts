@@ -2,12 +2,12 @@ import { toHex } from '@bcos-ts/common'
 import { TraceTooLargeError } from '../errors.ts'
 import type { StopReason } from '../world.ts'
 
-/** Of the JSON text of all traces of one request. */
+/** Maximum size of the JSON text of all traces of one request. */
 const TEXT_BYTES_MAX = 64 * 1024 * 1024
-/** The names and fixed fields of a frame, log, account or slot. */
+/** Estimated size of the names and fixed fields of one frame, log, account or slot in JSON. */
 const ITEM_BYTES = 200
 
-/** In the words of geth. A revert has none here, because it is no failure of an instruction. */
+/** The error text of each stop reason, in geth's words. A revert has none, because it is not the failure of an instruction. */
 export const STOP_TEXTS: Readonly<Partial<Record<StopReason, string>>> = {
   outOfGas: 'out of gas',
   badInstruction: 'invalid opcode',
@@ -26,7 +26,7 @@ export const quantity = (value: bigint | number): string => `0x${value.toString(
 
 export const word = (value: bigint): string => `0x${value.toString(16).padStart(64, '0')}`
 
-/** Limits the memory of traces: little gas pays for passing the same large data again and again. */
+/** Limits the memory of traces. The gas limit does not, because passing the same large data again and again costs little gas. */
 export class TraceBudget {
   readonly #bytesMax: number
   #bytes = 0
@@ -35,12 +35,12 @@ export class TraceBudget {
     this.#bytesMax = bytesMax
   }
 
-  /** Counts an item with so many bytes of data. For places where an error must not be thrown. */
+  /** Counts an item with this many bytes of data, without checking the limit. Use it where no error may be thrown. */
   add(bytes: number): void {
     this.#bytes += ITEM_BYTES + 2 * bytes
   }
 
-  /** The same. Throws `EXECUTOR_TRACE_TOO_LARGE`. */
+  /** Like {@link add}, but throws `EXECUTOR_TRACE_TOO_LARGE` when the limit is exceeded. */
   spend(bytes: number): void {
     this.add(bytes)
     if (this.#bytes > this.#bytesMax) throw new TraceTooLargeError(this.#bytesMax)

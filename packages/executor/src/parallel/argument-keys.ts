@@ -10,13 +10,13 @@ import type { ExecutableTransaction } from '../executable.ts'
 const KINDS_MAX = 4096
 const SELECTOR_BYTES = 4
 const WORD = 32
-/** Position 0 is the sender, and the arguments follow. */
+/** Number of candidate positions for a key: the sender at position 0, and then the first eight arguments. */
 const POSITIONS = 9
-/** A longer text is known by its start. */
+/** Only this many leading bytes of a string or bytes argument are used as a key. */
 const TEXT_BYTES_MAX = 64
-/** A value that more than this part of the calls has is no key of one row, or would join too many calls. */
+/** A value that occurs in more than this fraction of the calls is not used as a key, because it would group too many calls. */
 const COMMON = 1 / 8
-/** A conflict can share a value by chance, so what was learned ends after this many blocks. */
+/** Learned keys are forgotten at this interval of blocks, because two conflicting calls can share a value by chance. */
 const BLOCKS_KEPT = 4096
 
 interface Calls {
@@ -33,13 +33,13 @@ export class ArgumentKeys {
     this.#positions.clear()
   }
 
-  /** `undefined` when nothing was learned about the function. */
+  /** The learned conflict keys of a call. `undefined` when nothing was learned about its function. */
   of(call: ExecutableTransaction, kind: string): readonly string[] | undefined {
     if (this.#positions.isEmpty) return undefined
     return this.#positions.get(kind)?.flatMap((position) => valueAt(call, position) ?? [])
   }
 
-  /** Takes pairs of indexes of conflicting calls, and returns whether they have shown a new key. */
+  /** Learns key positions from pairs of indexes of conflicting calls. Returns whether it has found a new position. */
   learn({ calls, kinds }: Calls, conflicts: readonly (readonly number[])[]): boolean {
     const values = calls.map((call) =>
       Array.from({ length: POSITIONS }, (_, position) => valueAt(call, position)),
@@ -68,7 +68,7 @@ export class ArgumentKeys {
   }
 }
 
-/** The sender or an argument. A word that points to a length with its bytes stands for these bytes. */
+/** The sender (position 0) or an argument of a call, as hexadecimal text. An ABI offset to a string or bytes gives that content. */
 function valueAt({ origin, data }: ExecutableTransaction, position: number): string | undefined {
   if (position === 0) return origin.padStart(2 * WORD, '0')
   const at = SELECTOR_BYTES + WORD * (position - 1)
@@ -82,7 +82,7 @@ function valueAt({ origin, data }: ExecutableTransaction, position: number): str
     : rangeToHex(data, at, at + WORD)
 }
 
-/** `Infinity` for a word that exceeds 16 bits or the data. */
+/** Reads an ABI word as a number. `Infinity` if its value exceeds 16 bits, or the word lies outside of the data. */
 function smallNumberAt(data: Uint8Array, at: number): number {
   if (at + WORD > data.length) return Infinity
   for (let i = at; i < at + WORD - 2; i++) if (data[i] !== 0) return Infinity

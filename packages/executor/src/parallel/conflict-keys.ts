@@ -34,21 +34,27 @@ export class ConflictKeys {
     )
   }
 
-  /** `undefined` for a barrier. Opens the same tables as `openConflicts`. */
+  /**
+   * The predicted conflict keys of a transaction, or `undefined` if it must run serially. Opens the same tables as
+   * `openConflicts`.
+   */
   of(call: ExecutableTransaction, world: World): readonly string[] | undefined {
     const { origin, to, value, ethereum } = call
     if (to === undefined) return undefined
     const keys = this.ofFunction(call, world) ?? NO_KEYS
     if (world.extension === undefined) return keys
     const { baseFee, coinbase } = world.extension
-    // They need the tips of all earlier transactions.
+    // A transaction from or to the sealer runs serially, because it needs the tips of all earlier transactions.
     if (baseFee > 0n && (origin === coinbase || to === coinbase)) return undefined
     if (value > 0n) return [...keys, origin, to]
     const isCharged = ethereum !== undefined || baseFee > 0n
     return isCharged && keys[0] !== origin ? [...keys, origin] : keys
   }
 
-  /** `undefined` when nothing is known about the function. */
+  /**
+   * The conflict keys that follow from the called function: declared ones, and those of token functions. `undefined` if
+   * there are none.
+   */
   ofFunction(
     { origin, to, data }: ExecutableTransaction,
     { native }: World,

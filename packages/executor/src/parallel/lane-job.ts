@@ -1,17 +1,17 @@
 /**
- * A segment of a block as bytes for other threads.
+ * Encodes a segment of a block as bytes, so that other threads (lanes) can execute it.
  * @module
  */
 import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { EthereumTerms, ExecutableTransaction } from '../executable.ts'
 import { sealerOf, type SeenHeader } from '../world.ts'
 
-/** The block of a segment. */
+/** What a lane needs to know about the block whose segment it executes. */
 export interface LaneBlock {
   readonly header: SeenHeader
   readonly parentNumber: number
   readonly parentHash: Uint8Array
-  /** Its tables before the segment. */
+  /** The packed state of the block's tables before the segment. */
   readonly state: Uint8Array
   readonly isWorkLimited: boolean
   /** Time after which a lane gives up. 0: no limit. */
@@ -21,11 +21,11 @@ export interface LaneBlock {
 /** Transactions that one lane executes, in the order of the block. */
 export interface LaneBatch {
   readonly calls: readonly ExecutableTransaction[]
-  /** For each call: how many objects of native contracts the block is expected to have before it. */
+  /** For each call, the predicted number of native contract objects, such as opened tables, that the block creates before it. */
   readonly objectsBefore: Float64Array
 }
 
-/** Usual sizes, without state and call data. */
+/** Typical sizes of an encoded block and transaction, without state and call data. Used to size the buffer. */
 const BLOCK_BYTES = 1024
 const TRANSACTION_BYTES = 72
 
@@ -47,7 +47,7 @@ export function packJob(block: LaneBlock, batches: readonly LaneBatch[]): Uint8A
   return to.finish()
 }
 
-/** The bytes may be shared memory. Contracts get copies. */
+/** Decodes a job. `bytes` may be shared memory, so each batch is copied before contracts see its data. */
 export function unpackJob(bytes: Uint8Array): {
   readonly block: LaneBlock
   readonly batchAt: (index: number) => LaneBatch

@@ -1,8 +1,14 @@
-/** A block in lanes must take at most this fraction of its serial time. Otherwise the other cores are busy. */
+/**
+ * Parallel execution pays off if it takes at most this fraction of the serial time. A slower run means that the other
+ * cores are busy.
+ */
 export const PAYS_BELOW = 0.85
 /** Executes every n-th parallelisable block serially, to keep the serial cost up to date. */
 const SAMPLED = 16
-/** Number of serial blocks after a block that did not benefit. It starts low, because the serial cost may be outdated, and doubles every time. */
+/**
+ * Number of blocks that run serially after parallel execution has not paid off. The number starts low, because the
+ * serial cost may be outdated, and doubles every time.
+ */
 const REST_FIRST = 2
 const REST_MAX = 4096
 
@@ -15,7 +21,7 @@ export class LanePayoff {
   #rest = REST_FIRST
   #tries = 0
 
-  /** Whether to execute the next block in lanes. Counts the block. */
+  /** Whether to execute the next block in parallel. Each call counts as one block. */
   mayTry(): boolean {
     if (this.#resting > 0) {
       this.#resting -= 1
@@ -25,7 +31,7 @@ export class LanePayoff {
     return this.#tries % SAMPLED !== 0
   }
 
-  /** Reports a block in lanes: its expected serial time and its actual time, in any unit. */
+  /** Records the result of a parallel block: its expected serial time and its actual time, in any unit. */
   note(serial: number, took: number): void {
     if (took <= PAYS_BELOW * serial) {
       this.#rest = REST_FIRST

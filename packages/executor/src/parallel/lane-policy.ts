@@ -14,26 +14,29 @@ export interface Overhead {
   readonly transaction: number
 }
 
-/** What lanes cost on idle cores. */
+/** The measured overhead of parallel execution on idle cores. */
 const MEASURED: Overhead = { segment: 1000, transaction: 2 }
-/** Admits only expensive calls. */
+/** A deliberately high overhead, with which only expensive calls run in parallel. */
 const CAUTIOUS: Overhead = { segment: 2000, transaction: 100 }
-/** Cheap calls use this many lanes. With fewer cores, signatures and storage need them all. */
+/** Cheap calls run in parallel only with at least this many lanes. With fewer cores, signatures and storage need them all. */
 const LANES_OF_CHEAP = 4
-/** A further thread needs this many microseconds of each call to be worth its memory. */
+/** Beyond `LANES_OF_CHEAP`, a block gets one lane per this many microseconds of its average call, because each thread costs memory. */
 const CALL_OF_LANE = 25
-/** Until the engine has compiled the executor, cheap calls look expensive. In overheads of a segment: 100 ms. */
+/**
+ * No block runs in parallel until execution has taken this many segment overheads (100 ms). Before the JIT has compiled
+ * the executor, cheap calls look expensive.
+ */
 const WARM_UP = 50
-/** After this many calls, the costs of cheap ones are reliable too. */
+/** After this many calls, the measured costs of cheap calls are reliable too. */
 const WARM_CALLS = 20_000
-/** Threads start when this many plans in a row have wanted them. */
+/** Worker threads are started when this many consecutive plans have had a parallel segment. */
 const PLANS_BEFORE_START = 4
 const FULL_BLOCK = 1000
-/** New threads compile their code first. Their speed counts after this many microseconds of jobs. */
+/** The speed of new threads is ignored for this many microseconds of jobs, because the JIT must compile their code first. */
 const COLD_THREADS = 3_000_000
-/** Gains of earlier blocks count up to this many times the duration of a block. */
+/** Cap on the savings that are carried over from earlier blocks, as a multiple of the latest block's duration. */
 const GAINS_KEPT = 3
-/** Measures every n-th block although the last ones were cheap. */
+/** Every n-th block is measured even if the last blocks were cheap. */
 const SAMPLED = 16
 
 export class LanePolicy {
@@ -43,16 +46,16 @@ export class LanePolicy {
   readonly #measured: Overhead
   /** Microseconds per transaction in the last block. */
   #average = 0
-  /** Of all blocks so far. */
+  /** Microseconds that all blocks so far have taken. */
   #total = 0
   #calls = 0
-  /** Plans in a row that have wanted lanes. */
+  /** Number of consecutive plans with a parallel segment. */
   #wishes = 0
-  /** Blocks in a row that the payoff has kept from lanes. */
+  /** Number of consecutive blocks that `#payoff` has kept from parallel execution. */
   #refusals = 0
   #hasThreads = false
   #coldUs = 0
-  /** What recent blocks in lanes have saved beyond the required part. */
+  /** Microseconds that recent parallel blocks have saved beyond the minimum that `PAYS_BELOW` requires. */
   #gainedUs = 0
 
   constructor(pool: LanePool, payoff: Pick<LanePayoff, 'mayTry' | 'note'>, overhead?: Overhead) {
@@ -68,12 +71,12 @@ export class LanePolicy {
     this.#calls += calls
   }
 
-  /** Cheap blocks without use for lanes are only sampled. */
+  /** Whether to consider parallel execution for a block. While blocks are cheap and serial, only a sample is considered. */
   isWorthALook(blockNumber: number): boolean {
     return this.#wishes > 0 || this.#isSampled(blockNumber)
   }
 
-  /** Whether serial calls are timed. */
+  /** Whether to measure the calls of a block that runs serially. */
   isTimed(blockNumber: number): boolean {
     return this.#refusals < 2 || this.#isSampled(blockNumber)
   }
@@ -82,9 +85,9 @@ export class LanePolicy {
     return this.#average >= this.#cautious.transaction || blockNumber % SAMPLED === 0
   }
 
-  /** How to plan a block; `undefined` when lanes would not pay even without conflicts. */
+  /** The options for planning a block; `undefined` when parallel execution would not pay off even without conflicts. */
   optionsFor(calls: number, expectedUs: number): PlanOptions | undefined {
-    // A pause can raise the cost of a function. The last block was serial, and must confirm it.
+    // A pause of the process can inflate a function's cost. So before threads start, the last block's average must confirm it.
     const needsProof = !this.#hasThreads && this.#cautious.segment > 0
     const cost = Math.min(expectedUs / calls, needsProof ? this.#average : Infinity)
     const useful = Math.max(LANES_OF_CHEAP, Math.floor(cost / CALL_OF_LANE))
@@ -98,7 +101,7 @@ export class LanePolicy {
       )
     const isWarm = this.#total >= WARM_UP * this.#cautious.segment
     if (!isWarm || !pays(calls)) {
-      // A short block between full ones says nothing about them.
+      // Keeps the count if a full block would pay off, because a short block between full ones says nothing about them.
       if (!pays(FULL_BLOCK)) this.#wishes = 0
       return undefined
     }
@@ -106,7 +109,7 @@ export class LanePolicy {
     return this.#refusals === 0 ? { lanes, overhead } : undefined
   }
 
-  /** The number of lanes for a plan, with the caller's own. Starts their threads. */
+  /** The number of lanes that can execute a plan now, including the caller's own thread. Starts worker threads when they are due. */
   lanesFor({ lanes }: PlanOptions, isParallel: boolean): number {
     this.#wishes = isParallel ? this.#wishes + 1 : 0
     const isFree = this.#hasThreads || this.#cautious.segment === 0
@@ -117,11 +120,11 @@ export class LanePolicy {
     return 1 + others
   }
 
-  /** Reports a block in lanes: its expected serial time and its actual time. */
+  /** Records the result of a parallel block: its expected serial time and its actual time. */
   noteLanes(serialUs: number, tookUs: number): void {
     this.#coldUs -= tookUs
     if (this.#coldUs > 0) return
-    // Earlier gains excuse a single pause or conflict, which would otherwise keep many blocks from the lanes.
+    // Earlier savings offset a single pause or conflict, which would otherwise make many blocks run serially.
     this.#payoff.note(serialUs + this.#gainedUs, tookUs)
     const gainedUs = this.#gainedUs + serialUs - tookUs / PAYS_BELOW
     this.#gainedUs = Math.max(0, Math.min(gainedUs, GAINS_KEPT * tookUs))

@@ -1,9 +1,10 @@
 /**
- * Provides the other lanes: threads in a node, none in a browser.
+ * The interface to the additional threads (lanes) of parallel execution. A node has worker threads, and a browser has
+ * none.
  * @module
  */
 
-/** A segment for several lanes. */
+/** A segment of a block, encoded for execution by several lanes. */
 export interface LaneJob {
   /** All data for a lane, packed. See `runLaneJob`. */
   readonly bytes: Uint8Array<ArrayBuffer>
@@ -13,7 +14,7 @@ export interface LaneJob {
 
 /** A running job. All lanes, including this one, take units until none is left. */
 export interface LaneWork {
-  /** The next unit for the caller's own lane; `undefined` when none is left. */
+  /** Claims the next batch for the caller's own thread; `undefined` when none is left. */
   take(): number | undefined
   /** Waits for the other lanes and returns their packed results. A failed lane returns nothing. */
   finish(): readonly Uint8Array[]
@@ -23,8 +24,8 @@ export interface LaneWork {
 export interface LanePool {
   /** Number of other lanes that plans may count on. @default 1 */
   readonly size?: number
-  /** Number of other lanes that are ready. It starts up to `wanted`, by default all, so later calls may return more. */
+  /** Starts up to `wanted` other lanes, by default all, and returns how many are ready. Later calls may return more. */
   ready(wanted?: number): number
-  /** Starts the job. Synchronous, like execution. */
+  /** Hands a job to the other lanes. Synchronous, like block execution. */
   begin(job: LaneJob): LaneWork
 }

@@ -9,25 +9,28 @@ import type { UnrootedReceipt } from '../executable.ts'
 
 export interface BatchResult {
   readonly batch: number
-  /** They end before the first transaction that must be executed serially. The result is then useless. */
+  /** The receipts up to the first transaction that must be executed serially. If any is missing, the result cannot be used. */
   readonly receipts: readonly UnrootedReceipt[]
   /** For each transaction: its work, new tables and stored bytes. Zeros when work is not counted. */
   readonly work: Float64Array
-  /** For each transaction: the number of objects that it has created, or {@link NO_OBJECTS}. */
+  /** For each transaction, the number of native contract objects that it has created, or {@link NO_OBJECTS}. */
   readonly objects: Float64Array
-  /** What the sealer has earned, and is not in `changes`. */
+  /** The tips that the sealer has earned in this batch. `changes` does not include them. */
   readonly tips: bigint
-  /** Of `packShare` of the tables. */
+  /** The batch's changes to the tables, as encoded by `packShare`. */
   readonly changes: Uint8Array
 }
 
-/** Numbers of a transaction in {@link BatchResult.work}. */
+/** Number of entries per transaction in {@link BatchResult.work}. */
 export const WORK_NUMBERS = 3
 
-/** The transaction has neither created an object nor asked for one, so its result does not depend on their numbers. */
+/**
+ * Marks a transaction that has neither created nor used a native contract object, so that its result does not depend on
+ * their numbering.
+ */
 export const NO_OBJECTS = -1
 
-/** Usual sizes. */
+/** Typical sizes of an encoded receipt and log. Used to size the buffer. */
 const RECEIPT_BYTES = 56
 const LOG_BYTES = 400
 const NO_LOGS: readonly LogEntry[] = []
@@ -50,7 +53,10 @@ export function packResults(results: readonly BatchResult[]): Uint8Array<ArrayBu
   return to.finish()
 }
 
-/** Receipts without logs share `emptyBloom`, by which equal ones are recognised. */
+/**
+ * Decodes the results of a lane. Receipts without logs share the array `emptyBloom`, so that equal ones can be
+ * recognised by identity.
+ */
 export function unpackResults(bytes: Uint8Array, emptyBloom: Uint8Array): BatchResult[] {
   const from = new Unpacker(bytes)
   return from.list(() => ({

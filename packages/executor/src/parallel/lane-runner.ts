@@ -12,9 +12,9 @@ import type { World } from '../world.ts'
 import { type LaneBlock, type LaneBatch, unpackJob } from './lane-job.ts'
 import { packResults, type BatchResult, NO_OBJECTS, WORK_NUMBERS } from './lane-result.ts'
 
-/** Parts of a lane. */
+/** The components with which a thread executes batches of a block. */
 export interface LaneComponents extends WorldComponents {
-  /** Creates tables on the state after that block. Throws when the state is different. */
+  /** Creates tables on the state after block `parentNumber`. Throws if this lane sees another state. */
   readonly openTables: (parentNumber: number) => TrackedTables
   /** Hash of a committed block. */
   readonly hashOf: (number: number) => Uint8Array | undefined
@@ -30,7 +30,7 @@ export function runBatches(
 ): BatchResult[] {
   const watch = block.limitMs > 0 ? timeLimit(block.limitMs, components.workClock) : undefined
   const results: BatchResult[] = []
-  // A lane with another state must fail before it takes a batch.
+  // Opens the tables once first, so that a lane with the wrong state fails before it takes a batch.
   components.openTables(block.parentNumber)
   for (let batch = take(); batch !== undefined; batch = take()) {
     results.push({ batch, ...runBatch(batchAt(batch), block, components, watch) })
@@ -50,7 +50,7 @@ function runBatch(
   assert(copies !== undefined, 'a lane has the same kind of tables as its block')
   copies.loadState(block.state)
   const opened = openWorld(components, { header, tables, parentHash, hashOf: components.hashOf })
-  // A lane tolerates no hazard. The block executes such a transaction again, and decides.
+  // A lane tolerates no unsafe transaction. The block's own thread executes it again, and decides.
   const meter = block.isWorkLimited
     ? new WorkMeter(opened.tables, opened.txGasLimit, opened.extension !== undefined)
     : undefined
@@ -82,7 +82,7 @@ function executeWhilePossible(
       numbering?.restartAfter(before)
       const receipt = executeNext(call, world)
       const usesObjects = world.native.usesObjects()
-      // A lane has only the objects of its current transaction.
+      // Stops if the changes cannot be merged exactly, or if the transaction used an object of an earlier one, which a lane lacks.
       if (tables.isExact === false || (usesObjects && numbering?.hasMissed !== false)) break
       if (usesObjects) objects[receipts.length] = numbering!.count - before
       const at = WORK_NUMBERS * (receipts.push(receipt) - 1)
@@ -92,12 +92,12 @@ function executeWhilePossible(
       work[at + 2] = world.work.storedBytes
     }
   } catch {
-    // The error is not lost: the block executes the transaction again and throws it there.
+    // The error is not lost: the block's own thread executes the transaction again, and throws it there.
   }
   return receipts
 }
 
-/** Changes no result: the block executes what a lane has left. */
+/** A watch that stops a lane after `laneMs`. That changes no result, because the block's own thread then executes the transactions. */
 function timeLimit(laneMs: number, clock: Clock = monotonicClock): WorkWatch {
   const endMs = clock.nowMs() + laneMs
   const note = (): number | undefined => (clock.nowMs() > endMs ? 0 : undefined)

@@ -6,10 +6,10 @@
 import { LruMap } from '@bcos-ts/common'
 
 const KINDS_MAX = 4096
-/** A function whose calls have changed gets its new count after at most this many of them. */
+/** Cap on `lead`, so that the prediction follows a function whose count has changed after about this many calls. */
 const LEAD_MAX = 16
 
-/** The count of most recent calls, and by how many calls it leads over all other counts. */
+/** A majority vote: the object count that most recent calls had, and by how many calls it leads over all other counts. */
 interface Majority {
   count: number
   lead: number
@@ -18,7 +18,7 @@ interface Majority {
 export class ObjectCounts {
   readonly #kinds = new LruMap<string, Majority>(KINDS_MAX)
 
-  /** The expected count of each call. */
+  /** The predicted number of objects that each call creates, by the kind of the call. */
   of(kinds: readonly (string | undefined)[]): Float64Array {
     const counts = new Float64Array(kinds.length)
     if (this.#kinds.isEmpty) return counts

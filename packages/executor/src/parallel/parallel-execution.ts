@@ -15,7 +15,7 @@ import { type BatchPlan, planBlock, type PlannedCall, type Segment } from './pla
 import { ExecutionProfile, kindsOf, type Profile } from './profile.ts'
 import { type BlockRun, type LaneRun, type Rejection, runInLanes } from './run-in-lanes.ts'
 
-/** The lanes of an executor, and how it measures whether to use them. */
+/** The threads (lanes) for parallel execution, and the clocks and statistics that decide whether to use them. */
 export interface ParallelInit {
   readonly pool: LanePool
   /** Clock in microseconds to measure blocks. Results do not depend on it. */
@@ -30,27 +30,30 @@ export interface ParallelInit {
    * @default { segment: 1000, transaction: 2 } for warm code on four lanes or more, else { segment: 2000, transaction: 100 }
    */
   readonly overhead?: Overhead
-  /** @default measured by this executor */
+  /** The costs and conflicts of earlier calls, from which blocks are planned. @default measured by this executor */
   readonly profile?: Profile
-  /** @default measured by this executor */
+  /** Decides from the times of earlier blocks whether parallel execution pays off. @default measured by this executor */
   readonly payoff?: Pick<LanePayoff, 'mayTry' | 'note'>
 }
 
-/** A block with the kinds of its calls, and the receipts so far. */
+/** A block in execution, with the kind (contract and function) of each call, and the receipts so far. */
 interface Progress extends LaneRun {
   readonly kinds: readonly (string | undefined)[]
 }
 
-/** Consecutive calls of one kind that are timed together. To read the clock costs half as much as a cheap call. */
+/** Up to this many consecutive calls of one kind are timed together, because reading the clock costs half as much as a cheap call. */
 const TIMED_TOGETHER = 16
 /** From this many microseconds of work on, a lane gets several batches, so that a fast lane can help a slow one. */
 const SEVERAL_BATCHES_US = 20_000
-/** So it does with less work, if the average call takes this long. Few calls have few changes to copy for each batch. */
+/**
+ * If the average call takes this long, a lane gets several batches even with less work. Few calls leave few changes to
+ * copy per batch.
+ */
 const EXPENSIVE_CALL_US = 250
-/** Each batch opens its own tables, so the shortest one takes at least this long. */
+/** Minimum duration of a batch in microseconds, because each batch has the overhead of opening its own tables. */
 const BATCH_US_MIN = 1000
 const ROUNDS_MAX = 6
-/** A segment that exceeds the time limit of the lanes is lost, so it is planned for this part of it. */
+/** A segment is planned to take at most this fraction of the lanes' time limit, because its work is lost if it exceeds the limit. */
 const SEGMENT_OF_LIMIT = 1 / 4
 
 export class ParallelExecution {
@@ -72,7 +75,10 @@ export class ParallelExecution {
     this.#keys = new ConflictKeys(components.suite)
   }
 
-  /** `undefined` when a call has needed an object of a lane. The block must then be executed again, on new tables. */
+  /**
+   * Executes a block, in parallel where that pays off. Returns `undefined` if a call needed a native contract object
+   * that only a lane had. The caller must then execute the block again, on new tables.
+   */
   execute(run: BlockRun): UnrootedReceipt[] | undefined {
     const { world, calls, place } = run
     // With account gas, every transaction depends on earlier ones of the same sender. C++ nodes execute them serially.
@@ -93,7 +99,7 @@ export class ParallelExecution {
       const receipts = this.#executePlanned({ place, world, calls, kinds, objects, receipts: [] })
       if (world.native.objects?.hasMissed !== true) return receipts
     } catch (error) {
-      // Without that object, any error is possible.
+      // A call that missed an object of a lane can throw anything, so its error is ignored.
       if (world.native.objects?.hasMissed !== true) throw error
     }
     for (const [index, kind] of kinds.entries())
@@ -153,7 +159,7 @@ export class ParallelExecution {
     })
   }
 
-  /** Leaves the rest after the last segment that lanes have executed. */
+  /** Executes a block up to the end of its last parallel segment, or until lanes cannot be used. The caller executes the rest. */
   #executeInLanes(
     run: Progress,
     plan: readonly Segment[],
@@ -165,7 +171,7 @@ export class ParallelExecution {
     for (const segment of plan) {
       if (segment.type === 'serial') continue
       this.#executeUntil(segment.start, run)
-      // Lanes receive the changes of the block, and not everything is contained in them.
+      // Stops using lanes when their time is used up, or when the block's changes cannot be copied to them exactly.
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
       if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
@@ -173,14 +179,14 @@ export class ParallelExecution {
       const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
       if (rejection === undefined) savedUs += segment.cost
-      // The end of the time is not the fault of a function.
+      // Learns only from a rejection within the time limit, because a timeout is not the fault of a function.
       else if (tookUs < limitUs) hasLearned = this.#learnFrom(rejection, run) || hasLearned
     }
-    // With new keys, this block says nothing about the next one.
+    // After new keys were learned, the time of this block says nothing about the next one.
     if (!hasLearned) this.#policy.noteLanes(savedUs, planUs + tookUs)
   }
 
-  /** A second attempt has the numbers of objects that the first one has found. */
+  /** Executes a segment in lanes. If the predicted object counts were wrong, tries once more with the corrected ones. */
   #executeSegment(run: Progress, batches: BatchPlan, leftUs: number): Rejection | undefined {
     const { pool, now } = this.#init
     const start = run.receipts.length
@@ -196,7 +202,7 @@ export class ParallelExecution {
     return rejection
   }
 
-  /** Executes the next calls serially, and measures them. */
+  /** Executes the next calls serially up to the index `end`, and measures their costs. */
   #executeUntil(end: number, { calls, kinds, world, receipts }: Progress): void {
     if (receipts.length === end) return
     const { objects } = world.native
@@ -213,20 +219,26 @@ export class ParallelExecution {
       const cost = (after - before) / (index - first)
       before = after
       if (kind === undefined) continue
-      // A much lower cost shows that the known one came from a pause, or from cold code.
+      // A much lower cost gets more weight, because it shows that the known cost came from a pause or from uncompiled code.
       const weight = 2 * cost > this.#profile.costOf(kind) ? 1 : index - first
       for (let i = 0; i < weight; i++) this.#profile.noteCost(kind, cost)
     }
   }
 
-  /** Returns whether the causes have shown new keys. Otherwise their functions are kept from lanes. */
+  /**
+   * Learns conflict keys from a rejected segment, and returns whether it found new ones. Otherwise the functions that
+   * caused the rejection run serially for a while.
+   */
   #learnFrom({ type, causes }: Rejection, run: Progress): boolean {
     if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return true
     for (const indexes of causes) this.#penalize(run, indexes)
     return false
   }
 
-  /** When a conflict contradicts the keys, calls without known keys are assumed to be the cause. */
+  /**
+   * Makes the functions of conflicting calls run serially for a while. If some of the calls have no known keys, only
+   * those are blamed.
+   */
   #penalize({ calls, kinds, world }: Progress, indexes: readonly number[]): void {
     const unknown = indexes.filter(
       (index) => this.#keys.ofFunction(calls[index]!, world) === undefined,

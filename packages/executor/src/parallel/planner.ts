@@ -7,7 +7,7 @@
  * @module
  */
 
-/** Information about a transaction for the plan. */
+/** What the planner knows about a transaction. */
 export interface PlannedCall {
   /**
    * Conflict keys. An empty list means that nothing is declared and that parallel execution is tried. `undefined` means
@@ -24,7 +24,7 @@ export type Segment =
 
 /** The division of a segment among lanes. */
 export interface BatchPlan {
-  /** Ascending indexes of transactions for each batch. None is empty. */
+  /** For each batch, the indexes of its transactions in ascending order. No batch is empty. */
   readonly indexes: readonly (readonly number[])[]
   /** The batch of each transaction of the segment. */
   readonly batchOf: Int32Array
@@ -35,11 +35,11 @@ export interface PlanOptions {
   readonly lanes: number
   /** Microseconds to start the lanes, and to merge one result. */
   readonly overhead: { readonly segment: number; readonly transaction: number }
-  /** A segment ends when it has this cost, and a transaction for each lane. @default Infinity */
+  /** A segment ends once it has reached this cost and has at least one transaction per lane. @default Infinity */
   readonly costMax?: number
 }
 
-/** Segments in block order, which together contain every transaction. */
+/** Divides a block into serial and parallel segments. The segments are in block order, and cover every transaction. */
 export function planBlock(calls: readonly PlannedCall[], options: PlanOptions): Segment[] {
   const segments: Segment[] = []
   const { lanes, costMax = Infinity } = options
@@ -59,12 +59,12 @@ interface Load {
   readonly start: number
   readonly end: number
   readonly cost: number
-  /** Cost of the most expensive unit. */
+  /** Cost of the most expensive unit, which is a set of transactions linked by conflict keys. */
   readonly longest: number
 }
 
 function segmentOf(calls: readonly PlannedCall[], load: Load, options: PlanOptions): Segment {
-  // An early check without units, which decides most blocks.
+  // Checks the total cost first. That rules out most blocks before their transactions are grouped.
   const segment = isWorthIt(load, options) ? new ParallelSegment(calls, load) : undefined
   if (segment !== undefined && isWorthIt(segment, options)) return segment
   return { type: 'serial', start: load.start, end: load.end }
@@ -85,7 +85,7 @@ export function isWorthIt(
   return cost - Math.max(cost / lanes, longest) - extra > GAIN_MIN * cost
 }
 
-/** Units below this part of a batch can be dealt in any order. */
+/** Units that cost less than this fraction of a batch are assigned to batches without sorting. */
 const SMALL = 1 / 16
 
 class ParallelSegment implements Load {
@@ -94,9 +94,9 @@ class ParallelSegment implements Load {
   readonly end: number
   readonly cost: number
   readonly longest: number
-  /** For each transaction, the first one of its unit. Both count from the start of the segment. */
+  /** For each transaction, the index of the first transaction of its unit. Indexes count from the start of the segment. */
   readonly #firsts: Int32Array
-  /** Of each unit, at its first transaction. */
+  /** The total cost of each unit, stored at the index of its first transaction. */
   readonly #costs: Float64Array
 
   constructor(calls: readonly PlannedCall[], { start, end, cost }: Load) {
@@ -119,8 +119,8 @@ class ParallelSegment implements Load {
   }
 
   /**
-   * At most one batch for each lane in each round. A round has half the cost of the one before it, and the last two are
-   * equal, so that lanes of different speeds end at about the same time.
+   * Divides the segment into at most one batch per lane and round. A round has half the cost of the one before it, and
+   * the last two are equal, so that lanes of different speeds end at about the same time.
    */
   batches(lanes: number, rounds = 1): BatchPlan {
     const count = lanes * rounds
@@ -134,7 +134,7 @@ class ParallelSegment implements Load {
     })
   }
 
-  /** Deals the units from the cost `large` on first, by descending cost. */
+  /** Assigns each unit to the batch that `choose` returns. Units that cost at least `large` go first, by descending cost. */
   #deal(large: number, choose: (unit: number) => number): BatchPlan {
     const [firsts, costs] = [this.#firsts, this.#costs]
     const early: number[] = []
@@ -151,7 +151,7 @@ class ParallelSegment implements Load {
   }
 }
 
-/** Joins transactions with a common key: disjoint sets, in which each member points to an earlier one. */
+/** Groups transactions that share a key, by union-find. Returns for each transaction the index of the first one in its group. */
 function firstsOf(calls: readonly PlannedCall[]): Int32Array {
   const firsts = new Int32Array(calls.length)
   const firstOf = (index: number): number => {

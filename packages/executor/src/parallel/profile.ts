@@ -8,16 +8,16 @@ import type { ExecutableTransaction } from '../executable.ts'
 
 const KINDS_MAX = 4096
 const SELECTOR_BYTES = 4
-/** Weight of the newest measurement. */
+/** Weight of the newest measurement in the moving average of a cost. */
 const NEWEST = 0.2
-/** A measurement counts as at most this many times the known cost. A garbage collection must not start lanes. */
+/** A measurement is capped at this multiple of the known cost, so that a garbage collection does not trigger parallel execution. */
 const OUTLIER = 4
 /** Number of calls that are executed serially after conflicts. Doubles every time. */
 const PENALTY_FIRST = 256
 const PENALTY_MAX = 1 << 20
 
 interface Kind {
-  /** Microseconds. */
+  /** Moving average of the time of a call, in microseconds. */
   cost: number
   penalty: number
   /** Remaining calls to execute serially. */
@@ -35,7 +35,7 @@ export function selectorNumber(data: Uint8Array): number {
   return (data[0]! << 24) | (data[1]! << 16) | (data[2]! << 8) | data[3]!
 }
 
-/** {@link kindOf} for a block, whose adjacent calls are mostly alike. A creation has no kind. */
+/** {@link kindOf} for each call of a block, computed once for equal adjacent calls. A creation has no kind. */
 export function kindsOf(calls: readonly ExecutableTransaction[]): (string | undefined)[] {
   let lastTo: Address | undefined
   let lastSelector = 0
@@ -49,14 +49,14 @@ export function kindsOf(calls: readonly ExecutableTransaction[]): (string | unde
   })
 }
 
-/** Information to decide whether to use lanes. */
+/** Statistics per kind of call (contract and function), from which parallel execution is planned. */
 export interface Profile {
   /** Expected time of a call in microseconds; 0 for an unknown kind. */
   costOf(kind: string): number
   noteCost(kind: string, microseconds: number): void
-  /** Whether calls of this kind may run in parallel. Counts the call. */
+  /** Whether a call of this kind may run in parallel. A refusal counts towards the end of the kind's penalty. */
   mayRunBeside(kind: string): boolean
-  /** The result of such a call in a lane could not be used. */
+  /** Records that the parallel result of a call of this kind could not be used. */
   noteConflict(kind: string): void
 }
 

@@ -25,28 +25,34 @@ export interface BlockRun {
 
 /** A block whose next segment goes to the lanes. */
 export interface LaneRun extends BlockRun {
-  /** Those of all calls before the segment. */
+  /** The receipts of all calls before the segment. */
   readonly receipts: UnrootedReceipt[]
-  /** For each call of the block: the number of objects that it creates. Lanes replace predictions with what they find. */
+  /**
+   * For each call of the block, the number of native contract objects that it creates. Lanes replace predictions with
+   * actual counts.
+   */
   readonly objects: Float64Array
 }
 
 interface Lanes {
   readonly pool: LanePool
   readonly components: Omit<LaneComponents, 'hashOf'>
-  /** 0: no limit. */
+  /** Time after which a lane gives up, or 0 for no limit. */
   readonly limitMs: number
 }
 
-/** Why the results of a segment were not taken. */
+/** Why the parallel results of a segment were discarded. */
 export interface Rejection {
-  /** After `miscounted`, the corrected numbers of objects allow another attempt. */
+  /**
+   * `refused`: a lane did not finish its batch. `miscounted`: the predicted object counts were wrong, and the corrected
+   * ones allow another attempt. `conflicts`: a batch wrote what another one used.
+   */
   readonly type: 'refused' | 'miscounted' | 'conflicts'
-  /** For each cause, the indexes of its transactions. A lane that is lost leaves none. */
+  /** For each cause, the indexes of the transactions involved. A lane that has failed without a result adds no cause. */
   readonly causes: readonly (readonly number[])[]
 }
 
-/** Adds the receipts of the segment. Otherwise it changes neither receipts nor state. */
+/** Executes a segment in lanes, and adds its receipts and changes to the block. If it returns a rejection, both are unchanged. */
 export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Rejection | undefined {
   const { indexes } = batches
   const results = resultsOf(run, batches, lanes).toSorted((a, b) => a.batch - b.batch)
@@ -67,7 +73,7 @@ export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Reje
   return undefined
 }
 
-/** The block as lanes get it, with its present state. */
+/** The description of a block that lanes receive, including its current state. */
 function laneBlockOf({ place, world }: BlockRun, limitMs: number): LaneBlock {
   const { header, tables, parentHash } = place
   return {
@@ -130,7 +136,7 @@ function correctObjects(
   return isWrong ? first : undefined
 }
 
-/** Counts the work in the order of the block, which may end it. */
+/** Appends the lanes' receipts and pays their tips. Counts their work in block order, which throws if the block exceeds its limit. */
 function adopt(
   results: readonly BatchResult[],
   { batchOf }: BatchPlan,

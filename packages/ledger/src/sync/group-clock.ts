@@ -4,7 +4,7 @@ import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { MeasuringPeerClock } from './peer-clock.ts'
 import { type ClockEvidence, DoubtingClock } from './sole-sealer/doubting-clock.ts'
 
-/** Status messages are late, and exact only to a second. Smaller offsets are not corrected. */
+/** Smaller clock offsets are not corrected, because status messages arrive late and are exact only to a second. */
 const OFFSET_MIN_MS = 3000
 const SAMPLE_AGE_MAX_MS = 120_000
 
@@ -14,7 +14,7 @@ export interface GroupClockInit {
   readonly self: NodeId
   /** The current sealers. */
   readonly sealers: () => readonly NodeId[]
-  /** With it, the only sealer of a group ignores a leap of its clock that no observer confirms. */
+  /** If given, the only sealer of a group ignores a large forward jump of its clock that no observer confirms. */
   readonly evidence?: ClockEvidence | undefined
 }
 
@@ -69,7 +69,7 @@ class GroupClock implements MeasuringPeerClock {
     this.#correctionMs = Math.abs(offsetMs) < OFFSET_MIN_MS ? 0 : offsetMs
   }
 
-  /** A sample from before a large change of this node's clock counts as old too. */
+  /** The clock offsets of those peers that have a recent sample. A sample from before a jump of this node's clock counts as old. */
   #offsetsOf(peers: readonly NodeId[]): number[] {
     const nowMs = this.#init.clock.nowMs()
     return peers.flatMap((id) => {
@@ -80,7 +80,7 @@ class GroupClock implements MeasuringPeerClock {
   }
 }
 
-/** Of two middle values the lower one, because one false clock could move their mean. */
+/** The median. Takes the lower of two middle values, because one wrong clock could move their mean. */
 function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0
 }

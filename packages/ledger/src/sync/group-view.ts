@@ -5,7 +5,7 @@ export interface GroupView {
   readonly self: NodeId
   /** Sealers that vote, ascending (rPBFT: the working sealers). */
   readonly consensusNodes: readonly NodeId[]
-  /** Ascending. */
+  /** All sealers, in ascending order. */
   readonly sealers: readonly NodeId[]
   /** Sealers and observers, ascending. */
   readonly members: readonly NodeId[]
@@ -20,17 +20,17 @@ export function isMember(view: GroupView): boolean {
 /** Time and randomness of a step. With both as arguments, a step is a pure function. */
 export interface Moment {
   readonly nowMs: number
-  /** Any integer from 0 to 2^32 - 1. */
+  /** A random integer from 0 to 2^32 - 1. */
   readonly dice: number
-  /** Whether no time limit replaces the evidence for a block. @default false */
+  /** Whether a downloaded block must wait for evidence of its commit without a time limit. @default false */
   readonly needsEvidence?: boolean
-  /** The peers whose message is still arriving, and worth the wait. @default none */
+  /** The peers from which a message is still arriving that may contain an awaited block. @default none */
   readonly sending?: readonly NodeId[]
-  /** Whether consensus waits for the disk. @default false */
+  /** Whether consensus is waiting for a write to disk, which may be that of the next block. @default false */
   readonly isConsensusWriting?: boolean
 }
 
-/** Shuffles the values with `dice`. */
+/** Returns a shuffled copy of the values. The same `seed` gives the same order. */
 export function shuffled<T>(values: readonly T[], dice: number): T[] {
   const left = [...values]
   const order: T[] = []

@@ -31,18 +31,18 @@ export interface SynchronizerInit {
   readonly groupId: number
   readonly blocks?: Partial<BlockSyncOptions>
   readonly transactions?: Partial<GossipOptions>
-  /** Whether the word of one sealer is enough, as in Raft. @default false */
+  /** Whether the claim of a single sealer is believed, as in Raft. @default false */
   readonly trustsSealers?: boolean
   /** Whether `blocks.undecidedWaitMs` also applies to a group with an extension. @default false */
   readonly isWaitExplicit?: boolean
-  /** `sync.cpp_members`, if it is set. With `true`, a member is taken for a C++ node until it shows otherwise. */
+  /** The setting `sync.cpp_members`, if set. With `true`, a member is treated as a C++ node until it shows otherwise. */
   readonly hasCppMembers?: boolean | undefined
 }
 
 /** The parts of a group that downloads and gossip read from and write to. */
 export interface SynchronizerComponents {
   readonly suite: CryptoSuite
-  /** Verifies signatures of transactions on other cores. Without it, this thread does. */
+  /** Verifies signatures of transactions on other cores. If absent, this thread verifies them. */
   readonly signatures?: SignatureBatches | undefined
   readonly chain: BlockStore
   readonly executor: Pick<BlockExecutor, 'execute' | 'trace'>
@@ -64,7 +64,7 @@ export interface SynchronizerComponents {
   /** Adds blocks to the chain. Pass the instance that consensus uses. */
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly consensus: SyncedBlockCheck
-  /** With it, this node fetches the proof of its last block for a peer that needs one. */
+  /** Verifies commit proofs. If given, this node fetches the proof of its latest block when a peer needs one. */
   readonly proofs?: { provesHead?(proof: Uint8Array): boolean }
   readonly network: P2pNetwork
   readonly clock: Clock
@@ -72,34 +72,34 @@ export interface SynchronizerComponents {
   readonly random?: RandomSource
   readonly logger?: Logger
   readonly metrics?: Metrics
-  /** Receives the time of each member. */
+  /** Receives the clock reading in each member's status message. */
   readonly peerClock?: PeerClock
-  /** Takes permits for outgoing bytes of blocks. Answers are delayed when there are none (protocol/p2p §14). */
+  /** Rate limiter: reserves outgoing bandwidth for blocks. If it returns `false`, the answer is delayed (protocol/p2p §14). */
   readonly mayServe?: (bytes: number) => boolean
-  /** The writes of recent blocks, for peers of this implementation. */
+  /** The rows that recent blocks wrote, served to bcos-ts peers whose execution result differs. */
   readonly written?: WrittenBlocks
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
   /** Hash function of state roots. @default the hash of the suite */
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
-  /** Saves the report on a block with another result on this node. */
+  /** Saves the report on a block whose execution result differs on this node. */
   readonly keepDifference?: KeepDifference
   /** The snapshots that this node offers to new members of this implementation. */
   readonly snapshots?: SnapshotSource | undefined
   /** Lets a new node start from a snapshot. Used only while the chain has no block but the first. */
   readonly join?: JoinInit | undefined
-  /** With it, the only sealer of a group first fetches the blocks of its observers, and stops at a fork. */
+  /** If given, the only sealer of a group fetches the blocks of its observers before it seals, and stops at a fork. */
   readonly soleSealer?: SoleSealerNotes | undefined
 }
 
-/** Where a new node collects a snapshot, and when one is worth it. */
+/** Where a new node stores the snapshot that it downloads, and from which chain height it uses one. */
 export interface JoinInit {
   readonly draft: SnapshotDraft
   /** A group with fewer blocks is synchronised by execution. */
   readonly blocksMin: number
 }
 
-/** The same parts with all their methods. The synchroniser works with these. */
+/** {@link SynchronizerComponents} with all optional methods filled in. The synchroniser uses this form internally. */
 export interface CompleteComponents extends SynchronizerComponents {
   readonly chain: CompleteChain
   readonly executor: Pick<CompleteExecutor, 'execute' | 'trace'>
@@ -117,7 +117,7 @@ export interface CompleteComponents extends SynchronizerComponents {
   readonly consensus: CompleteBlockCheck
 }
 
-/** Completes older parts where they enter the synchroniser. */
+/** Fills in the optional methods that components written for an earlier release may lack. */
 export function completeComponents(given: SynchronizerComponents): CompleteComponents {
   return {
     ...given,

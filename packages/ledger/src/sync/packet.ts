@@ -26,7 +26,7 @@ const PACKET_BLOCKS_MAX = 1024
 /** Maximum number of hashes per packet. A round of gossip has at most 1000. */
 const PACKET_HASHES_MAX = 10_000
 
-/** Leaves space for packet types of later 2.x releases. */
+/** First packet type that only bcos-ts has. The gap below leaves room for packet types of later 2.x releases. */
 const ROWS_REQUEST = 0x40
 const ROWS = 0x41
 const SIGNED_TRANSACTIONS = 0x42
@@ -37,9 +37,12 @@ const SNAPSHOTS = 0x46
 const PIECE_REQUEST = 0x47
 const PIECE = 0x48
 const TOO_MUCH_WORK = 0x49
-/** By their number in that packet. It follows the version, so older releases read a report of work. */
+/**
+ * The hazards, by their number in a `tooMuchWork` packet. That number follows the version field, so older releases
+ * ignore it and read a report of too much work.
+ */
 const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
-/** Format version of those packets. */
+/** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1
 /** Snapshots of version 2 have headers and no blocks. Older releases cannot read them, and refuse their offers. */
 const SNAPSHOTS_VERSION = 2
@@ -51,9 +54,13 @@ const PACKET_ROWS_MAX = 65_536
 const TYPE_BYTE_MAX = 0x7f
 const WORD = 2 ** 32
 const WIDE_BYTES = 8
-/** X || Y. */
+/**
+ * Length of an uncompressed public key without its prefix: X
+ *
+ * Y.
+ */
 const PUBLIC_KEY_BYTES = 64
-/** Limit for packets other than lists of blocks. */
+/** Maximum number of fields in a packet that is not a list of blocks. */
 const FIELDS_MAX = 16
 
 /** Status of a node's chain. */
@@ -65,7 +72,7 @@ export interface NodeStatus {
   readonly timeMs: number
 }
 
-/** The state of a group after a block. Equal states have equal digests on all nodes. */
+/** Identifies a snapshot, which is the state of a group after a block. Equal states have equal digests on all nodes. */
 export interface SnapshotPoint {
   readonly height: number
   /** Hash of the block. */
@@ -79,12 +86,12 @@ export type SyncPacket =
   | { readonly type: 'status'; readonly status: NodeStatus }
   | {
       readonly type: 'transactions'
-      /** The encoding of protocol/blocks §3. */
+      /** The list of transactions, encoded as in protocol/blocks §3. */
       readonly list: Uint8Array
       /** Position of the first sender in the tree (protocol/synchronisation §8); absent without trees. */
       readonly startIndex: number | undefined
     }
-  /** The same with signers: 64 bytes per transaction, zeros for an unknown one. */
+  /** Transactions with the public keys of their signers: 64 bytes per transaction, zeros for an unknown key. */
   | {
       readonly type: 'signedTransactions'
       readonly list: Uint8Array
@@ -100,14 +107,14 @@ export type SyncPacket =
       readonly hashes: readonly HashText[]
     }
   | { readonly type: 'transactionsRequest'; readonly hashes: readonly HashText[] }
-  /** Requests the writes of a block, starting at a position of the list. */
+  /** Requests the list of rows that a block wrote, from position `start` on. */
   | {
       readonly type: 'rowsRequest'
       readonly number: number
       readonly hash: HashText
       readonly start: number
     }
-  /** Part of that list. `total` is the number of all rows; 0 when the writes are no longer available. */
+  /** Part of the rows that a block wrote. `total` is the number of all rows, or 0 when they are no longer available. */
   | {
       readonly type: 'rows'
       readonly number: number
@@ -118,18 +125,18 @@ export type SyncPacket =
     }
   /** Requests a proof that the block was committed. */
   | { readonly type: 'proofRequest'; readonly hash: HashText }
-  /** The proof, which consensus verifies. */
+  /** A proof that the block was committed. The consensus engine verifies it. */
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
   /** The sender has dropped this transaction, because it needs too much work. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText }
-  /** The same packet for a transaction with a hazard. */
+  /** The sender has dropped this transaction, because it is unsafe. `hazard` gives the reason. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard: Hazard }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }
   | { readonly type: 'snapshots'; readonly points: readonly SnapshotPoint[] }
   /** Requests a piece of a snapshot, or its list of pieces, by the SHA-256 of its content. */
   | { readonly type: 'pieceRequest'; readonly hash: HashText }
-  /** The compressed content. */
+  /** A piece of a snapshot, compressed. Empty if the sender no longer has it. */
   | { readonly type: 'piece'; readonly hash: HashText; readonly bytes: Uint8Array }
 
 /** Encodes a packet. Hashes of a transaction status are sorted, as in C++ nodes. */
@@ -329,7 +336,7 @@ function readSignedTransactions(items: RlpList): SyncPacket {
 
 const writer = new RlpWriter()
 
-/** These packets are large and frequent, so they get no intermediate arrays. */
+/** Encodes a packet of transactions. Such packets are large and frequent, so they are written without intermediate arrays. */
 function encodeTransactions(
   type: number,
   strings: readonly Uint8Array[],
@@ -437,7 +444,7 @@ function wideNumber(list: RlpList, index: number): number {
   return Number(value)
 }
 
-/** Number and clock of a status are the only integers with all their bytes (protocol/encodings §4). */
+/** Encodes a status. Its number and time are the only integers that are not cut to 32 bits (protocol/encodings §4). */
 function encodeStatus(status: NodeStatus, { statusHasTime }: VersionRules): readonly Uint8Array[] {
   return [
     encodeInteger(status.number),

@@ -1,6 +1,7 @@
 /**
- * Nodes of this implementation recognise each other by the milliseconds in their status messages, also before they have
- * seen a vote. C++ nodes correct their clocks by minutes only, so that a second does not matter to them.
+ * Lets bcos-ts nodes recognise each other before they have seen a vote. A node *marks* its status message by deriving
+ * the milliseconds of its time from a hash. C++ nodes correct their clocks only by minutes, so a change below a second
+ * does not affect them.
  * @module
  */
 import { concatBytes, fromHex } from '@bcos-ts/common'
@@ -8,23 +9,23 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { NodeStatus } from './packet.ts'
 
 const SECOND_MS = 1000
-/** A random time has the mark with a probability of one in a thousand. */
+/** Consecutive marked statuses that identify a bcos-ts node. One in a thousand random times has the mark by chance. */
 const MARKS_NEEDED = 3
 
 type Hash = Pick<CryptoSuite, 'hash'>
 
-/** The same status, with its time changed by less than a second. */
+/** Marks a status as coming from bcos-ts, which changes its time by less than a second. */
 export function markStatus(status: NodeStatus, suite: Hash): NodeStatus {
   const second = Math.floor(status.timeMs / SECOND_MS)
   return { ...status, timeMs: SECOND_MS * second + markOf(status, second, suite) }
 }
 
-/** Counts marks of one peer. */
+/** Counts the consecutive marked statuses of one peer. */
 export class MarkedPeer {
   #marks = 0
   #lastMs = 0
 
-  /** Whether the latest three different times were marked. */
+  /** Records a status, and returns whether the last three statuses with different times were all marked. */
   note(status: NodeStatus, suite: Hash): boolean {
     const { timeMs } = status
     if (timeMs !== this.#lastMs) {

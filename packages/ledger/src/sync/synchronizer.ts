@@ -61,11 +61,11 @@ import { MarkedPeer } from './status-mark.ts'
 import { ViewSource } from './view-source.ts'
 
 const ORDINARY = 0
-/** Maximum step between two readings of the clock: usually 0.2 s, or the duration of a block. */
+/** A larger step between two clock readings counts as a change of the system clock. Usual steps are 0.2 s, or one block. */
 const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
-/** A sealer that has C++ members says so at this interval, in a report about no transaction. */
+/** Interval at which a sealer reports that the group has C++ members. The report names `NO_TRANSACTION`. */
 const CPP_REPORT_INTERVAL_MS = 2000
 const NO_TRANSACTION: HashText = '0'.repeat(64)
 
@@ -270,7 +270,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#gossip.isHeadInDoubt(transaction)
   }
 
-  /** A client may have sent the same bytes to a C++ node, so a sealer that will lead also cancels what it has not passed on. */
+  /** Handles a transaction that failed screening. A PBFT sealer also cancels it, because a client may have sent it to a C++ node too. */
   #refuseScreened(hash: HashText, hazard: Hazard | undefined): void {
     const { pool } = this.#components
     const { self, consensusNodes } = this.#views.view
@@ -278,7 +278,7 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
-    // An observer does not know which hazards the settings of the sealers tolerate.
+    // Other hazards are left to the sealers, because an observer does not know which ones their settings tolerate.
     else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }
 
@@ -326,12 +326,12 @@ class GroupSynchronizer implements CompleteSync {
     return [...this.#connected].filter((id) => this.#members.has(id) && this.#isBcosTsPeer(id))
   }
 
-  /** Observers and resting sealers never vote, so only their status shows that they run bcos-ts. */
+  /** Whether a peer runs bcos-ts, and so reads its additional packets. Nodes that do not vote show that only in their status. */
   #readsExtensions(id: NodeId): boolean {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
   }
 
-  /** Time differs between machines, so the own report counts like any other. A C++ leader would still propose it. */
+  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so this node's report counts only as one. */
   #reportSlow(hash: HashText): void {
     const { self, consensusNodes } = this.#views.view
     if (this.#cpp.isAmong(consensusNodes)) return
@@ -339,7 +339,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#workReports.note({ hash }, self, consensusNodes)
   }
 
-  /** Other sealers may know an absent member better, and would propose blocks that this one refuses. */
+  /** Tells the members that C++ nodes exist. A sealer that has not met them would propose blocks that this one refuses. */
   #reportCpp(): void {
     if (this.hasCppMembers()) this.#reportWork(NO_TRANSACTION, this.#connected, 'endsCppNodes')
   }
@@ -372,7 +372,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#components.network.multicast(to, { protocolId: this.#protocolId, packetType, payload })
   }
 
-  /** Never throws for data of peers. Invalid packets have no effect. */
+  /** Decodes and dispatches a peer's packet. An invalid packet never throws, and is ignored. */
   #receive(message: P2pMessage, from: NodeId): void {
     this.#count.bytesIn(message.payload.length)
     try {
@@ -389,7 +389,7 @@ class GroupSynchronizer implements CompleteSync {
   #dispatch(packet: SyncPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'status':
-        // A status that outlasts its connection would give this node another median than the others.
+        // Skips disconnected peers, whose clock samples would give this node another median than the other nodes.
         if (this.#rules.statusHasTime && this.#members.has(from) && this.#connected.has(from))
           this.#components.peerClock?.observe(from, packet.status.timeMs)
         this.#noteStatus(from, packet.status)
@@ -412,7 +412,7 @@ class GroupSynchronizer implements CompleteSync {
     }
   }
 
-  /** Blocks are not executed while the node joins from a snapshot. */
+  /** Passes blocks to the download of older blocks, else to the snapshot download while it runs, else to execution. */
   #onBlocks(from: NodeId, blocks: readonly Uint8Array[]): void {
     if (blocks.length === 0 || this.#older.onBlocks(from, blocks)) return
     if (this.#join?.isActive === true) this.#join.onBlocks(from, blocks)
@@ -454,17 +454,17 @@ class GroupSynchronizer implements CompleteSync {
     return peers
   }
 
-  /** The nodes that may receive blocks. */
+  /** Sends the commit proof of a block, if this node has it and the peer may receive blocks. */
   #prove(to: NodeId, hash: HashText, fetched?: HeadProof): void {
     if (this.#blocks.servedUpTo(to) === undefined) return
     const proof = this.#components.consensus.commitProof(hash) ?? fetched?.find(hash)
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 
-  /** A peer that has missed a report announces the transaction again. */
+  /** Repeats the reports on dropped transactions that a peer still announces, because it has missed them. */
   #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
     for (const hash of announced) {
-      // One that was only behind a dropped nonce may come again, and so may one whose refusal has ended.
+      // Skips transactions that may be sent again: those dropped only for a nonce gap, and those whose refusal has expired.
       const { status, hasEnded = false } = this.#components.pool.workRefusalOf(hash) ?? {}
       if (status !== undefined && status !== TransactionStatus.invalidNonce && !hasEnded)
         this.#reportWork(hash, [to])

@@ -14,7 +14,10 @@ import {
   wholeTree,
 } from '@bcos-ts/protocol'
 
-/** Receivers of a packet that starts at this node: its own index, or any index for a node outside of the list. */
+/**
+ * The first receivers of a packet that starts at this node. `startIndex` is this node's index among the consensus
+ * nodes, or any index if it is not one of them.
+ */
 export function firstTargets(tree: ConsensusTree, startIndex: number): readonly NodeId[] {
   const { consensusNodes, self, reachable } = tree
   if (consensusNodes.includes(self)) return placeInTree(tree, startIndex).children
@@ -30,11 +33,11 @@ export interface StatusTree extends ConsensusTree {
   readonly members: readonly NodeId[]
 }
 
-/** The members below one consensus node. */
+/** The range of members that get their status messages through the tree of one consensus node. */
 export interface StatusSlot {
-  /** Index of its first member. */
+  /** Index of the range's first member in `members`. */
   readonly start: number
-  /** The last position. The owner has position 0, the members 1 and above. */
+  /** The last position in the tree. The consensus node has position 0, and the members have 1 and above. */
   readonly last: number
 }
 
@@ -54,7 +57,7 @@ export function statusTargets(tree: StatusTree): readonly NodeId[] {
   const slot = statusSlot(tree)
   if (slot === undefined) return []
   const { members, consensusNodes, self, reachable, width = TREE_WIDTH } = tree
-  // Position 0 is the consensus node, which other peers notify.
+  // Position 0 is the consensus node, which gets its statuses from other peers.
   const nodeAt = (position: number): NodeId | undefined =>
     position === 0 ? undefined : members[(position + slot.start - 1) % members.length]
   const slotTree: Tree = { nodeAt, last: slot.last, width, reachable }

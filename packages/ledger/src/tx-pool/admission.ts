@@ -1,13 +1,16 @@
 /**
- * The one check of whether a node takes transactions of clients at present (protocol/transactions §3). Transactions of
- * peers do not pass it.
+ * Decides whether a node currently accepts transactions from clients (protocol/transactions §3). Transactions from
+ * peers skip this check.
  * @module
  */
 import { type Transaction, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import type { BlockStore, ImportResult, NodeRole, Synchronizer } from '@bcos-ts/protocol/ports'
 import { PoolResult } from './results.ts'
 
-/** Smaller transactions cost the group little, and get a receipt with their failure, as on C++ nodes. */
+/**
+ * Up to this data size, the base gas is not checked. Such a transaction costs the group little, and gets a failed
+ * receipt as on C++ nodes.
+ */
 const SMALL_BYTES = 100_000
 
 /** The gas that a transaction costs before its code runs. */
@@ -29,7 +32,7 @@ export function refusalOfClient(
   if (sync.isFarBehind()) return PoolResult.syncing
   if (transaction === undefined || transaction.dataEnd - transaction.dataStart <= SMALL_BYTES)
     return undefined
-  // The pool checks the own gas limit of an Ethereum transaction.
+  // An Ethereum transaction has its own gas limit, which the pool checks.
   if (transaction.ethereum !== undefined) return undefined
   const limit = Number(chain.systemConfig('tx_gas_limit')?.value ?? TX_GAS_LIMIT_DEFAULT)
   const gas = intrinsicGas?.(transaction.data, transaction.to === undefined) ?? 0

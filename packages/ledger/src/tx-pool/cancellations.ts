@@ -1,7 +1,8 @@
 /**
- * The transactions that this node refuses while C++ sealers may have them (protocol/shares §8). A C++ pool learns of no
- * refusal, but it skips a transaction whose nonce a block has used. So a leader proposes a *cancellation*: a transaction
- * with the same nonce and no effect. Only that block makes the refusal true.
+ * Cancels transactions that this node refuses while C++ sealers may still have them (protocol/shares §8). A C++ pool
+ * never learns of a refusal, but it skips a transaction whose nonce a block has used. So a leader proposes a
+ * *cancellation*: a transaction with the same nonce and no effect. The refusal is final only when that block is
+ * committed.
  * @module
  */
 import { EMPTY_BYTES, equalBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
@@ -17,9 +18,12 @@ import type { NonceWindow } from './nonce-window.ts'
 import type { Validity } from './validity.ts'
 import type { Waiting } from './waiting.ts'
 
-/** Beyond this, the oldest refusal is forgotten, and the next execution finds it again. */
+/** Maximum number of pending cancellations. Beyond it the oldest is forgotten, until an execution finds its transaction again. */
 const OPEN_MAX = 4096
-/** After more refused proposals than this, a transaction is cancelled even beside a C++ quorum, because one of its sealers may not vote. */
+/**
+ * After more refusals than this, a transaction is cancelled even if the C++ sealers are a quorum, because one of them
+ * may not vote.
+ */
 const ATTEMPTS_MAX = 4
 
 export interface CancellationsParts {
@@ -33,7 +37,7 @@ export interface CancellationsParts {
 interface Open {
   readonly refusal: ImportResult
   readonly cancellation: Transaction
-  /** How often this node has refused it. */
+  /** How often this node has refused the transaction. */
   attempts: number
 }
 
@@ -41,19 +45,22 @@ export class Cancellations {
   readonly #parts: CancellationsParts
   readonly #open = new Map<HashText, Open>()
   #proposed: readonly Transaction[] = []
-  /** What this node has last taken for a block of its own. */
+  /** The transactions that this node last took from the pool for a block of its own. */
   #offered: readonly Transaction[] = []
 
   constructor(parts: CancellationsParts) {
     this.#parts = parts
   }
 
-  /** A proposal can have transactions that the pool has not accepted. */
+  /** Remembers the transactions of the latest proposal, which can include some that the pool has not accepted. */
   noteProposal(transactions: readonly Transaction[]): void {
     this.#proposed = transactions
   }
 
-  /** Returns whether the refusal must wait for a block. */
+  /**
+   * Records a refusal and prepares its cancellation. Returns `false` if there are no C++ sealers, so that the refusal
+   * is final at once.
+   */
   add(hash: HashText, waiting: Transaction | undefined, refusal: ImportResult): boolean {
     const { cppSealers, suite, validity } = this.#parts
     const open = this.#open.get(hash)
@@ -70,7 +77,7 @@ export class Cancellations {
     return true
   }
 
-  /** Whether this node proposes the transaction no more. */
+  /** Whether the transaction has a pending cancellation, so that this node no longer proposes it. */
   has(hash: HashText): boolean {
     return this.#open.has(hash)
   }
@@ -92,7 +99,10 @@ export class Cancellations {
     return mined.to === mined.sender(suite)
   }
 
-  /** Why the transaction is to be cancelled. C++ sealers that are a quorum commit it instead, unless it would end them. */
+  /**
+   * The refusal for which a transaction must be cancelled, if any. If the C++ sealers are a quorum, they are left to
+   * commit it instead, unless it would crash them or has been refused too often.
+   */
   refusalOf(hash: HashText): ImportResult | undefined {
     const { refusal, attempts = 0 } = this.#open.get(hash) ?? {}
     if (refusal === undefined || refusal.hazard === 'endsCppNodes') return refusal
@@ -122,7 +132,7 @@ export class Cancellations {
     return [...byNonce.values(), ...this.#offered]
   }
 
-  /** After a commit, forgets the transactions that no later block can have. */
+  /** Forgets the cancellations whose nonce is used or whose block limit has passed. Call this after each commit. */
   settle(): void {
     this.#proposed = []
     this.#offered = []
@@ -136,7 +146,10 @@ export class Cancellations {
   }
 }
 
-/** A new account calls itself, with the hash of the refused transaction as data. Its key protects nothing. */
+/**
+ * Builds the cancellation of a transaction: a new account calls itself with the same nonce, and the refused hash as
+ * data. The account's key is derived from that hash and protects nothing.
+ */
 function cancellationOf(refused: Transaction, suite: CryptoSuite): Transaction {
   const { hashText, nonce, blockLimit, chainId, groupId } = refused
   // With a first byte of 1, the key is valid on both curves.

@@ -1,16 +1,17 @@
 /**
- * Hazards that another sealer refuses and this one would tolerate (protocol/shares §7). While such a sealer is needed for
- * the quorum, no block with the hazard is committed, so this node must refuse it too. A report drops nothing: only the
- * own execution does, when it finds the hazard.
+ * Tracks the hazards (unsafe behaviours of transactions) that another sealer refuses and this one would tolerate
+ * (protocol/shares §7). While such a sealer is needed for the quorum, no block with the hazard is committed, so this
+ * node must refuse it too. A report alone drops nothing: this node drops a transaction only when its own execution
+ * finds the hazard.
  * @module
  */
 import { type Clock, LruMap } from '@bcos-ts/common'
 import type { HashText, Transaction } from '@bcos-ts/protocol'
 import type { Hazard } from '@bcos-ts/protocol/ports'
 
-/** A sealer that has C++ members repeats its report several times within this time. */
+/** How long a sealer's report of C++ members stays valid. The sealer repeats the report several times within this time. */
 const CPP_REPORT_LIFETIME_MS = 15_000
-/** A setting that tolerates a hazard holds for this many proposals, so one sealer alone cannot overrule the others. */
+/** A reported hazard is still tolerated in this many proposals, so that one sealer alone cannot overrule the others. */
 const TOLERATED_PROPOSALS = 2
 const REPORTED_MAX = 4096
 const NONE: readonly Hazard[] = []
@@ -28,7 +29,7 @@ export class Disputes {
 
   /** Whether another sealer has lately said that the group has C++ members. */
   get hasCppMembers(): boolean {
-    // Each transaction asks, so the clock is read only after a report.
+    // This getter runs for each transaction, so it reads the clock only after a report.
     return this.#cppUntilMs !== -Infinity && this.#clock.nowMs() < this.#cppUntilMs
   }
 
@@ -42,7 +43,10 @@ export class Disputes {
     this.#reported.set(hash, report)
   }
 
-  /** Counts a proposal, and returns the hazards of its reported transactions that earlier ones have failed to commit. */
+  /**
+   * Counts a proposal. Returns the reported hazards of those of its transactions that have been proposed too often
+   * without a commit.
+   */
   refusedIn(transactions: readonly Transaction[]): readonly Hazard[] {
     if (this.#reported.isEmpty) return NONE
     const refused: Hazard[] = []

@@ -1,5 +1,5 @@
 /**
- * The answers to transactions that a pool has removed, when they arrive again (protocol/shares §5).
+ * Remembers why the pool removed a transaction, to refuse it if it arrives again (protocol/shares §5).
  * @module
  */
 import { type Clock, LruMap } from '@bcos-ts/common'
@@ -10,7 +10,7 @@ import { isSealerRefusal } from './results.ts'
 export class Dropped {
   readonly #clock: Clock
   readonly #answers: LruMap<HashText, ImportResult>
-  /** Only for the answers that end. */
+  /** The time at which a temporary refusal expires. Permanent refusals need no entry. */
   readonly #endsMs: LruMap<HashText, number>
 
   constructor(countMax: number, clock: Clock) {
@@ -27,12 +27,12 @@ export class Dropped {
     this.#answers.set(hash, answer)
   }
 
-  /** With `Infinity`, the answer is final again. */
+  /** Sets the time at which the refusal of a transaction expires. `Infinity` makes it permanent again. */
   endAt(hash: HashText, endMs: number): void {
     this.#endsMs.set(hash, endMs)
   }
 
-  /** The answer to a transaction that arrives again. One that has ended is forgotten. */
+  /** The refusal for a transaction that arrives again. An expired refusal is forgotten, and gives `undefined`. */
   refusalOf(hash: HashText): ImportResult | undefined {
     if (!this.#hasEnded(hash)) return this.#answers.get(hash)
     this.#answers.delete(hash)
@@ -40,7 +40,10 @@ export class Dropped {
     return undefined
   }
 
-  /** Why sealers have dropped a transaction. Its sender can ask for this after the end too. */
+  /**
+   * Why sealers have dropped a transaction. An expired refusal is returned too, with `hasEnded`, so that the sender can
+   * learn the reason.
+   */
   sealerRefusalOf(hash: HashText): ImportResult | undefined {
     const answer = this.#answers.get(hash)
     if (answer === undefined || !isSealerRefusal(answer)) return undefined

@@ -23,7 +23,7 @@ import {
 import type { AccountTotals, BlockStore, ImportResult } from '@bcos-ts/protocol/ports'
 import type { Queued, SenderQueues } from './sender-queues.ts'
 
-/** No account can count beyond it (EIP-2681). */
+/** The highest account nonce, which no transaction may have (EIP-2681). */
 const NONCE_MAX = 2n ** 64n - 1n
 
 const refusal = (status: number, reason: string): ImportResult => ({ status, reason })
@@ -48,7 +48,7 @@ const NO_SEALER = refusal(Status.noTxPermission, 'NoTxPermission: only sealers s
 /** The least gas limit with which a transaction can start. */
 export type LeastGas = (transaction: Pick<Transaction, 'data' | 'to' | 'ethereum'>) => bigint
 
-/** Without these members of the chain, a pool takes no Ethereum transactions. */
+/** The methods of the chain that a pool needs to accept Ethereum transactions. */
 export type EthereumChain = Partial<Pick<BlockStore, 'accountOf' | 'membership' | 'systemConfig'>>
 
 export interface EthereumRulesParts {
@@ -77,7 +77,7 @@ export class EthereumRules {
     return this.#parts.chain.accountOf?.(address) ?? { nonce: 0n, balance: 0n }
   }
 
-  /** Returns the reason for a refusal, or the entry for the queue of the sender. */
+  /** Checks an Ethereum transaction for the pool. Returns the refusal, or the entry for the queue of its sender. */
   admit(
     transaction: Transaction,
     fields: EthereumFields,
@@ -101,7 +101,7 @@ export class EthereumRules {
     return refusal(Status.notEnoughCash, `insufficient funds for gas * price + value: ${amounts}`)
   }
 
-  /** `counters` has the next nonce of each sender of the proposal so far, and is updated. */
+  /** Checks an Ethereum transaction of a proposal. `counters` holds the next nonce of each sender seen so far, and is updated. */
   refusalInProposal(
     transaction: Transaction,
     fields: EthereumFields,
@@ -117,7 +117,7 @@ export class EthereumRules {
     return refusal(Status.invalidNonce, `its nonce is ${fields.nonce} instead of ${expected}`)
   }
 
-  /** Heartbeats are free, so others could fill the chain with them. */
+  /** Refuses a heartbeat unless it is empty and comes from a sealer. Heartbeats are free, so others could fill the chain with them. */
   refusalOfHeartbeat(heartbeat: Transaction): ImportResult | undefined {
     if (this.#current().chainId === undefined) return undefined
     const { chain, suite } = this.#parts
@@ -130,7 +130,7 @@ export class EthereumRules {
       : NO_SEALER
   }
 
-  /** In a block it would use its nonce, so strangers could add rows to a closed group. */
+  /** Refuses a sender that is not registered in a closed group. Even its failed transaction would use a nonce, and so add a row. */
   #refusalOfStranger(origin: Address, { to }: EthereumFields): ImportResult | undefined {
     const { closed } = this.#current()
     const config = (key: string) => this.#parts.chain.systemConfig?.(key)?.value
@@ -209,7 +209,7 @@ function refusalOfNonce(
 
 const isTenthMore = (fee: bigint, former: bigint): boolean => 10n * fee >= 11n * former
 
-/** The highest fee must rise by a tenth, and by at least 1 wei. A tip must rise by a tenth. */
+/** Whether `offer` may replace `rival`: its maximum fee must be 10 % and at least 1 wei higher, and its tip 10 % higher. */
 function outbids(offer: EthereumFields, rival: EthereumFields): boolean {
   return (
     offer.maxFeePerGas > rival.maxFeePerGas &&

@@ -1,5 +1,5 @@
 /**
- * When a waiting transaction can no longer be sealed.
+ * Decides when a waiting transaction can no longer be sealed.
  * @module
  */
 import { TransactionStatus } from '@bcos-ts/protocol'
@@ -12,9 +12,9 @@ import type { Shares } from './shares/shares.ts'
 import type { Validity } from './validity.ts'
 import type { Waiting } from './waiting.ts'
 
-/** Expired, or its nonce is used. */
+/** The result for a transaction that has expired, or whose nonce a block has used. */
 export const GONE: ImportResult = { status: TransactionStatus.transactionRefused, reason: 'Gone' }
-/** It cannot run, and is kept out of blocks for a while before it is dropped. */
+/** The result for a transaction that cannot run at present. The pool keeps it out of blocks for `GRACE_MS` before dropping it. */
 export const KEPT: ImportResult = { ...GONE, reason: 'Kept' }
 const GRACE_MS = 2000
 
@@ -38,7 +38,10 @@ export function whyStale(
   return isHeartbeat(transaction) && validity.refusalOfGroup(transaction) ? GONE : undefined
 }
 
-/** Rights and balances can change while a transaction waits. One that needed neither is not checked again. */
+/**
+ * Checks the sender's rights and balance again, because they can change while a transaction waits. Skips transactions
+ * that needed neither.
+ */
 export function whyUnable(
   { components, waiting, shares }: ExpiryTerms,
   slot: Slot,
@@ -61,7 +64,7 @@ export function whyUnable(
     if (extras !== undefined) extras.refusedMs = undefined
     return undefined
   }
-  // A block that is just being stored may have taken the last money for this very transaction.
+  // Allows a grace period, because a block that is just being stored may have spent the balance on this very transaction.
   const refusedMs = (waiting.openExtras(slot).refusedMs ??= nowMs)
   return nowMs - refusedMs < GRACE_MS ? KEPT : standing
 }

@@ -1,6 +1,6 @@
 /**
- * A dropped Ethereum transaction does not use its nonce. Its sender is told so, instead of waiting behind it
- * (protocol/shares §5).
+ * Remembers the nonce gaps that dropped Ethereum transactions leave. Later transactions of the sender are refused with
+ * an explanation, instead of waiting behind the gap (protocol/shares §5).
  * @module
  */
 import { LruMap } from '@bcos-ts/common'
@@ -17,7 +17,7 @@ export class Gaps {
   )
   readonly #reasons = new LruMap<HashText, ImportResult>(REASONS_MAX)
 
-  /** Returns the answer to the later transactions of the sender. */
+  /** Records the gap that a dropped transaction leaves. Returns the refusal for the `later` transactions of its sender. */
   open(
     { sender, transaction: { nonce, hashText } }: Queued,
     later: readonly Queued[],
@@ -34,7 +34,7 @@ export class Gaps {
     return this.#reasons.get(hash)
   }
 
-  /** `next` is the first free nonce of the sender. */
+  /** Refuses a transaction that would wait behind a recorded gap. `next` returns the first free nonce of the sender. */
   refusalOf(
     sender: Address,
     transaction: Transaction,

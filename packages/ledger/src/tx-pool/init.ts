@@ -17,7 +17,7 @@ export interface TxPoolInit {
   readonly expirationMs?: number
   /** Ethereum transactions of one sender that may wait for an earlier nonce. Default 512. */
   readonly noncesAhead?: number | undefined
-  /** With it, senders take turns and have a limited share. Default: one queue for all. */
+  /** If given, senders take turns and each gets a limited share of the pool. Default: one queue for all. */
   readonly shares?: Partial<ShareOptions> | undefined
 }
 
@@ -35,14 +35,17 @@ export interface TxPoolComponents extends SenderRules {
    * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
-  /** With C++ sealers, a refused transaction stays until a block has used its nonce. */
+  /** Whether the group has C++ sealers. If so, a refused transaction stays in the pool until a block has used its nonce. */
   readonly cppSealers?: (() => CppSealers) | undefined
-  /** While it holds, a transaction that fails in a proposal of this node is left out, and not refused. */
+  /**
+   * Whether this node may lack a block that a transaction depends on. If so, a failure in its own proposal only
+   * postpones the transaction.
+   */
   readonly isHeadInDoubt?: ((transaction: HashText) => boolean) | undefined
-  /** Whether this node lacks blocks or peers. It then counts no omissions of leaders. */
+  /** Whether this node lacks blocks or peers. Meanwhile it does not count the transactions that leaders leave out. */
   readonly isBehind?: (() => boolean) | undefined
   /** Loads the rows that the checks of these transactions read. */
   readonly prefetch?: TxPool['prefetch'] | undefined
-  /** With it, Ethereum transactions with too little gas are refused at once. */
+  /** Computes the minimum gas of an Ethereum transaction. If given, a transaction with too little gas is refused at once. */
   readonly leastGas?: LeastGas | undefined
 }

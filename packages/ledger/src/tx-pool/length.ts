@@ -2,10 +2,10 @@ import { type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import { PADDED, PoolResult } from './results.ts'
 
-/** More than all fields of a transaction but its data and extra data. */
+/** Upper bound for the size of a transaction without its data and extra data. */
 const OTHER_BYTES_MAX = 1024
 
-/** Unsigned items can follow the signature, so copies of one transaction can have different lengths. */
+/** Refuses a transaction that is too long, or padded. Anyone can pad a copy by appending unsigned items after its signature. */
 export function refusalOfLength(transaction: Transaction): ImportResult | undefined {
   const { length } = transaction.raw
   if (length > TRANSACTION_BYTES_MAX) return PoolResult.tooLong

@@ -1,11 +1,11 @@
 const START_SLOTS = 1024
-/** The fields of a slot lie together, so that a search reads one line of the processor's cache. */
+/** Size of a slot in the hash table. Its fields are adjacent, so that a lookup reads one cache line. */
 const SLOT_BYTES = 10
 const LOW_AT = 4
-/** Position of the nonce's block within the segment, starting at 1; 0 for an empty slot. */
+/** Offset of the field that holds the position of the nonce's block in the segment, from 1. An empty slot has 0 there. */
 const PLACE_AT = 8
 
-/** The two halves of a nonce's fingerprint, 32 bits each. They are signed, because the engine allocates larger integers. */
+/** The two 32-bit halves of a nonce's fingerprint. Both are signed, because V8 allocates larger integers on the heap. */
 export interface Fingerprint {
   readonly high: number
   readonly low: number
@@ -16,7 +16,7 @@ const SEGMENT_BLOCKS = 256
 
 /** Nonces of a few consecutive blocks. A segment is removed as a whole. */
 export interface NonceSegment {
-  /** Number of its last block. */
+  /** Number of the segment's last block. */
   readonly last: number
   /** The last block with the nonce, or -1. */
   blockOf(print: Fingerprint): number
@@ -24,7 +24,7 @@ export interface NonceSegment {
 
 /** A segment for new blocks: a hash table of fingerprints with ten bytes per slot, at least half of them empty. */
 export class OpenSegment implements NonceSegment {
-  /** Number of its first block. */
+  /** Number of the segment's first block. */
   readonly first: number
   last: number
   #slots = new DataView(new ArrayBuffer(SLOT_BYTES * START_SLOTS))
@@ -72,7 +72,7 @@ export class OpenSegment implements NonceSegment {
     return this.#count
   }
 
-  /** Where the slot of the nonce begins, or the empty slot for it. */
+  /** The byte offset of the slot with this fingerprint, or of the empty slot where it belongs. */
   #find(high: number, low: number): number {
     const slots = this.#slots
     for (let slot = low & this.#mask; ; slot = (slot + 1) & this.#mask) {
@@ -100,7 +100,7 @@ export class OpenSegment implements NonceSegment {
   }
 }
 
-/** Average and maximum number of nonces per bucket of a closed segment. The minimum is half of it. */
+/** A closed segment has enough buckets that they hold on average between half this many nonces and this many. */
 const BUCKET_LOAD = 4
 
 /**
@@ -110,7 +110,7 @@ const BUCKET_LOAD = 4
 class ClosedSegment implements NonceSegment {
   readonly last: number
   readonly #first: number
-  /** Maps the high half of a fingerprint to its bucket. */
+  /** Shifting the high half of a fingerprint right by this many bits gives its bucket. */
   readonly #shift: number
   /** Start of each bucket, and end of the last one. */
   readonly #starts: Uint32Array

@@ -20,12 +20,12 @@ const stored = new Uint8Array(32)
 export class NonceWindow {
   readonly #keyHigh: number
   readonly #keyLow: number
-  /** Closed segments. */
+  /** The older segments, which take no more nonces. */
   #closed: readonly NonceSegment[] = []
   #open: OpenSegment
   #oldest = 0
 
-  /** Initialised from the existing blocks of the chain. */
+  /** Loads the nonces of the latest blocks of the chain. */
   constructor(chain: Pick<BlockStore, 'height' | 'nonces'>, random: RandomSource = systemRandom) {
     const key = new DataView(random.bytes(8).slice().buffer)
     this.#keyHigh = key.getInt32(0)

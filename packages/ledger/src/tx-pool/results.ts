@@ -80,13 +80,16 @@ export function isSealerRefusal(result: ImportResult | undefined): boolean {
   return OF_SEALERS.has(result)
 }
 
-/** Its status is not a permanent one, because the same transaction may still arrive without the padding. */
+/**
+ * Refusal of a transaction with unsigned items after its signature. The status is a temporary one, because the same
+ * transaction may still arrive without the padding.
+ */
 export const PADDED: ImportResult = {
   status: Status.overGroupMemoryLimit,
   reason: 'TransactionTooLong: unsigned items follow its signature',
 }
 
-/** Has the words of C++ nodes and of geth, after which clients try again. */
+/** Refusal of a sender whose share of the pool is full. The text has the words of C++ nodes and of geth, after which clients retry. */
 export const SHARE_FULL: ImportResult = {
   status: Status.txPoolIsFull,
   reason: 'TransactionPoolIsFull: txpool is full for this sender or its member, wait for receipts',

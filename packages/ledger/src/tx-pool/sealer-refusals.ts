@@ -28,7 +28,7 @@ export class SealerRefusals {
   readonly disputes: Disputes
   readonly refused: Emitter<HashText> = new Emitter()
   readonly #parts: SealerRefusalsParts
-  /** These have failed in a proposal of this node while it may have lacked a block. */
+  /** Transactions that failed in a proposal of this node while it may have lacked a block. They are tried again later. */
   readonly #postponed = new Set<HashText>()
 
   constructor(parts: SealerRefusalsParts) {
@@ -42,7 +42,7 @@ export class SealerRefusals {
     return this.#parts.dropped.sealerRefusalOf(hash) ?? (open && { ...open, isUndecided: true })
   }
 
-  /** Adds the transactions that get their next trial only when the head is certain. */
+  /** Returns `except` plus the postponed transactions, which stay out of proposals while this node may lack a block. */
   withPostponed(except: ReadonlySet<HashText>): ReadonlySet<HashText> {
     for (const hash of this.#postponed)
       if (!this.#parts.isHeadInDoubt(hash)) this.#postponed.delete(hash)
@@ -54,7 +54,7 @@ export class SealerRefusals {
     if (!isReported && this.#parts.isHeadInDoubt(hash) && this.cancellations.isOffered(hash))
       return void this.#postponed.add(hash)
     const refusal = SEALER_REFUSALS[hazard ?? 'work']
-    // Sealers that report no C++ member will cancel nothing.
+    // A reported refusal is final if no sealer reports C++ members, because then no leader will cancel the transaction.
     const isFinal = isReported && !this.disputes.hasCppMembers
     if (isFinal || !this.cancellations.add(hash, this.#parts.get(hash), refusal))
       return this.#refuse(hash, refusal, isReported)
@@ -68,7 +68,10 @@ export class SealerRefusals {
     this.#refuse(hash, SEALER_REFUSALS[hazard ?? 'work'], false)
   }
 
-  /** `mined` has used the nonce of the waiting `rival`. Returns the answer to its sender, and whether that counts against the leader. */
+  /**
+   * Handles a waiting transaction `rival` whose nonce `mined` has used. Returns the refusal for its sender, and whether
+   * the leader has displaced it with the transaction of another account.
+   */
   judgeRival(
     rival: Transaction,
     mined: Transaction,
@@ -98,7 +101,7 @@ export class SealerRefusals {
     if (!isReported) this.#parts.dropped.endAt(hash, Infinity)
     if (this.#parts.dropped.sealerRefusalOf(hash) !== undefined) return
     const pausedUntilMs = this.#noteRefusal(hash, refusal.hazard)
-    // A report can be about time, which is a passing condition.
+    // A reported refusal without a hazard expires, because the cause may be slow execution, which is temporary.
     if (isReported && refusal.hazard === undefined)
       this.#parts.dropped.endAt(hash, pausedUntilMs ?? this.#parts.clock.nowMs())
     const waiting = this.#parts.get(hash)
@@ -107,7 +110,7 @@ export class SealerRefusals {
     this.refused.emit(hash)
   }
 
-  /** Logs a refusal, and pauses the sender of too much work. Returns the end of that pause. */
+  /** Logs a refusal. If the transaction needed too much work, pauses its sender and returns the end of that pause. */
   #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
     const waiting = this.#parts.get(hash)
     const sender = waiting?.sender(this.#parts.suite) ?? 'unknown'

@@ -4,31 +4,34 @@
  */
 import type { Address, Transaction } from '@bcos-ts/protocol'
 
-/** Transactions of one sender that may wait after a gap. */
+/** Default limit for the transactions of one sender that wait after a nonce gap. */
 const AHEAD_DEFAULT = 512
-/** The same for all senders. Accounts are free, so these must not fill the pool. */
+/**
+ * Limit for the transactions of all senders that wait after a nonce gap. Accounts are free, so those could otherwise
+ * fill the pool.
+ */
 const GAPPED_MAX = 8192
 
 /** A waiting transaction. */
 export interface Queued {
   readonly transaction: Transaction
   readonly sender: Address
-  /** The most that it takes from the balance of its sender. */
+  /** The most that the transaction can take from the balance of its sender. */
   readonly cost: bigint
 }
 
 interface Queue {
   readonly byNonce: Map<bigint, Queued>
-  /** The counter of the account at the last update. */
+  /** The nonce of the account on the chain at the last update. */
   first: bigint
-  /** The first nonce from there on that no transaction has. */
+  /** The lowest nonce from `first` on that no waiting transaction has. */
   next: bigint
   cost: bigint
 }
 
 export class SenderQueues {
   readonly #queues = new Map<Address, Queue>()
-  /** Transactions after a gap, the oldest first. */
+  /** The transactions that wait after a nonce gap, the oldest first. */
   readonly #gapped = new Set<Queued>()
   #turn: Iterator<Address> | undefined
 
@@ -54,7 +57,7 @@ export class SenderQueues {
     return this.#queues.get(sender)?.byNonce.get(nonce)
   }
 
-  /** Those of the same sender with higher nonces. */
+  /** The waiting transactions of the same sender with higher nonces. */
   after({ sender, transaction: { nonce } }: Queued): readonly Queued[] {
     const all = this.#queues.get(sender)?.byNonce ?? []
     return [...all].flatMap(([later, queued]) => (later > nonce ? queued : []))
@@ -68,7 +71,7 @@ export class SenderQueues {
     return this.#queues.get(sender)?.cost ?? 0n
   }
 
-  /** The first free nonce of an account with this counter. */
+  /** The first nonce of a sender that no waiting transaction has. `counter` is the account's nonce on the chain. */
   nextNonce(sender: Address, counter: bigint): bigint {
     const queue = this.#queues.get(sender)
     if (queue === undefined) return counter
@@ -83,7 +86,7 @@ export class SenderQueues {
     return queue.byNonce.size - Number(queue.next - queue.first) < this.aheadMax
   }
 
-  /** Takes the place of a transaction with the same nonce. Returns that one, which must leave the pool. */
+  /** Adds a transaction. If it replaces one with the same nonce, returns that one, which the caller must remove from the pool. */
   add(queued: Queued, counter: bigint): Queued | undefined {
     const { sender, transaction, cost } = queued
     const { nonce } = transaction
@@ -101,7 +104,10 @@ export class SenderQueues {
     return replaced
   }
 
-  /** The oldest transactions after a gap, while there are too many. Each must be removed before the next is read. */
+  /**
+   * Yields the oldest transactions after a nonce gap while there are too many. The caller must remove each before
+   * reading the next.
+   */
   *excess(): Iterable<Queued> {
     if (this.#gapped.size <= GAPPED_MAX) return
     for (const queued of this.#gapped) {
@@ -110,7 +116,7 @@ export class SenderQueues {
     }
   }
 
-  /** Later transactions of the sender are then after a gap. */
+  /** Removes a transaction. If its nonce is still unused, the sender's later transactions now wait after a gap. */
   remove(queued: Queued): void {
     const { sender, transaction, cost } = queued
     const { nonce } = transaction
@@ -127,11 +133,11 @@ export class SenderQueues {
     }
   }
 
-  /** Notes the counter after a block. Returns the transactions whose nonces are used, which must be removed. */
+  /** Records an account's nonce after a block. Returns its transactions with used nonces, which the caller must remove. */
   update(sender: Address, counter: bigint): readonly Queued[] {
     const queue = this.#queues.get(sender)
     if (queue === undefined || counter <= queue.first) return []
-    // Both the queue and the step of the counter can be large.
+    // Iterates over the used nonces or over the queue, whichever is shorter, because either can be large.
     const steps = Number(counter - queue.first)
     const nonces =
       steps <= queue.byNonce.size
@@ -144,7 +150,7 @@ export class SenderQueues {
     return used
   }
 
-  /** Some senders, all of them in turn. */
+  /** Returns up to `count` senders. Successive calls go through all senders in turn. */
   someSenders(count: number): readonly Address[] {
     const senders: Address[] = []
     while (senders.length < Math.min(count, this.#queues.size)) {

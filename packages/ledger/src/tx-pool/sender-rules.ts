@@ -1,5 +1,6 @@
 /**
- * Refuses what cannot run, and what would end other nodes (protocol/shares §1).
+ * Refuses transactions whose sender may not write or cannot pay, and calls that would crash C++ nodes (protocol/shares
+ * §1).
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -10,11 +11,11 @@ import { TOO_SHORT } from './results.ts'
 const SELECTOR_BYTES = 4
 const UNKNOWN: SenderStanding = {}
 
-/** What a pool asks about the group of a transaction. */
+/** The optional checks with which a pool consults the state and the members of its group. */
 export interface SenderRules {
-  /** With it, strangers of a closed group and senders who cannot pay are refused. */
+  /** Checks a sender against the state. If given, senders that cannot pay, or are not registered in a closed group, are refused. */
   readonly standingOf?: BlockExecutor['standingOf'] | undefined
-  /** While it is true, calls with less than four bytes of data are neither accepted nor offered for a block. */
+  /** Whether the group has C++ members. If so, calls with less than four bytes of data are neither accepted nor proposed. */
   readonly hasCppMembers?: (() => boolean) | undefined
 }
 
@@ -28,7 +29,7 @@ export function standingOf(
   try {
     return rules.standingOf?.(transaction, sender, reserved) ?? UNKNOWN
   } catch (error) {
-    // The storage has failed, which the group reports. The leader asks again.
+    // The storage has failed, which the group reports elsewhere. The transaction passes, and a leader checks it again.
     if (isBcosError(error)) return UNKNOWN
     throw error
   }

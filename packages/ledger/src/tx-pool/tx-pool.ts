@@ -43,17 +43,17 @@ const SWEEP_PERIOD_MS = 3000
 const LEAP_MAX_MS = 60_000
 /** Number of transactions that a sweep checks. */
 const SWEEP_COUNT = 10_000
-/** Senders outside of a block whose counters are read after it. A delegation can raise them. */
+/** After a block, the nonces of this many senders outside of it are read too, because an EIP-7702 delegation can raise them. */
 const OTHER_SENDERS = 256
-/** Votes go to native contracts. Only for those does a full pool check a signature. */
+/** Address prefix of native contracts. A full pool still checks transactions to them, because they may be votes. */
 const NATIVE = '0'.repeat(36)
 
 export type { TxPoolComponents, TxPoolInit }
 
-/** A pool that removes expired transactions from `start` to `stop`. It cannot be started again. */
+/** A pool that removes expired transactions between `start` and `stop`. An instance cannot be restarted. */
 export type RunningTxPool = TxPool & Startable
 
-/** A pool that offers the transactions of a sender in the order of their arrival, and Ethereum's in that of their nonces. */
+/** Creates a pool. It offers a sender's transactions in order of arrival, and Ethereum transactions in order of nonce. */
 export function createTxPool(init: TxPoolInit, components: TxPoolComponents): RunningTxPool {
   return new MemoryTxPool(init, components)
 }
@@ -197,7 +197,7 @@ class MemoryTxPool implements RunningTxPool {
     const height = this.#components.chain.height()
     const nowMs = this.#time.nowMs()
     const take = (slot: Slot): Transaction | undefined => {
-      // Mined, and about to be removed.
+      // A block has used the nonce, so the transaction is about to be removed.
       if (waiting.isNonceUsed(slot)) return undefined
       const reason =
         whyStale(this.#expiry, slot, height, nowMs) ?? whyUnable(this.#expiry, slot, nowMs)
@@ -230,7 +230,7 @@ class MemoryTxPool implements RunningTxPool {
     }
   }
 
-  /** Returns a transaction whose nonce the block has given to another account. */
+  /** Removes the transactions of a block. Returns the hash of a waiting one whose nonce the block used for another account. */
   #remove(block: Block, blockHash: Uint8Array): HashText | undefined {
     let displaced: HashText | undefined
     const used = this.#updateQueues(block)
@@ -251,7 +251,7 @@ class MemoryTxPool implements RunningTxPool {
         const outcome = { type: 'mined', transaction, receipt, block, blockHash, index } as const
         tell(listener, outcome, submitted, this.#logger)
       } else if (receipt.status !== TransactionStatus.invalidNonce) {
-        // One with a wrong nonce waits for the gap before it, or is among the used ones.
+        // Excludes wrong nonces: such a transaction keeps waiting behind its gap, or is dropped below as used.
         this.#drop(transaction, { status: receipt.status, reason: 'Skipped' })
       }
     }
@@ -273,7 +273,7 @@ class MemoryTxPool implements RunningTxPool {
     this.#refusals.dropUnsent(hash, hazard)
   }
 
-  /** Later Ethereum transactions of the sender would wait behind the unused nonce. */
+  /** Drops a transaction with the sender's later Ethereum transactions, which would wait behind its unused nonce. */
   #dropWithLater(transaction: Transaction, refusal: ImportResult): void {
     const dropped = this.#waiting.extras(this.#waiting.slotOf(transaction))?.queued
     this.#drop(transaction, refusal)
@@ -380,7 +380,7 @@ class MemoryTxPool implements RunningTxPool {
     return this.#dropped.isEmpty ? undefined : this.#dropped.refusalOf(transaction.hashText)
   }
 
-  /** The arrival of a transaction gives its sender a place, which the next nonce takes. */
+  /** The Ethereum transaction to seal in the place of `queued`: the one with its sender's next nonce, whenever it arrived. */
   #nextInPlaceOf(queued: Queued, counters: Map<Address, bigint>): Transaction | undefined {
     if (this.#queues.isGapped(queued)) return undefined
     const { sender } = queued
@@ -390,7 +390,7 @@ class MemoryTxPool implements RunningTxPool {
     return next?.transaction
   }
 
-  /** Returns the transactions whose nonces are used after the block. */
+  /** Updates the queues of Ethereum senders after a block. Returns the transactions whose nonces are now used. */
   #updateQueues({ transactions }: Block): readonly Queued[] {
     if (this.#queues.isEmpty) return []
     const senders = new Set(this.#queues.someSenders(OTHER_SENDERS))
@@ -458,7 +458,7 @@ class MemoryTxPool implements RunningTxPool {
     if (dropped > 0) this.#logger.info('expired transactions dropped', { dropped })
   }
 
-  /** Another transaction with the same nonce was mined, so this one never will be. Returns it, if it is of another account. */
+  /** Drops the waiting transaction whose nonce `mined` has used. Returns its hash if another account has displaced it. */
   #dropRival(mined: Transaction, block: Block): HashText | undefined {
     const slot = this.#waiting.slotOfNonce(this.#used.fingerprintOf(mined))
     if (slot === NO_SLOT) return undefined
@@ -468,12 +468,12 @@ class MemoryTxPool implements RunningTxPool {
     return isDisplaced ? rival.hashText : undefined
   }
 
-  /** A transaction that leaves without a block puts all later ones of its sender after a gap. */
+  /** Drops the oldest Ethereum transactions behind nonce gaps while there are too many. Any drop can open a new gap. */
   #dropExcess(): void {
     for (const queued of this.#queues.excess()) this.#drop(queued.transaction)
   }
 
-  /** Does nothing if it has left already. */
+  /** Removes a transaction without a block and tells its submitter. Does nothing if it has already left the pool. */
   #drop(transaction: Transaction, result: ImportResult = GONE): void {
     const slot = this.#waiting.slotOf(transaction)
     if (slot === NO_SLOT) return
@@ -481,7 +481,7 @@ class MemoryTxPool implements RunningTxPool {
     const listener = this.#forget(slot)
     const { hashText, ethereum } = transaction
     if (isSealerRefusal(result)) this.#dropped.set(hashText, result)
-    // A wallet that sends an Ethereum transaction again produces the same bytes.
+    // Ethereum transactions are not remembered, because a wallet that retries one produces the same bytes.
     else if (result === GONE && !ethereum) this.#dropped.set(hashText, PoolResult.alreadyInChain)
     const { status, reason } = result
     const outcome = { type: 'dropped', status, ...(result !== GONE && { reason }) } as const

@@ -70,7 +70,7 @@ export class Validity {
     return bytes > PROPOSED_BYTES_MAX ? `its transactions have ${bytes} bytes` : undefined
   }
 
-  /** The pool has checked what no block can change. */
+  /** Checks a proposed transaction that is in the pool. Only its nonce and block limit can have become invalid since its admission. */
   #refusalOfWaiting(waiting: Waiting, slot: Slot, index: number): ImportResult | undefined {
     if (this.#isRepeated(waiting.nonce(slot), index) || waiting.isNonceUsed(slot))
       return PoolResult.nonceUsed
@@ -96,7 +96,7 @@ export class Validity {
     return false
   }
 
-  /** Nonce and block limit together prevent a second execution. */
+  /** Refuses a used nonce, or a block limit outside of the window. Together these checks prevent a replay. */
   refusalOfAge(transaction: Transaction, nonce: Fingerprint): ImportResult | undefined {
     const isInvalid =
       transaction.raw[transaction.nonceStart] === 0xff && transaction.nonceText === INVALID_NONCE
@@ -104,7 +104,7 @@ export class Validity {
     return this.#refusalOfLimit(transaction.blockLimitNumber)
   }
 
-  /** An inexact limit is far outside of the window. */
+  /** Refuses a block limit outside of the window. A limit that is too large for an exact number is far outside anyway. */
   #refusalOfLimit(blockLimit: number): ImportResult | undefined {
     const height = this.#components.chain.height()
     const isInWindow = blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW

@@ -8,22 +8,22 @@ import type { Queued } from './sender-queues.ts'
 
 export type OutcomeListener = Parameters<TxPool['submit']>[1]
 
-/** What only some transactions have. */
+/** Data that only some waiting transactions have. */
 export interface Extras {
-  /** Of an Ethereum transaction. */
+  /** The entry of an Ethereum transaction in the queue of its sender. */
   queued?: Queued
   fee?: bigint
-  /** When it was first found unable to run. */
+  /** When the transaction was first found unable to run, for lack of rights or balance. */
   refusedMs?: number | undefined
 }
 
-/** The transactions of a pool, in columns by slot. A slot can be reused as soon as a listener is called. */
+/** The transactions of a pool, stored in parallel arrays by slot. A slot may be reused as soon as its listener is called. */
 export class Waiting {
-  /** Their size for the limits of the pool. */
+  /** Total size of the waiting transactions, as counted for the limits of the pool. */
   bytes = 0
   readonly #supply = new SlotSupply()
   readonly #byHash = new SlotIndex()
-  /** Only those of 2.x. */
+  /** Index by nonce of the 2.x transactions. Ethereum transactions are not in it. */
   readonly #byNonce = new SlotIndex()
   readonly #arrivals = new SlotList()
   readonly #links = new SlotLinks()
@@ -36,24 +36,24 @@ export class Waiting {
   readonly #arrivedMs: number[] = []
   readonly #isNonceUsed: boolean[] = []
   readonly #print = { high: 0, low: 0 }
-  /** The slot that {@link nextToSweep} has returned last is before this one. `undefined` between two passes. */
+  /** The slot that {@link nextToSweep} returns next. `undefined` between two passes. */
   #unswept: Slot | undefined
 
   get count(): number {
     return this.#arrivals.size
   }
 
-  /** The oldest one. */
+  /** The slot of the oldest transaction, or `NO_SLOT`. */
   get first(): Slot {
     return this.#arrivals.first
   }
 
-  /** In order of arrival. */
+  /** The slot of the transaction that arrived after this one, or `NO_SLOT`. */
   next(slot: Slot): Slot {
     return this.#links.next(slot)
   }
 
-  /** All slots in turn, whatever leaves in between. `NO_SLOT` ends a pass. */
+  /** Returns the next slot of a pass through the pool, or `NO_SLOT` at its end. Transactions may leave between calls. */
   nextToSweep(): Slot {
     const slot = this.#unswept ?? this.first
     this.#unswept = slot === NO_SLOT ? undefined : this.next(slot)
@@ -64,7 +64,7 @@ export class Waiting {
     return this.#withHash(this.#byHash.find(hashWordOf(hash, 0), hashWordOf(hash, 1)), hash)
   }
 
-  /** Of this transaction, or of a copy. */
+  /** The slot of the waiting transaction with the same hash, or `NO_SLOT`. */
   slotOf(transaction: Transaction): Slot {
     const first = this.#byHash.find(transaction.hashWord(0), transaction.hashWord(1))
     if (first === NO_SLOT || this.#transactions[first] === transaction) return first
@@ -91,14 +91,14 @@ export class Waiting {
     return this.#arrivedMs[slot]!
   }
 
-  /** Of a 2.x transaction. Valid until the next call. */
+  /** The nonce fingerprint of a 2.x transaction. The returned object is overwritten by the next call. */
   nonce(slot: Slot): Fingerprint {
     this.#print.high = this.#byNonce.high(slot)
     this.#print.low = this.#byNonce.low(slot)
     return this.#print
   }
 
-  /** Whether a block has used its nonce since it arrived. */
+  /** Whether a block has used the nonce of this transaction since it arrived. */
   isNonceUsed(slot: Slot): boolean {
     return this.#isNonceUsed[slot]!
   }
@@ -116,7 +116,7 @@ export class Waiting {
     return (this.#extras[slot] ??= {})
   }
 
-  /** Neither its hash nor its nonce may be waiting. The nonce of an Ethereum transaction is ignored. */
+  /** Adds a transaction. No waiting one may have the same hash or nonce. For an Ethereum transaction, `nonce` is ignored. */
   add(
     transaction: Transaction,
     nonce: Fingerprint,
@@ -140,7 +140,7 @@ export class Waiting {
     return slot
   }
 
-  /** Returns its listener. */
+  /** Removes a transaction, and returns the listener for its outcome. */
   remove(slot: Slot): OutcomeListener {
     const listener = this.#listeners[slot]
     if (this.transaction(slot).ethereum === undefined) this.#byNonce.remove(slot)
@@ -153,7 +153,7 @@ export class Waiting {
     return listener
   }
 
-  /** Two hashes can begin with the same 64 bits. */
+  /** Finds the slot with this full hash, starting at `first`. The index compares only 64 bits, which two hashes can share. */
   #withHash(first: Slot, hash: HashText): Slot {
     let slot = first
     while (slot !== NO_SLOT && this.transaction(slot).hashText !== hash)
@@ -162,7 +162,7 @@ export class Waiting {
   }
 }
 
-/** An error in the callback of one submitter must not affect the others or the commit. */
+/** Calls a submitter's listener, and logs its error, which must not affect other submitters or the commit. */
 export function tell(
   listener: OutcomeListener,
   outcome: SubmissionOutcome,

@@ -271,7 +271,7 @@ export class GossipDriver {
     // `from` is this node when it restores its own pool after a storage outage. That counts as a client's submission.
     if (from === undefined || from === this.#state.view.self)
       return this.#screening.add(transaction)
-    // Frees the signer's public key. Only the node that gets a transaction from a client passes that key on.
+    // Frees the signer's public key. This node adds such keys only to the packets with its own clients' transactions.
     transaction.dropSigner()
     if (!this.#isImporting) this.#screening.addProposed(transaction)
   }

@@ -34,7 +34,7 @@ export class WorkReports {
     this.#reporters.set(report, reporters)
     const liarsMax = this.#toleratesLiars ? maxFaulty(sealers.length) : 0
     if (reporters.size <= liarsMax) return
-    // The transaction may come again, and then needs new reports.
+    // Forgets the reports, because the transaction may be submitted again and then needs new ones.
     this.#reporters.delete(report)
     this.#pool.dropForWork(hash, hazard, true)
   }

@@ -13,7 +13,7 @@ export class ChainProof {
   readonly #rules: { readonly suite: CryptoSuite; readonly rules: VersionRules }
   readonly #blocks = new Map<number, readonly SealedBlock[]>()
 
-  /** Throws `SYNC_FALSE_SNAPSHOT` when the headers do not lead to this block. */
+  /** Finds the blocks to check from the headers. Throws `SYNC_FALSE_SNAPSHOT` when the headers do not lead to `target`. */
   constructor(
     headers: HeaderChain,
     target: SnapshotPoint,
@@ -27,18 +27,18 @@ export class ChainProof {
     }
   }
 
-  /** Number of needed blocks. */
+  /** Number of blocks whose signatures must be checked. */
   get size(): number {
     return this.#blocks.size
   }
 
-  /** Hash of a needed block. */
+  /** The hash of a block whose signatures must be checked; `undefined` for any other block. */
   hashOf(number: number): HashText | undefined {
     const [proof] = this.#blocks.get(number) ?? []
     return proof && toHex(proof.hash)
   }
 
-  /** Throws `LEDGER_CORRUPT` for another block than this one, or when needed signatures are missing. */
+  /** Checks a downloaded block. Throws `LEDGER_CORRUPT` if it is not block `number` of this chain, or lacks needed signatures. */
   read(bytes: Uint8Array, number: number): StoredBlock {
     const { suite } = this.#rules
     const read = readOlderBlock(bytes, this.#rules, ({ block, hash }) => {

@@ -1,5 +1,5 @@
 /**
- * Parts that the program provides to join from a snapshot, and to offer snapshots.
+ * Interfaces that the host program implements so that a node can join from a snapshot, and offer snapshots to others.
  * @module
  */
 import type { HashText } from '@bcos-ts/protocol'
@@ -11,7 +11,7 @@ export interface StoredBlock {
   readonly bytes: Uint8Array
 }
 
-/** The downloaded parts of a snapshot. They survive a restart. */
+/** Stores the downloaded parts of a snapshot, so that they survive a restart. */
 export interface SnapshotDraft {
   start(): Promise<void>
   stop(): Promise<void>
@@ -19,7 +19,7 @@ export interface SnapshotDraft {
   addBlocks(blocks: readonly StoredBlock[]): Promise<void>
   block(hash: HashText): Uint8Array | undefined
   hasPiece(hash: HashText): boolean
-  /** Throws `SYNC_FALSE_SNAPSHOT` when the compressed bytes do not contain the piece with this SHA-256. */
+  /** Stores a compressed piece. Throws `SYNC_FALSE_SNAPSHOT` if its content does not have the SHA-256 `hash`. */
   addPiece(hash: HashText, bytes: Uint8Array): Promise<void>
   /** The content of a stored piece. */
   piece(hash: HashText): Uint8Array
@@ -28,11 +28,11 @@ export interface SnapshotDraft {
    * state does not fit the blocks.
    */
   install(target: SnapshotPoint, pieces: readonly HashText[]): Promise<void>
-  /** Removes everything. */
+  /** Removes all downloaded parts. */
   discard(): Promise<void>
 }
 
-/** The snapshots of a member. */
+/** The snapshots that this node offers to new members. */
 export interface SnapshotSource {
   start(): void | Promise<void>
   stop(): void | Promise<void>

@@ -40,14 +40,14 @@ const PROGRESS_MS = 10_000
 export interface JoinComponents {
   readonly suite: CryptoSuite
   readonly rules?: VersionRules | undefined
-  /** Contains only block 0. */
+  /** The chain of the new node, which contains only block 0. */
   readonly chain: Pick<BlockStore, 'genesisHash' | 'membership'>
   readonly draft: SnapshotDraft
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
   readonly send: (to: readonly NodeId[], packet: SyncPacket) => void
-  /** Blocks must be synchronised by execution. */
+  /** Called when no snapshot can be used, so that the node must download and execute all blocks. */
   readonly onGivenUp: () => void
 }
 
@@ -61,7 +61,7 @@ export class JoinDriver {
   #pieces: readonly HashText[] = []
   #proof: ChainProof | undefined
   #state: JoinState
-  /** Data of peers are stored one packet after the other. */
+  /** The end of the job queue that stores the data of peers, one packet after the other. */
   #work: Promise<void> = Promise.resolve()
   #isRunning = false
   #isOpen = false
@@ -83,7 +83,7 @@ export class JoinDriver {
     this.#stopTicks = every(this.#parts.timers, TICK_MS, () => this.submit({ type: 'tick' }))
   }
 
-  /** Reads what an earlier attempt has stored. Most new nodes join small groups and never need it. */
+  /** Opens the draft and reads what an earlier attempt has stored. Done lazily, because most new nodes never use a snapshot. */
   async #open(): Promise<void> {
     if (this.#isOpen) return
     this.#isOpen = true
@@ -99,7 +99,7 @@ export class JoinDriver {
     await this.#parts.draft.stop()
   }
 
-  /** Blocks that this peer was asked for. Others are ignored. */
+  /** Checks and stores the blocks that this peer was asked for. Other blocks are ignored. */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): void {
     this.#do(async () => {
       const task = this.#state.tasks.get(from)
@@ -120,7 +120,7 @@ export class JoinDriver {
     })
   }
 
-  /** Offers and pieces. They may come from members that this node does not know yet. */
+  /** Handles offers and pieces of snapshots. The sender may be a member that this node does not know yet. */
   onPacket(from: NodeId, packet: SyncPacket): void {
     if (packet.type === 'snapshots') {
       this.submit({ type: 'offers', from, points: packet.points })
@@ -195,7 +195,7 @@ export class JoinDriver {
     }
   }
 
-  /** Runs after earlier work. A failure ends the attempt, but never the node. */
+  /** Queues a job after the earlier ones. A failed job ends the attempt to join, but never crashes the node. */
   #do(job: () => Promise<void>): void {
     this.#work = inBackground(this.#parts.timers, this.#after(this.#work, job))
   }
@@ -247,7 +247,7 @@ export class JoinDriver {
     const headers = new HeaderChain(genesis, suite)
     for (const piece of this.#pieces.slice(0, headerPieces(target.height))) {
       headers.add(draft.piece(piece))
-      // Other groups of the node continue between two pieces.
+      // Yields between two pieces, so that the other groups of the node keep running.
       await new Promise<void>((resolve) => timers.after(0, resolve))
     }
     this.#proof = new ChainProof(headers, target, { suite, rules })

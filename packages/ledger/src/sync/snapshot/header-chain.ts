@@ -18,15 +18,15 @@ export const PIECE_HEADERS = 2048
 const LENGTH_BYTES = 4
 const HASH_BYTES = 32
 const SEALERS_ITEM = 12
-/** An RLP list whose length has its own bytes starts with this value plus their number. */
+/** RLP prefix of a long list: its first byte is this value plus the number of bytes that encode its length. */
 const LONG_LIST = 0xf7
-/** Thousands of sealers fit. */
+/** Maximum size of a header, enough for thousands of sealers. */
 const HEADER_BYTES_MAX = 262_144
 
 /** Number of pieces with headers, which are the first ones of a snapshot. */
 export const headerPieces = (height: number): number => Math.ceil(height / PIECE_HEADERS)
 
-/** `headers`: encoded headers of consecutive blocks. */
+/** Packs the encoded headers of consecutive blocks into one piece of a snapshot, each without its parent hash. */
 export function encodeHeaderPiece(headers: readonly Uint8Array[]): Uint8Array {
   const size = headers.reduce((sum, { length }) => sum + LENGTH_BYTES + length - HASH_BYTES, 0)
   const piece = new Uint8Array(size)
@@ -42,10 +42,10 @@ export function encodeHeaderPiece(headers: readonly Uint8Array[]): Uint8Array {
   return piece
 }
 
-/** Position of the parent's hash, the first item of a header: after the head of the list and its own first byte. */
+/** Offset of the parent hash in an encoded header. It is the first item, after the RLP prefixes of the list and of the hash. */
 const parentStart = (header: Uint8Array): number => (header[0] ?? 0) - LONG_LIST + 2
 
-/** Reads the pieces in their order. */
+/** Rebuilds the hashes of a chain from the header pieces of a snapshot, which must be added in order. */
 export class HeaderChain {
   readonly #suite: Pick<CryptoSuite, 'hash'>
   readonly #check: SealerCheck
@@ -64,7 +64,7 @@ export class HeaderChain {
     this.#suite = suite
   }
 
-  /** Throws `SYNC_FALSE_SNAPSHOT` for a piece without headers, and `LEDGER_CORRUPT` for wrong first sealers. */
+  /** Adds the next piece. Throws `SYNC_FALSE_SNAPSHOT` if it is malformed, and `LEDGER_CORRUPT` if block 1 has the wrong sealers. */
   add(piece: Uint8Array): void {
     const view = new DataView(piece.buffer, piece.byteOffset, piece.length)
     for (let at = 0; at < piece.length;) {

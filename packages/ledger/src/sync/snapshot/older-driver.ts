@@ -22,9 +22,9 @@ import { type OlderPeer, type OlderState, startOlder, stepOlder } from './older-
 
 const TICK_MS = 500
 const PROGRESS_MS = 30_000
-/** Time of this thread for one portion of blocks. Consensus runs between two portions. */
+/** How long this thread checks blocks before it writes them and yields to consensus. */
 const PORTION_MS = 8
-/** Pause after a portion, as a multiple of its duration. */
+/** Pause after a portion of blocks, as a multiple of the time that the portion took. */
 const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {
@@ -35,7 +35,7 @@ export interface OlderBlocksComponents {
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
-  /** Nodes that can be asked at present. None while newer blocks are missing. */
+  /** The peers that can be asked now. Empty while the node is still downloading newer blocks. */
   readonly peers: () => readonly OlderPeer[]
   readonly send: (to: NodeId, packet: SyncPacket) => void
 }
@@ -49,7 +49,7 @@ type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 export class OlderBlocks {
   readonly #parts: OlderBlocksComponents
   #state: OlderState
-  /** Blocks of the open request. */
+  /** The blocks received so far for the open request. */
   #received: Uint8Array[] = []
   /** Hash of the highest missing block. */
   #expected: Uint8Array | undefined
@@ -86,7 +86,7 @@ export class OlderBlocks {
     await this.#work
   }
 
-  /** Returns whether these are the requested blocks. */
+  /** Takes a peer's blocks if they belong to the open request. Returns `false` if they do not. */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): boolean {
     const { task } = this.#state
     const [first] = blocks
@@ -154,14 +154,14 @@ export class OlderBlocks {
     }
   }
 
-  /** Blocks that were written before the false one stay. */
+  /** Continues with another peer after an invalid block. The blocks that were written before it are kept. */
   #restart(): void {
     this.#submit({ type: 'false' })
     this.#expected = undefined
     this.#state = { ...this.#state, next: this.#first() - 1 }
   }
 
-  /** Takes blocks from the end of the list. Throws `LEDGER_CORRUPT`. */
+  /** Checks blocks from the end of `left` for one time slice, removes them from it, and writes them. Throws `LEDGER_CORRUPT`. */
   async #writePortion(left: Uint8Array[]): Promise<void> {
     const { chain, clock, timers } = this.#parts
     const startMs = clock.nowMs()
@@ -193,7 +193,7 @@ export class OlderBlocks {
         throw new CorruptChainError(
           `block ${block.header.number} is not the parent of the next one`,
         )
-      // Evidence needs the signatures of its own block.
+      // The hash does not cover the signatures, and an evidence file for a transaction needs those of its block.
       assertSealed(block, hash, this.#parts.suite)
     })
   }

@@ -23,7 +23,7 @@ export interface OlderState {
   readonly size: number
   /** The open request, until its blocks are written. */
   readonly task: OlderTask | undefined
-  /** When a peer was asked last, or until when it is not asked. */
+  /** For each peer, the time of its last request. After a failure, the time until which the peer is not asked. */
   readonly asked: ReadonlyMap<NodeId, number>
 }
 
@@ -49,7 +49,7 @@ export interface OlderTransition {
 const ANSWER_MS = 10_000
 const SILENCE_MS = 60_000
 const FALSE_MS = 3_600_000
-/** C++ nodes request at most 128 blocks at a time. */
+/** Maximum number of blocks per request. C++ nodes also request at most 128 at a time. */
 const SIZE_MAX = 128
 const SIZE_FIRST = 8
 /** Target size of an answer. */
@@ -108,7 +108,7 @@ function tick(state: OlderState, event: Extract<OlderEvent, { type: 'tick' }>): 
   }
 }
 
-/** Requests the range again, from another peer. */
+/** Cancels the open request and excludes its peer until `untilMs`. The next tick requests the range from another peer. */
 function without(state: OlderState, untilMs: number): OlderState {
   const { task, asked } = state
   if (task === undefined) return state

@@ -12,12 +12,12 @@ const HASH_BYTES = 32
 
 type SnapshotBlock = Pick<SnapshotPoint, 'height' | 'hash'>
 
-/** The height in 8 bytes and the hash of a snapshot's block, then the hashes of its pieces. */
+/** Encodes the list of a snapshot's pieces: the height in 8 bytes, the hash of the block, and then the hash of each piece. */
 export function encodePieceList(place: SnapshotBlock, pieces: readonly HashText[]): Uint8Array {
   return concatBytes(headOf(place), ...pieces.map(fromHex))
 }
 
-/** Throws `SYNC_FALSE_SNAPSHOT` for the list of another block. */
+/** Decodes the hashes of a snapshot's pieces. Throws `SYNC_FALSE_SNAPSHOT` if the list belongs to another block. */
 export function decodePieceList(place: SnapshotBlock, bytes: Uint8Array): readonly HashText[] {
   const head = headOf(place)
   const isOfPlace = equalBytes(bytes.subarray(0, head.length), head)

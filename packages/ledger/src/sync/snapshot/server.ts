@@ -6,7 +6,7 @@ import type { SnapshotSource } from './draft.ts'
 
 /** Pause when the outgoing bandwidth is used up. */
 const NO_PERMIT_PAUSE_MS = 200
-/** The peer has asked another node by then. */
+/** An answer is dropped after this many pauses for bandwidth, because the peer has asked another node by then. */
 const PAUSES_MAX = 90
 
 export interface SnapshotServerComponents {
@@ -40,7 +40,7 @@ export class SnapshotServer {
     send(to, { type: 'snapshots', points: source.points() })
   }
 
-  /** A second request replaces the first one. */
+  /** Sends a requested piece to a peer. A new request of that peer replaces one that is still waiting. */
   async request(peer: NodeId, hash: HashText): Promise<void> {
     const isBusy = this.#waiting.has(peer)
     this.#waiting.set(peer, hash)

@@ -15,18 +15,19 @@ export interface JoinOptions {
 
 export interface JoinPeer {
   readonly height: number
-  /** Whether it has this implementation. */
+  /** Whether the peer runs bcos-ts. */
   readonly isBcosTs: boolean
   readonly offers: readonly SnapshotPoint[]
-  /** When it was asked for its offers. */
+  /** When the peer was last asked which snapshots it offers. */
   readonly askedMs: number
-  /** No requests until then, after one without an answer. */
+  /** After an unanswered request, the peer gets no further one until this time. */
   readonly silentUntilMs: number
 }
 
 /**
- * What is downloaded at present, in units, in this order: the list of pieces as one unit, headers and later the state as
- * pieces by their position in that list, and between them, by number, the blocks whose signatures prove the sealers.
+ * The stage of the download. In order: the `list` of pieces, the pieces with `headers`, the `blocks` whose signatures
+ * prove the sealers, and the `pieces` of the state. Requests count in *units*: the whole list, pieces by their position
+ * in the list, and blocks by their number.
  */
 export type Work = 'list' | 'headers' | 'blocks' | 'pieces'
 
@@ -36,9 +37,9 @@ export interface JoinTask extends BlockRange {
 }
 
 export type JoinPhase =
-  /** Collects offers. */
+  /** Collects the snapshots that peers offer. */
   | 'looking'
-  /** Waits for the driver: which units are missing, whether the chain is valid, or the new database. */
+  /** Waits for the driver to list the missing units, to check the chain, or to create the database. */
   | 'waiting'
   /** Downloads {@link JoinState.work}. */
   | 'downloading'
@@ -51,14 +52,14 @@ export interface JoinState {
   readonly phase: JoinPhase
   readonly sinceMs: number
   readonly peers: ReadonlyMap<NodeId, JoinPeer>
-  /** Nodes that sent false data. They are not asked again. */
+  /** Nodes that have sent invalid data and are not asked again. */
   readonly refused: ReadonlySet<NodeId>
   readonly target: SnapshotPoint | undefined
   /** Sealers of the target's block, after the chain was checked. */
   readonly sealers: readonly NodeId[]
   readonly work: Work
   readonly left: BlockRanges
-  /** Number of units in the next request for blocks, from their average size. */
+  /** Number of blocks in the next request, derived from their average size. */
   readonly blocksPerTask: number
   readonly tasks: ReadonlyMap<NodeId, JoinTask>
 }
@@ -79,7 +80,7 @@ export type JoinEvent = { readonly nowMs: number } & (
     }
   /** The units of the current work that are not stored yet. */
   | { readonly type: 'missing'; readonly left: BlockRanges }
-  /** Valid units were stored, in ascending order from `from` on. */
+  /** The peer `from` has sent `count` valid units, starting at unit `first`, and they were stored. */
   | {
       readonly type: 'stored'
       readonly from: NodeId
@@ -93,7 +94,7 @@ export type JoinEvent = { readonly nowMs: number } & (
   | { readonly type: 'false'; readonly from: NodeId; readonly reason: string }
   /** All headers lead to the genesis block, and these sealers made the last one. */
   | { readonly type: 'checked'; readonly sealers: readonly NodeId[] }
-  /** The snapshot is invalid, independent of the senders of its parts. */
+  /** The snapshot itself is invalid, whichever peers sent its parts. */
   | { readonly type: 'refuted'; readonly reason: string }
   | { readonly type: 'installed' }
   /** This node cannot continue, for example because its disk is full. */
@@ -102,7 +103,7 @@ export type JoinEvent = { readonly nowMs: number } & (
 
 export type JoinEffect =
   | { readonly type: 'askOffers'; readonly to: readonly NodeId[] }
-  /** Answered by `missing`. */
+  /** Lists the units of this stage that are not stored yet. The driver answers with the event `missing`. */
   | { readonly type: 'prepare'; readonly work: Work; readonly target: SnapshotPoint }
   | {
       readonly type: 'request'
@@ -111,12 +112,12 @@ export type JoinEffect =
       readonly from: number
       readonly count: number
     }
-  /** Answered by `checked`. */
+  /** Asks for the sealers of the checked chain. The driver answers with the event `checked`. */
   | { readonly type: 'check'; readonly target: SnapshotPoint }
-  /** Answered by `installed`, `refuted` or `failed`. */
+  /** Creates the database from the snapshot. The driver answers with the event `installed`, `refuted` or `failed`. */
   | { readonly type: 'install'; readonly target: SnapshotPoint }
   | { readonly type: 'report'; readonly report: JoinReport }
-  /** Blocks are synchronised by execution. */
+  /** Gives up joining from a snapshot. The node downloads and executes all blocks instead. */
   | { readonly type: 'giveUp'; readonly reason: string }
 
 export type JoinReport =
@@ -148,7 +149,7 @@ export function startJoin(options: JoinOptions, nowMs: number): JoinState {
   }
 }
 
-/** One text for an offered state. */
+/** A string that identifies a snapshot, for comparisons and as a map key. */
 export function keyOf({ height, hash, digest }: SnapshotPoint): HashText {
   return `${height} ${hash} ${digest}`
 }

@@ -21,9 +21,9 @@ import {
 
 /** Time to wait for enough offers. */
 const OFFERS_MS = 30_000
-/** Interval of questions for offers. */
+/** Interval at which a peer is asked for its snapshots. */
 const ASK_MS = 2000
-/** Other peers may announce more blocks than the first one. */
+/** How long to wait for more statuses while few peers are known, because others may announce more blocks. */
 const FIRST_STATUS_MS = 3000
 const ANSWER_MS = 20_000
 const SILENCE_MS = 10_000
@@ -38,7 +38,7 @@ const NEW_PEER: JoinPeer = {
   silentUntilMs: Number.NEGATIVE_INFINITY,
 }
 
-/** Deterministic: the same state and event give the same result. */
+/** Applies one event to the state of joining, and returns the new state and the effects to execute. Deterministic. */
 export function stepJoin(state: JoinState, event: JoinEvent): JoinTransition {
   if (state.phase === 'ended') return stay(state)
   const reacted = react(state, event)
@@ -88,7 +88,7 @@ function onStatus(state: JoinState, event: Extract<JoinEvent, { type: 'status' }
   return withPeer({ ...state, sinceMs }, from, { height, isBcosTs })
 }
 
-/** Applies every rule that the current time and state allow. */
+/** Does what is due in the current phase after any event. */
 function advance(state: JoinState, nowMs: number): JoinTransition {
   switch (state.phase) {
     case 'looking':
@@ -102,7 +102,10 @@ function advance(state: JoinState, nowMs: number): JoinTransition {
   }
 }
 
-/** Members of an unknown group: the sealers of the genesis block determine how many offers are needed. */
+/**
+ * Chooses a snapshot, asks for more offers, or gives up. The current members are unknown yet, so the number of genesis
+ * sealers determines how many equal offers are needed.
+ */
 function look(state: JoinState, nowMs: number): JoinTransition {
   const { options, peers, refused, sinceMs } = state
   const highest = Math.max(0, ...Array.from(peers.values(), ({ height }) => height))
@@ -141,7 +144,7 @@ interface Candidate {
   readonly by: readonly NodeId[]
 }
 
-/** The highest first. */
+/** The snapshots that more peers offer than can be faulty, the highest first. */
 function candidates(state: JoinState): readonly Candidate[] {
   const { options, peers } = state
   const points = new Map<string, SnapshotPoint>()
@@ -170,7 +173,7 @@ function askOffers(state: JoinState, nowMs: number): JoinTransition {
   return { state: next, effects: [{ type: 'askOffers', to }] }
 }
 
-/** At least one honest sealer of the checked chain must have the same digest. */
+/** Waits until so many sealers of the checked chain offer the same digest that one of them must be honest. */
 function confirm(state: JoinState, nowMs: number): JoinTransition {
   const { target, sealers } = state
   if (target === undefined) return stay(state)
@@ -210,7 +213,7 @@ function download(state: JoinState, nowMs: number): JoinTransition {
   const { left, tasks } = lapsed.state
   if (left.length === 0 && tasks.size === 0) return finishWork(lapsed.state, target)
   const asked = assign(lapsed.state, target, nowMs)
-  // Connections are lost, or the members have a newer snapshot. Stored units are used again.
+  // No peer offers the snapshot any more: connections are lost, or they have a newer one. Stored units will be reused.
   if (asked.state.tasks.size === 0 && !hasSource(asked.state, target)) {
     return { state: lookAgain(asked.state, nowMs), effects: lapsed.effects }
   }
@@ -240,7 +243,7 @@ function lapse(state: JoinState, nowMs: number): JoinTransition {
   return { state: next, effects: late.map(([peer]) => report({ type: 'silent', peer })) }
 }
 
-/** Blocks come from every member, and pieces from those that offer the snapshot. */
+/** Whether a peer can serve the current stage. Blocks come from any member, and pieces from those that offer the snapshot. */
 function isSource({ work }: JoinState, peer: JoinPeer, target: SnapshotPoint): boolean {
   if (work === 'blocks') return peer.height >= target.height
   return peer.offers.some((one) => keyOf(one) === keyOf(target))
@@ -250,7 +253,7 @@ function hasSource(state: JoinState, target: SnapshotPoint): boolean {
   return [...state.peers.values()].some((peer) => isSource(state, peer, target))
 }
 
-/** One request for each idle peer. */
+/** Gives each idle peer one request for missing units. */
 function assign(state: JoinState, target: SnapshotPoint, nowMs: number): JoinTransition {
   const tasks = new Map<NodeId, JoinTask>(state.tasks)
   const left = [...state.left]
@@ -298,7 +301,7 @@ function withPeer(state: JoinState, id: NodeId, change: Partial<JoinPeer>): Join
   return { ...state, peers: new Map(state.peers).set(id, { ...known, ...change }) }
 }
 
-/** What was requested from a removed peer is requested from others. */
+/** Removes the peers that `isKept` rejects. Their open requests go back to the missing units. */
 function withoutPeers(state: JoinState, isKept: (id: NodeId) => boolean): JoinState {
   let next = state
   for (const id of state.peers.keys()) {

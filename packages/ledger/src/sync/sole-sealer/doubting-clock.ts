@@ -1,6 +1,7 @@
 /**
- * The time of a chain never goes back, so one block from a wrong year would end all deadlines and then freeze the time.
- * No other sealer refuses such a block of the only sealer. So that sealer ignores a leap of its clock until a member confirms it.
+ * Makes the only sealer of a group ignore a large forward jump of its clock until a member confirms it. The time of a
+ * chain never goes back, so one block from a wrong year would end all deadlines and then freeze the time. With a single
+ * sealer, no other node would refuse that block.
  * @module
  */
 import type { Clock, Logger } from '@bcos-ts/common'
@@ -10,7 +11,7 @@ import type { MeasuringPeerClock } from '../peer-clock.ts'
 
 const DAY_MS = 86_400_000
 const LEAP_MAX_MS = 27 * DAY_MS
-/** The observers may be gone for good, so a clock that stays uncorrected for this long counts as right. */
+/** An unconfirmed clock is accepted after this long, because the observers that could confirm it may be gone for good. */
 const DOUBT_MAX_MS = 7 * DAY_MS
 
 /** What the only sealer of a group compares its clock with. */
@@ -19,7 +20,7 @@ export interface ClockEvidence {
     head(): Pick<BlockHeader, 'timestamp'>
     membership(): Pick<Membership, 'sealers' | 'observers'>
   }
-  /** A clock that cannot be set. */
+  /** A monotonic clock, which changes of the system time do not affect. */
   readonly monotonic: Clock
   readonly logger: Logger
 }
@@ -28,7 +29,7 @@ export class DoubtingClock implements MeasuringPeerClock {
   readonly #inner: MeasuringPeerClock
   readonly #self: NodeId
   readonly #evidence: ClockEvidence
-  /** The latest believed time, minus the monotonic time. */
+  /** The latest trusted time minus the monotonic time. Adding the monotonic time gives the expected time now. */
   #baseMs = -Infinity
   #doubtedSinceMs: number | undefined
 
@@ -67,7 +68,10 @@ export class DoubtingClock implements MeasuringPeerClock {
     this.#inner.forget(peer)
   }
 
-  /** Peers refuse the certificate of a wrong year, so the alert about the clock cannot depend on them. */
+  /**
+   * While a jump is unconfirmed, returns the offset to the expected time instead of that to the peers. Peers cannot
+   * raise the alert about the clock then, because certificates fail in a wrong year and no peer connects.
+   */
   offsetMs(): number | undefined {
     return this.#doubtedSinceMs === undefined
       ? this.#inner.offsetMs()

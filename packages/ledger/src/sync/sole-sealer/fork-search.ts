@@ -10,7 +10,7 @@ import type { BlockCandidate, BlockSyncState, ChainPoint } from '../blocks/state
 import { successorOf } from '../blocks/synced-block.ts'
 import type { SyncPacket } from '../packet.ts'
 
-/** The time for each answer, and the pause between two searches at one peer. */
+/** Time limit for each answer, and minimum pause between two searches at one peer. */
 const PAUSE_MS = 30_000
 
 export interface ForkSearchHost {
@@ -23,11 +23,11 @@ export interface ForkSearchHost {
 /** The first block of a peer that this node does not have. */
 export interface Fork extends ChainPoint {
   readonly peer: NodeId
-  /** The present only sealer has signed or sent it, and sealed alone at that height too. */
+  /** Whether the block proves a fork: the current only sealer has signed or sent it, and was the only sealer at that height too. */
   readonly isProven: boolean
 }
 
-/** The first different block is above `same`, and at most `last`. */
+/** The bounds of a bisection: the first differing block is above `same`, and at most `last`. */
 interface Range {
   readonly same: number
   readonly last: number
@@ -49,7 +49,7 @@ export class ForkSearch {
     return this.#ranges.size > 0
   }
 
-  /** Begins a search if the status or the blocks of a peer do not fit the own chain. */
+  /** Begins a search if a peer's status or blocks contradict this node's chain. */
   check(peer: NodeId, { peers, head, distrust }: BlockSyncState): void {
     const { clock, chain } = this.#host
     if (clock.nowMs() < (this.#askedMs.get(peer) ?? -Infinity) + PAUSE_MS) return
@@ -80,8 +80,9 @@ export class ForkSearch {
   }
 
   /**
-   * A former sealer, or the thief of its key, can sign any number of old blocks. And a sealer that was not alone has sent the others
-   * its signatures of blocks that were never committed. So neither proves a fork.
+   * Whether the current only sealer has signed or sent this block, and sealed alone at its height. Nothing less proves
+   * a fork. A removed sealer, or the thief of its key, can sign any number of old blocks. And a sealer that was not
+   * alone has signed blocks that were never committed.
    */
   #isOfSealer(
     { number, hash, signatures: [signed] }: SuccessorClaim,
@@ -103,7 +104,7 @@ export class ForkSearch {
   }
 }
 
-/** A database or an archive may be unavailable. The search then begins again later. */
+/** Runs `read`, and returns `undefined` if the database or an archive is unavailable. The fork search then restarts later. */
 export function unlessUnreadable<T>(read: () => T): T | undefined {
   try {
     return read()

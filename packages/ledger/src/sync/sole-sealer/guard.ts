@@ -9,20 +9,23 @@ import type { BlockCandidate, BlockSyncState } from '../blocks/state.ts'
 import { type Fork, ForkSearch, type ForkSearchHost, unlessUnreadable } from './fork-search.ts'
 import { hasAnswer, RollCall } from './roll-call.ts'
 
-/** How long an unfinished search for a fork can prolong the roll call. */
+/** How long an unfinished search for a fork can prolong the wait for the other members after a start. */
 const SEARCH_MS = 12_000
 
-/** What a recovery and the operator tell the only sealer of a group. */
+/** Information for the only sealer of a group, left by a recovery from a backup or by the operator. */
 export interface SoleSealerNotes {
   /** After a recovery, the highest block that a member has reported, or 0. Otherwise `undefined`. */
   reportedHeight(): number | undefined
-  /** The node has the blocks of the other members. */
+  /** Ends the recovery. Called when the node has fetched the blocks of the other members. */
   endRecovery(): void
-  /** Whether this process has just got the database from another one that ran on it. It is true only once. */
+  /**
+   * Whether this process has just taken the database over from another one, so that the data are current. Returns
+   * `true` only once.
+   */
   claimTakeOver?(): boolean
   /** Whether the operator has given up the branch that begins with this block. */
   isAbandoned(hash: HashText): boolean
-  /** The file with which the operator does that. */
+  /** The path of the file that the operator creates to give up the branch that begins with this block. */
   abandoningFile(hash: HashText): string
 }
 
@@ -47,7 +50,11 @@ export class SoleSealerGuard {
     this.#rollCall = isCurrent ? undefined : new RollCall()
   }
 
-  /** A peer could stop the sealer for ever with claims that it withdraws in time. A node without blocks does not know its members yet. */
+  /**
+   * Whether the sealer ignores the heights that peers only claim. It does so after the wait at its start, because a
+   * peer could stop it for ever with claims that it withdraws in time. A node without blocks does not, because it does
+   * not know its members yet.
+   */
   ignoresClaims({ head }: BlockSyncState): boolean {
     return this.#rollCall === undefined && head.number > 0
   }
@@ -56,7 +63,7 @@ export class SoleSealerGuard {
     return (this.#rollCall ?? this.#fork ?? state.obstacle) !== undefined && sealsAlone(state)
   }
 
-  /** The short wait after an ordinary start is no such reason. */
+  /** Why the group stands still: a fork, or the wait after a recovery. The short wait after an ordinary start is not reported. */
   stopReason(state: BlockSyncState): string | undefined {
     if (this.#fork !== undefined) return describe(this.#fork)
     return this.holdsSealing(state) && this.#notes.reportedHeight() !== undefined
@@ -86,7 +93,7 @@ export class SoleSealerGuard {
     })
   }
 
-  /** For an observer, a fork also ends when the sealer has returned to its chain. */
+  /** Whether a fork has ended: the operator has abandoned it or, on an observer, the sealer has returned to this node's chain. */
   #isOver({ hash, peer }: Fork, state: BlockSyncState): boolean {
     const hasReturned = !sealsAlone(state) && state.peers.get(peer)?.latest.hash === state.head.hash
     return hasReturned || this.#notes.isAbandoned(hash)
@@ -100,7 +107,7 @@ export class SoleSealerGuard {
       this.#progress = { height, isAnswered, atMs: clock.nowMs() }
     const quietMs = clock.nowMs() - this.#progress.atMs
     const reported = this.#notes.reportedHeight()
-    // A busy group with other sealers is never quiet, and its node needs no hold.
+    // With other sealers, ends the recovery without waiting for a quiet period, which a busy group never has.
     if (reported !== undefined && height >= reported && isAnswered && !sealsAlone(state))
       this.#notes.endRecovery()
     if (!rollCall.isComplete(state, { quietMs, reported })) return
@@ -119,7 +126,7 @@ export class SoleSealerGuard {
   }
 }
 
-/** The only sealer compares its chain with that of each peer, and an observer with that of the sealer. */
+/** The peers to compare chains with: all peers for the only sealer, and that sealer for an observer. */
 function witnessesIn(state: BlockSyncState): Iterable<NodeId> {
   const { consensusNodes } = state.view
   if (sealsAlone(state)) return state.peers.keys()

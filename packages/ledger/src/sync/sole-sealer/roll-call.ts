@@ -1,14 +1,15 @@
 /**
- * A node cannot see that its data are an old copy. So after each start it learns the heights of the other members, and
- * fetches their blocks. A member that is down, or claims blocks that it never sends, causes only a limited delay.
+ * Decides when the only sealer may seal after a start. A node cannot see that its data are an old copy, so it first
+ * learns the heights of the other members (the *roll call*) and fetches their blocks. A member that is down, or claims
+ * blocks that it never sends, causes only a limited delay.
  * @module
  */
 import type { BlockSyncState } from '../blocks/state.ts'
 
-/** Peers dial every ten seconds. */
+/** How long to wait for members that have sent no status. Peers reconnect every ten seconds. */
 const ABSENT_MS = 12_000
 const UNSENT_MS = 60_000
-/** Replaces both limits while the node lacks a block that a member has reported to a recovery. */
+/** How long to wait instead while the node lacks a block that a member has reported during a recovery. */
 const REPORTED_MS = 600_000
 
 export interface RollCallTerms {
@@ -22,13 +23,13 @@ export const hasAnswer = ({ peers }: BlockSyncState): boolean =>
   [...peers.values()].some(({ arrivedWith }) => arrivedWith !== undefined)
 
 export class RollCall {
-  /** A claim outlasts the connection of its peer. */
+  /** The highest block that any peer has claimed, even if that peer has disconnected since. */
   #claimed = 0
 
   isComplete(state: BlockSyncState, { quietMs, reported }: RollCallTerms): boolean {
     const { head, peers, view } = state
     for (const { latest } of peers.values()) this.#claimed = Math.max(this.#claimed, latest.number)
-    // The next block has valid signatures, so it exists.
+    // Keeps waiting if the next block failed on this node. That block has valid signatures, so it exists.
     if ((state.obstacle ?? state.halt) !== undefined) return false
     if (reported !== undefined && !hasAnswer(state)) return false
     const isBehind = this.#claimed > head.number

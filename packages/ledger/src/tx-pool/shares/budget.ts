@@ -20,11 +20,11 @@ import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.t
 const ALONE_FACTOR = 5
 /** When `transactionMs` is set, this caps the time limit of a transaction, so that a trial ends before the view does. */
 const TRIAL_MAX_MS = 2000
-/** A leader skips the trial when its block and the previous one both have at least this many transactions. */
+/** A leader skips the trial execution when its block and the previous one both have at least this many transactions. */
 const LARGE_BLOCK = 100
-/** After a slow transaction or block, the leader tries every block for this long, whatever its size. */
+/** After a slow transaction or block, the leader executes every block before proposing it for this long, whatever its size. */
 const FORCED_TRIAL_MS = 600_000
-/** A share rests for this multiple of the time that it has used beyond its fraction of a block. */
+/** A share that has exceeded its fraction of a block's time rests (gets no turn) for this multiple of the excess. */
 const REST_FACTOR = 8
 const REST_MAX_MS = 10_000
 /** After a transaction was too slow, its sender gets no turn for this long, so that another sealer leads in between. */
@@ -57,7 +57,7 @@ export class Budget implements BlockBudget {
   readonly #tooSlow = new Emitter<HashText>()
   /** The transactions that have exceeded their time limit in a trial before. */
   readonly #wasTooSlow = new LruMap<HashText, true>(TOO_SLOW_REMEMBERED)
-  /** The last successful execution of a proposal. It is charged if that block is committed. */
+  /** The last successful execution of a proposal. Its time is charged to the shares if that block is committed. */
   #last:
     | {
         readonly hash: Uint8Array
@@ -71,7 +71,7 @@ export class Budget implements BlockBudget {
   /** The number of transactions in the last committed block. */
   #lastCount = 0
   #forcedTrialUntilMs = -Infinity
-  /** A share that had more waiting after the last block than the next one can take. */
+  /** A share that had more transactions waiting after the last block than the next block can take. */
   #backlog: Share | undefined
 
   constructor(parts: BudgetParts) {
@@ -193,7 +193,7 @@ export class Budget implements BlockBudget {
     if (excessMs > 0) share.rest(nowMs + Math.min(REST_FACTOR * excessMs, REST_MAX_MS))
   }
 
-  /** The time that one transaction of this sender may take in a trial. */
+  /** The time that one transaction of this sender may take in the leader's trial execution. */
   #limitOf(sender: Share, nowMs: number): number {
     const { transactionMs } = this.#parts.options
     if (transactionMs === 0) return Infinity
@@ -201,7 +201,7 @@ export class Budget implements BlockBudget {
     return Math.min(factor * transactionMs, TRIAL_MAX_MS)
   }
 
-  /** Charges the sender of the transaction at which an execution has ended. No block will charge it for that time. */
+  /** Charges the sender of the transaction at which an execution was aborted, because no committed block will charge that time. */
   #afterFailure(transactions: readonly Transaction[], watch: Stopwatch): void {
     const { clock, shareOf, logger } = this.#parts
     const index = watch.slow ?? watch.index

@@ -11,13 +11,16 @@ import type { Bill } from './budget.ts'
 import type { Share } from './share.ts'
 import { SHARE_BLOCK_FRACTION } from './turns.ts'
 
-/** A transaction that has waited this long before a block was made has reached the leader. */
+/** A transaction that waited this long before a block was made is assumed to have reached the leader. */
 const OLD_MS = 300
-/** A node that has not measured a block does not know who rests. It counts only transactions that are older than a rest for used time. */
+/**
+ * Replaces `OLD_MS` for a block that this node has not timed. The node then does not know which shares rest, so it
+ * counts only transactions that are older than the longest rest.
+ */
 const UNMEASURED_OLD_MS = 15_000
 /** Only this many senders are examined. That is enough, because those that have waited longest come first. */
 const SEEN_MAX = 64
-/** A warning needs so many omissions in so many blocks of one leader. */
+/** A leader is named in a warning after this many omissions within this many of its blocks. */
 const WARNING = { omissions: 8, blocks: 32 }
 
 export interface OmissionTerms extends Bill {
@@ -29,21 +32,21 @@ export interface OmissionTerms extends Bill {
   readonly isSealable: (slot: Slot) => boolean
 }
 
-/** An old transaction of a share that has got nothing, although the block had room or gave another share a second turn. */
+/** Finds an old transaction that the leader has left out, although the block had room or gave another share a second turn. */
 export function findOmitted(shares: Iterable<Share>, terms: OmissionTerms): Slot | undefined {
   const { served, time, nowMs, blockMs } = terms
   const blockHadRoom = terms.hasRoom && (time?.usedMs ?? 0) < SHARE_BLOCK_FRACTION * blockMs
   if (!blockHadRoom && ![...served.values()].some(({ count }) => count > 1)) return undefined
   // The leader chose the transactions before its own trial, which took about as long as the execution on this node.
   const dueMs = time ? time.startedMs - time.usedMs - OLD_MS : nowMs - UNMEASURED_OLD_MS
-  // Leaders measure differently, so a heavy share may rest there and not here.
+  // Skips shares with slow transactions. Leaders measure time differently, so such a share may rest there and not here.
   const isDue = (share: Share): boolean =>
     share.restsUntilMs < dueMs && (time ? share.averageMs < 1 : share.servedMs < dueMs)
   const omittedOf = (sender: Share, share: Share): Slot | undefined => {
     if (served.has(blockHadRoom ? sender : share) || share.restsUntilMs >= dueMs || !isDue(sender))
       return undefined
     const { first } = sender.slots
-    // The pool judges a transaction whose nonce the block has used.
+    // Skips a transaction whose nonce the block has used, because the pool handles that case.
     if (first === NO_SLOT || terms.waiting.isNonceUsed(first)) return undefined
     return terms.waiting.arrivedMs(first) <= dueMs && terms.isSealable(first) ? first : undefined
   }

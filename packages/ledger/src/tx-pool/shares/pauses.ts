@@ -28,7 +28,7 @@ export class Pauses {
     this.#firstMs = firstMs
   }
 
-  /** Returns the end of the pause. */
+  /** Pauses a sender because its transaction `hash` was dropped. Returns the end of the pause. */
   begin(sender: Address, hash: HashText, nowMs: number): number {
     const last = this.#pauses.get(sender)
     const isRepeated = last !== undefined && nowMs < last.untilMs + FORGIVEN_MS

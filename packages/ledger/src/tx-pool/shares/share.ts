@@ -31,7 +31,7 @@ export class Share {
   averageMs: number = DEFAULT_TRANSACTION_MS
   /** The time of the last commit with a transaction of this share. */
   servedMs: number = -Infinity
-  /** The end of the rest. A rest has an effect only while another share is active. */
+  /** Until this time the share rests: it gets no turn while another share is active. */
   restsUntilMs: number = -Infinity
   /** After a transaction was too slow in a trial, the share has no turn before this time, even if it is alone. */
   heldUntilMs: number = -Infinity
@@ -56,7 +56,7 @@ export class Share {
 /** Shares that compete with each other: all senders, all members, or all voters. */
 export class Tier {
   readonly #shares = new Map<string, Share>()
-  /** The two shares that were active last. For any share, at least one of the two is a different share. */
+  /** The two shares that were active last. Two are enough to find, for any share, another one that was active. */
   #last: Share | undefined
   #lastMs = -Infinity
   #previous: Share | undefined
@@ -72,7 +72,7 @@ export class Tier {
     return share
   }
 
-  /** A resting share does not count as active, so two resting shares cannot keep each other waiting. */
+  /** Records that a share is active. A resting share is ignored, so that two resting shares cannot keep each other waiting. */
   noteActive(share: Share, nowMs: number): void {
     if (nowMs < share.restsUntilMs) return
     if (share.key !== this.#last?.key) {

@@ -91,7 +91,7 @@ export class Shares {
   readonly #links = new SlotLinks()
   readonly #pauses: Pauses
   readonly #leaders: LeaderTallies
-  /** The sealers before the next block. A header names its leader by a position in this list. */
+  /** The sealers of the next block. A header names its leader by a position in this list. */
   #sealers: readonly NodeId[] | undefined
   #countsFromMs = -Infinity
 
@@ -248,13 +248,13 @@ export class Shares {
     yield* this.#turns
   }
 
-  /** The accounts of a member take turns within that member, so their queue belongs to it. */
+  /** The queue of turns that a share waits in. The accounts of a member take turns in that member's own queue. */
   #queueOf({ member, tier }: Share): Set<Share> {
     if (member !== undefined) return (member.senders ??= new Set())
     return tier === this.#voters ? this.#turnsOfVoters : this.#turns
   }
 
-  /** A transaction that this pool never had, in a block of another leader, is charged to its sender. */
+  /** The share that is charged for a transaction. One that this pool never had is charged to the share of its sender. */
   #shareOf(transaction: Transaction): Share {
     const { waiting, suite } = this.#parts
     const slot = waiting.slotOf(transaction)

@@ -14,11 +14,11 @@ import type { WorkWatch } from '@bcos-ts/protocol/ports'
 
 /** A transaction with less work is never blamed for a long time. The cause is a stalled machine, or code that is not compiled yet. */
 const NOTABLE_WORK = 2_000_000
-/** Every transaction is charged this work in addition, for the steps that the executor does not count. */
+/** Work that is added to every transaction, for the steps that the executor does not count. */
 const BASE_WORK = 2000
 /** The usual time of a unit of work. */
 const UNIT_MS = 0.000_01
-/** The least time of a unit of work. It predicts a step that cannot be interrupted, before that step runs. */
+/** The minimum time of a unit of work. Used to predict a step that cannot be interrupted, before that step runs. */
 const LEAST_UNIT_MS = UNIT_MS / 4
 /** Hashing, writing and indexing one byte of results takes this time after the execution. */
 const STORED_BYTE_MS = 0.000_3
@@ -30,21 +30,21 @@ export interface StopwatchInit {
   readonly count: number
   readonly blockMs: number
   readonly tableMs: number
-  /** Returns the time that a transaction may take, which can be `Infinity`. It is `undefined` unless this is a trial. */
+  /** Returns the time that a transaction may take, which can be `Infinity`. Set only for a leader's trial execution. */
   readonly limitOf: ((index: number) => number) | undefined
   /** The time after which lanes, the threads that execute transactions in parallel, give up. 0 means no limit. */
   readonly laneMs: number
   /** Whether a slow transaction ends the whole block, so that the leader chooses again without it. */
   readonly discardsBlockIfSlow: boolean
-  /** Whether the first transaction runs to its end, because only that shows whether it would end a C++ node. */
+  /** Whether the first transaction runs to its end, because only that shows whether it would crash a C++ node. */
   readonly finishesFirst: boolean
 }
 
-/** What some transactions of a block have used. */
+/** The work and the storage time that some transactions of a block have used. */
 export interface Usage {
   count: number
   work: number
-  /** Estimated time of storing their results. */
+  /** Estimated time to store the results of these transactions. */
   storeMs: number
 }
 
@@ -68,7 +68,7 @@ export class Stopwatch implements WorkWatch {
   /** The work of the earlier transactions of this pass that began after the time of the block was over. */
   #lateWork = 0
   #earlierWork = 0
-  /** Whether only small transactions came before the current one. */
+  /** Whether only transactions with little work came before the current one. */
   #isFirstLong = false
   /** Once the trial has been ended: the number of transactions that stay in the block. */
   #fitting = Infinity
@@ -83,7 +83,10 @@ export class Stopwatch implements WorkWatch {
     this.#spentMs = new Float64Array(init.count)
   }
 
-  /** All passes share the time of one block, but each gets at least a quarter of it, so that it can fill a useful block. */
+  /**
+   * Starts a run through the block. All runs share the time of one block, but each gets at least a quarter, to fill a
+   * useful block.
+   */
   startPass(): void {
     const { clock, blockMs } = this.#init
     const nowMs = clock.nowMs()
@@ -141,7 +144,7 @@ export class Stopwatch implements WorkWatch {
     return limitMs === Infinity && !this.#init.finishesFirst ? 1 : undefined
   }
 
-  /** Returns the time of the whole execution. */
+  /** Ends the measurement. Returns the time of the whole execution, plus the estimated time to store its results. */
   stop(): number {
     const { clock, count } = this.#init
     const tookMs = clock.nowMs() - this.startedMs
@@ -157,7 +160,10 @@ export class Stopwatch implements WorkWatch {
     usage.storeMs += this.#storeMs[index]!
   }
 
-  /** The measured time is divided by work, because lanes run several transactions at once. */
+  /**
+   * Estimates the time of some transactions from their part of the block's work. They cannot be timed directly, because
+   * lanes run several at once.
+   */
   timeOf({ work, storeMs }: Usage): number {
     const unitMs = work < NOTABLE_WORK ? Math.min(UNIT_MS, this.#unitMs) : this.#unitMs
     return work * unitMs + storeMs

@@ -13,7 +13,7 @@ import { NO_SLOT, type Slot, type SlotLinks } from '../../slots/slot-list.ts'
 import type { Waiting } from '../waiting.ts'
 import type { Share } from './share.ts'
 
-/** Time that one byte of a transaction counts, for hashing, sending and storing it. */
+/** Time that is charged per byte of a transaction, for hashing, sending and storing it. */
 export const BYTE_MS = 0.000_04
 /** While other shares are active, a share gets no further turn after this fraction of the time of a block. */
 export const SHARE_BLOCK_FRACTION: number = 1 / 4
@@ -39,7 +39,7 @@ interface Filling extends BlockRequest {
   readonly hasTurn: (share: Share) => boolean
 }
 
-/** `shares` are in the order of their first turn. */
+/** Fills a block in rounds, in which each share adds one transaction. `shares` are in the order of their first turn. */
 export function fillInTurns(shares: Iterator<Share>, terms: Filling): Transaction[] {
   const draft = new Draft(terms)
   const rounds = new Rounds(shares, draft)
@@ -77,7 +77,7 @@ class Draft {
   }
 }
 
-/** The part of one share in a block. */
+/** Tracks one share while a block is filled: its next transaction, and the time that it has used. */
 class Portion {
   usedMs = 0
   readonly #share: Share
@@ -120,7 +120,7 @@ class Portion {
 /** In each round, every share that is not ahead of the others adds one transaction. */
 class Rounds {
   readonly #draft: Draft
-  /** The shares that have not had a first turn. They are read one by one, because a full block needs no more of them. */
+  /** The shares that have not had a first turn. Read lazily, because the block may be full before all are needed. */
   #unread: Iterator<Share> | undefined
   readonly #portions: Portion[] = []
   /** The position in `#portions` of the next turn of this round. */
@@ -129,7 +129,7 @@ class Rounds {
   #kept = 0
   /** A portion that has used more time than this misses the current round. */
   #levelMs = Infinity
-  /** The least time of a portion in the current round, which sets the level of the next one. */
+  /** The least time that a portion of the current round has used. It determines `#levelMs` of the next round. */
   #leastMs = Infinity
 
   constructor(shares: Iterator<Share>, draft: Draft) {
