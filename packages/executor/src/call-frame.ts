@@ -33,7 +33,7 @@ import { errorOutput, noteOfNativeCall, type World } from './world.ts'
 /** Gas per byte of deployed code. */
 export const CODE_BYTE = 200
 
-/** Result of a frame, with a receipt status. */
+/** The result of a call frame. `status` is a receipt status. */
 export interface Outcome {
   readonly status: number
   readonly gasLeft: number

@@ -1,5 +1,6 @@
 /**
- * What the committed state says about the sender of a waiting transaction (protocol/shares §1).
+ * Checks the sender of a pool transaction against the committed state: its member, its right to vote, and its funds
+ * (protocol/shares §1).
  * @module
  */
 import {

@@ -180,7 +180,7 @@ export class WorkMeter {
   #index = -1
   #ofEarlier = 0
   #used = 0
-  /** With `ethereum`, this part of the used work does not count towards the limit of a transaction. */
+  /** The part of the used work that does not count towards the transaction's limit. Only with the extension `ethereum`. */
   #exempt = 0
   #hasReports = false
   #watch: WorkWatch | undefined
@@ -236,7 +236,7 @@ export class WorkMeter {
     if (watch !== undefined) this.reportTo(watch)
   }
 
-  /** Counts the next transaction, which a lane has executed. */
+  /** Counts the next transaction with the figures of the lane that has executed it. */
   adopt(work: number, tables: number, storedBytes: number): void {
     this.beginTransaction(true)
     this.#used = work

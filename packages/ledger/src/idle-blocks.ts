@@ -43,7 +43,7 @@ const FRESH = { ageMs: 15_000, waitMs: 3000 }
  */
 const REQUESTS_MAX = { all: 256, ofAsker: 16 }
 /** Recipients of the transactions that sealers send themselves: heartbeats, and the rPBFT rotation that idle blocks make due. */
-const OF_SEALERS: ReadonlySet<string | undefined> = new Set([
+const SEALER_RECIPIENTS: ReadonlySet<string | undefined> = new Set([
   HEARTBEAT_ADDRESS,
   addressOfNative('workingSealerManager'),
 ])
@@ -145,7 +145,7 @@ class IdleBlocks implements Startable {
   #onBlock({ transactions }: Block): void {
     const hasEthereum = transactions.some(({ ethereum }) => ethereum !== undefined)
     this.#confirmations = hasEthereum ? 0 : this.#confirmations + 1
-    if (hasEthereum || transactions.some(({ to }) => !OF_SEALERS.has(to))) {
+    if (hasEthereum || transactions.some(({ to }) => !SEALER_RECIPIENTS.has(to))) {
       this.#requests = 0
       this.#requestsOf.clear()
     }

@@ -63,5 +63,5 @@ export {
 } from './tx-pool/tx-pool.ts'
 export { ledgerErrorGuide } from './error-guide.ts'
 export { createIdleBlocks, type IdleBlocksInit } from './idle-blocks.ts'
-export type { ClockEvidence } from './sync/sole-sealer/doubting-clock.ts'
+export type { ClockEvidence } from './sync/sole-sealer/jump-guard-clock.ts'
 export type { SoleSealerNotes } from './sync/sole-sealer/guard.ts'

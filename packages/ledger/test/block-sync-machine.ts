@@ -28,7 +28,7 @@ export const block = (number: number, from: NodeId, size = 100): BlockCandidate 
 export const stretch = (first: number, last: number): readonly number[] =>
   Array.from({ length: last - first + 1 }, (_, i) => first + i)
 
-type Happening = BlockSyncEvent extends infer E
+type DriverEvent = BlockSyncEvent extends infer E
   ? E extends BlockSyncEvent
     ? Omit<E, 'moment'>
     : never
@@ -38,7 +38,7 @@ type Happening = BlockSyncEvent extends infer E
 export class Machine {
   state: BlockSyncState
   nowMs = 1_000_000
-  dice = 1
+  seed = 1
 
   constructor(options: Partial<BlockSyncOptions> = {}, view: Partial<GroupView> = {}) {
     this.state = startBlockSync({
@@ -61,9 +61,9 @@ export class Machine {
     })
   }
 
-  feed(happening: Happening): readonly BlockSyncEffect[] {
-    const moment = { nowMs: this.nowMs, dice: this.dice }
-    const { state, effects } = stepBlockSync(this.state, { ...happening, moment })
+  feed(event: DriverEvent): readonly BlockSyncEffect[] {
+    const moment = { nowMs: this.nowMs, seed: this.seed }
+    const { state, effects } = stepBlockSync(this.state, { ...event, moment })
     assertBlockSync(state)
     this.state = state
     return effects

@@ -1,5 +1,5 @@
 /**
- * Accounts that run the code of another one (EIP-7702).
+ * Delegations, by which an account runs the code of another account (EIP-7702).
  * @module
  */
 import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'

@@ -1,5 +1,6 @@
 /**
- * What a transaction pays for gas, and how much it gets (protocol/ethereum-execution §4).
+ * Computes the gas prices that a transaction pays, and decides which transactions are free (protocol/ethereum-execution
+ * §4).
  * @module
  */
 import { fromHex, isHex, toHex } from '@bcos-ts/common'

@@ -26,7 +26,7 @@ export class Host implements EthereumHost {
   readonly deadline: Deadline | undefined
   readonly tracer: World['tracer']
   readonly countWork: ((work: number) => void) | undefined
-  /** With `direct_calls`: the innermost plain payment whose receiver is running. */
+  /** The innermost plain payment whose receiver's code is running. Set only with the extension `direct_calls`. */
   payment: Payment | undefined
 
   constructor(world: World, extension: Extension, context: VmTransactionContext) {

@@ -81,7 +81,7 @@ export class TransactionState implements NativeBalances {
   readonly #accounts = new Map<Address, Account>()
   /** The undo log. Each function reverts one change. */
   readonly #journal: (() => void)[] = []
-  /** New contracts that native contracts cannot see yet. */
+  /** New contracts that are not written to the tables yet, so that native contracts cannot see them. */
   #unpublished: Account[] = []
   /** The slot that was used last. Cached, because SLOAD and SSTORE look up the same slot several times. */
   #last: { readonly account: Account; readonly slot: Slot } | undefined

@@ -57,7 +57,7 @@ export function runTransaction(
   const fee = feeOf(transaction, world, extension.baseFee)
   if (fee === undefined) return skipped(LOW_FEE, world)
   const receipt = new TransactionRun(transaction, world, extension, fee).receipt()
-  // Clients compute the fee from the gas, so a transaction that is exempt from the price shows none.
+  // A transaction that is exempt from fees reports no gas used, because clients compute the fee from that number.
   if (isSigned && fee.price < extension.baseFee) receipt.gasUsed = 0n
   return receipt
 }

@@ -1,5 +1,5 @@
 /**
- * Records the tree of a transaction's frames, for the traces of a node and of an EVM without one.
+ * Records the call tree of a transaction, for the traces of a node and of the standalone EVM.
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'

@@ -35,7 +35,7 @@ interface Simulated {
   readonly header: SeenHeader
 }
 
-/** One request to a `StateInspector`. `block` is the one whose state it starts from. */
+/** A request to a `StateInspector`, which runs on the state after block number `block`. */
 export type Inspection = { readonly block: number } & (
   | { readonly type: 'account'; readonly address: Address }
   | { readonly type: 'storage'; readonly address: Address; readonly slot: bigint }

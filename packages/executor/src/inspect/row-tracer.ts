@@ -9,7 +9,10 @@ import type { TraceBudget } from './trace-text.ts'
 
 type Fields = ReadonlyMap<string, ByteText>
 
-/** A row that the block has written so far. Fields are `undefined` where it does not exist. */
+/**
+ * A row that the block has written, with its committed and its current fields. Either is `undefined` if the row does
+ * not exist then.
+ */
 interface Written {
   readonly table: string
   readonly key: ByteText

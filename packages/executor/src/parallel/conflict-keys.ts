@@ -9,7 +9,7 @@ import type { ExecutableTransaction } from '../executable.ts'
 import type { World } from '../world.ts'
 import { selectorNumber } from './profile.ts'
 
-/** Functions of ERC-20 and ERC-721. Their conflict keys are the sender and this number of leading arguments. */
+/** Functions of ERC-20 and ERC-721, each with the number of leading arguments that are conflict keys beside the sender. */
 const TOKEN_FUNCTIONS = [
   ['transfer(address,uint256)', 1],
   ['transferFrom(address,address,uint256)', 2],

@@ -3,7 +3,7 @@
  * cores are busy.
  */
 export const PAYS_BELOW = 0.85
-/** Executes every n-th parallelisable block serially, to keep the serial cost up to date. */
+/** Every n-th block that could run in parallel runs serially, to keep the measured serial cost up to date. */
 const SAMPLED = 16
 /**
  * Number of blocks that run serially after parallel execution has not paid off. The number starts low, because the
@@ -13,8 +13,8 @@ const REST_FIRST = 2
 const REST_MAX = 4096
 
 /**
- * Decides whether lanes are worthwhile at present. A plan assumes idle cores. When several nodes share a machine, lanes
- * only add work.
+ * Decides from measured times whether parallel execution currently pays off. A plan assumes idle cores, but when
+ * several nodes share a machine, more threads only add work.
  */
 export class LanePayoff {
   #resting = 0

@@ -13,7 +13,7 @@ function run(cores: number, costs: readonly number[], isParallel = true) {
   const policy = new LanePolicy(pool, new LanePayoff())
   let measured = 0
   for (const [index, cost] of costs.entries()) {
-    if (policy.isWorthALook(index + 1)) {
+    if (policy.shouldConsider(index + 1)) {
       const options = policy.optionsFor(1000, 1000 * measured)
       if (options !== undefined) policy.lanesFor(options, ((seen.plans += 1), isParallel))
       measured = cost

@@ -1,5 +1,6 @@
 /**
- * Decides which blocks are measured and planned, and when threads start. Results do not depend on it.
+ * Decides which blocks are timed and planned for parallel execution, and when threads start. No execution result
+ * depends on it.
  * @module
  */
 import { type LanePayoff, PAYS_BELOW } from './lane-payoff.ts'
@@ -19,9 +20,9 @@ const MEASURED: Overhead = { segment: 1000, transaction: 2 }
 /** A deliberately high overhead, with which only expensive calls run in parallel. */
 const CAUTIOUS: Overhead = { segment: 2000, transaction: 100 }
 /** Cheap calls run in parallel only with at least this many lanes. With fewer cores, signatures and storage need them all. */
-const LANES_OF_CHEAP = 4
-/** Beyond `LANES_OF_CHEAP`, a block gets one lane per this many microseconds of its average call, because each thread costs memory. */
-const CALL_OF_LANE = 25
+const CHEAP_CALL_LANES = 4
+/** Beyond `CHEAP_CALL_LANES`, a block gets one lane per this many microseconds of its average call, because each thread costs memory. */
+const CALL_US_PER_LANE = 25
 /**
  * No block runs in parallel until execution has taken this many segment overheads (100 ms). Before the JIT has compiled
  * the executor, cheap calls look expensive.
@@ -33,7 +34,7 @@ const WARM_CALLS = 20_000
 const PLANS_BEFORE_START = 4
 const FULL_BLOCK = 1000
 /** The speed of new threads is ignored for this many microseconds of jobs, because the JIT must compile their code first. */
-const COLD_THREADS = 3_000_000
+const THREAD_WARM_UP_US = 3_000_000
 /** Cap on the savings that are carried over from earlier blocks, as a multiple of the latest block's duration. */
 const GAINS_KEPT = 3
 /** Every n-th block is measured even if the last blocks were cheap. */
@@ -50,7 +51,7 @@ export class LanePolicy {
   #total = 0
   #calls = 0
   /** Number of consecutive plans with a parallel segment. */
-  #wishes = 0
+  #parallelPlans = 0
   /** Number of consecutive blocks that `#payoff` has kept from parallel execution. */
   #refusals = 0
   #hasThreads = false
@@ -72,8 +73,8 @@ export class LanePolicy {
   }
 
   /** Whether to consider parallel execution for a block. While blocks are cheap and serial, only a sample is considered. */
-  isWorthALook(blockNumber: number): boolean {
-    return this.#wishes > 0 || this.#isSampled(blockNumber)
+  shouldConsider(blockNumber: number): boolean {
+    return this.#parallelPlans > 0 || this.#isSampled(blockNumber)
   }
 
   /** Whether to measure the calls of a block that runs serially. */
@@ -90,9 +91,9 @@ export class LanePolicy {
     // A pause of the process can inflate a function's cost. So before threads start, the last block's average must confirm it.
     const needsProof = !this.#hasThreads && this.#cautious.segment > 0
     const cost = Math.min(expectedUs / calls, needsProof ? this.#average : Infinity)
-    const useful = Math.max(LANES_OF_CHEAP, Math.floor(cost / CALL_OF_LANE))
+    const useful = Math.max(CHEAP_CALL_LANES, Math.floor(cost / CALL_US_PER_LANE))
     const lanes = Math.min(1 + (this.#pool.size ?? 1), useful)
-    const takesCheap = lanes >= LANES_OF_CHEAP && this.#calls >= WARM_CALLS
+    const takesCheap = lanes >= CHEAP_CALL_LANES && this.#calls >= WARM_CALLS
     const overhead = takesCheap ? this.#measured : this.#cautious
     const pays = (end: number): boolean =>
       isWorthIt(
@@ -102,7 +103,7 @@ export class LanePolicy {
     const isWarm = this.#total >= WARM_UP * this.#cautious.segment
     if (!isWarm || !pays(calls)) {
       // Keeps the count if a full block would pay off, because a short block between full ones says nothing about them.
-      if (!pays(FULL_BLOCK)) this.#wishes = 0
+      if (!pays(FULL_BLOCK)) this.#parallelPlans = 0
       return undefined
     }
     this.#refusals = this.#payoff.mayTry() ? 0 : this.#refusals + 1
@@ -111,12 +112,12 @@ export class LanePolicy {
 
   /** The number of lanes that can execute a plan now, including the caller's own thread. Starts worker threads when they are due. */
   lanesFor({ lanes }: PlanOptions, isParallel: boolean): number {
-    this.#wishes = isParallel ? this.#wishes + 1 : 0
+    this.#parallelPlans = isParallel ? this.#parallelPlans + 1 : 0
     const isFree = this.#hasThreads || this.#cautious.segment === 0
-    if (this.#wishes < (isFree ? 1 : PLANS_BEFORE_START)) return 1
+    if (this.#parallelPlans < (isFree ? 1 : PLANS_BEFORE_START)) return 1
     const others = this.#pool.ready(lanes - 1)
     this.#hasThreads = others > 0
-    if (others === 0) this.#coldUs = COLD_THREADS
+    if (others === 0) this.#coldUs = THREAD_WARM_UP_US
     return 1 + others
   }
 

@@ -12,7 +12,7 @@ export interface LaneJob {
   readonly unitCount: number
 }
 
-/** A running job. All lanes, including this one, take units until none is left. */
+/** A running job. All lanes, including the caller's own thread, take batches until none is left. */
 export interface LaneWork {
   /** Claims the next batch for the caller's own thread; `undefined` when none is left. */
   take(): number | undefined

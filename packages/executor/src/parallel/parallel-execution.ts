@@ -85,7 +85,7 @@ export class ParallelExecution {
     const isSerial = world.charging.isOn || place.tables.copies === undefined
     if (isSerial || calls.length < 2) return executeInOrder(run)
     const start = this.#spent()
-    const receipts = this.#policy.isWorthALook(place.header.number)
+    const receipts = this.#policy.shouldConsider(place.header.number)
       ? this.#executeChecked(run)
       : executeInOrder(run)
     this.#policy.noteBlock(calls.length, this.#spent() - start)

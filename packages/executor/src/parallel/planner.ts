@@ -9,10 +9,7 @@
 
 /** What the planner knows about a transaction. */
 export interface PlannedCall {
-  /**
-   * Conflict keys. An empty list means that nothing is declared and that parallel execution is tried. `undefined` means
-   * a barrier.
-   */
+  /** The transaction's conflict keys. With an empty list, parallel execution is tried. With `undefined`, it runs alone. */
   readonly keys: readonly string[] | undefined
   /** Expected execution time in microseconds. */
   readonly cost: number
@@ -112,7 +109,7 @@ class ParallelSegment implements Load {
     this.longest = longest
   }
 
-  /** Ascending indexes of transactions per unit, the most expensive unit first. */
+  /** The groups of transactions that are linked by conflict keys, as ascending indexes. The most expensive group is first. */
   get units(): BatchPlan['indexes'] {
     let next = 0
     return this.#deal(0, () => next++).indexes

@@ -12,7 +12,7 @@ const SELECTOR_BYTES = 4
 const NEWEST = 0.2
 /** A measurement is capped at this multiple of the known cost, so that a garbage collection does not trigger parallel execution. */
 const OUTLIER = 4
-/** Number of calls that are executed serially after conflicts. Doubles every time. */
+/** After its first conflict, this many calls of a function run serially. The number doubles with each further conflict. */
 const PENALTY_FIRST = 256
 const PENALTY_MAX = 1 << 20
 

@@ -114,8 +114,8 @@ function resultsOf(run: LaneRun, { indexes, batchOf }: BatchPlan, lanes: Lanes):
 }
 
 /**
- * Replaces the predicted numbers of objects. If a transaction has used objects after a wrong number of earlier ones,
- * returns the index of the first call that was predicted wrongly.
+ * Replaces the predicted counts of native contract objects with the actual ones. If a transaction has used objects
+ * whose numbering was wrong, returns the index of the first call whose count was mispredicted.
  */
 function correctObjects(
   results: readonly BatchResult[],

@@ -93,7 +93,7 @@ function putPlaces(tables: StateTables, block: Block): void {
   for (const [hash, index] of settled) {
     places.set(hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
   }
-  // A transaction that is in a block twice has two rows, which use two ids.
+  // Writes all rows at once, unless a transaction is in the block twice. It then needs two rows, with two ids.
   if (places.size === settled.length && completeTables(tables).putAll(Name.txHashToBlock, places))
     return
   const rows = new RowWriter(tables)

@@ -54,7 +54,10 @@ import { RowWriter } from './row-writer.ts'
 
 /** Size of the cache of decoded blocks, in transactions. Pool, RPC and peers mostly request the latest blocks. */
 const TRANSACTIONS_KEPT = 4096
-/** This many bytes of transactions and logs count as one more transaction, so the cache has about 32 MiB of them at most. */
+/**
+ * In the cache size, this many bytes of transactions and logs count as one more transaction. That limits the cache to
+ * about 32 MiB.
+ */
 const BYTES_AS_TRANSACTION = 8192
 const HASHES_KEPT = 4096
 
@@ -113,7 +116,7 @@ class TableBlockStore implements BlockStore {
   #membership: Membership
   /** The store has every block from this number on. Above 1 only after the node has joined from a snapshot. */
   #first = 1
-  /** Hash of the block before the first one, when older blocks are added. */
+  /** The parent hash of block `#first`, which the next older block must have. Set once older blocks have been added. */
   #hashBefore: Uint8Array | undefined
   /** Detects overlapping writes. The store has no queue of its own, because `BlockCommitter` serialises the writers. */
   #isWriting = false

@@ -1,6 +1,6 @@
 /**
- * Blocks that arrive after the state. A node that joined from a snapshot takes part at once, and adds the blocks before
- * the snapshot from the latest to the first.
+ * Checks and stores the blocks before a snapshot. A node that joined from a snapshot takes part at once, and adds those
+ * blocks later, from the latest to the first.
  * @module
  */
 import { bytesToText, type ByteText, isBcosError, messageOf, toHex } from '@bcos-ts/common'

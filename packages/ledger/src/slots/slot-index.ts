@@ -90,10 +90,10 @@ export class SlotIndex {
   }
 
   #grow(): void {
-    const former = this.#buckets
-    this.#buckets = new Int32Array(2 * former.length).fill(NO_SLOT)
+    const previous = this.#buckets
+    this.#buckets = new Int32Array(2 * previous.length).fill(NO_SLOT)
     this.#shift -= 1
-    for (let slot of former) {
+    for (let slot of previous) {
       while (slot !== NO_SLOT) {
         const next = this.#entries[WIDTH * slot + NEXT]!
         this.#link(slot)

@@ -18,7 +18,7 @@ export class InvalidSyncPacketError extends BcosError<
   }
 }
 
-/** The group has committed a block that has another result on this node. The group has stopped here. */
+/** The group has committed a block whose execution result differs on this node. This node adds no further blocks. */
 export class ExecutionDiffersError extends BcosError<
   'SYNC_EXECUTION_DIFFERS',
   { readonly number: number; readonly hash: string }

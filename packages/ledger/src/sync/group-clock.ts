@@ -2,7 +2,7 @@ import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type { MeasuringPeerClock } from './peer-clock.ts'
-import { type ClockEvidence, DoubtingClock } from './sole-sealer/doubting-clock.ts'
+import { type ClockEvidence, JumpGuardClock } from './sole-sealer/jump-guard-clock.ts'
 
 /** Smaller clock offsets are not corrected, because status messages arrive late and are exact only to a second. */
 const OFFSET_MIN_MS = 3000
@@ -24,7 +24,7 @@ export interface GroupClockInit {
  */
 export function createGroupClock(init: GroupClockInit): MeasuringPeerClock {
   const clock = new GroupClock(init)
-  return init.evidence === undefined ? clock : new DoubtingClock(clock, init.self, init.evidence)
+  return init.evidence === undefined ? clock : new JumpGuardClock(clock, init.self, init.evidence)
 }
 
 interface Sample {

@@ -21,7 +21,7 @@ export function isMember(view: GroupView): boolean {
 export interface Moment {
   readonly nowMs: number
   /** A random integer from 0 to 2^32 - 1. */
-  readonly dice: number
+  readonly seed: number
   /** Whether a downloaded block must wait for evidence of its commit without a time limit. @default false */
   readonly needsEvidence?: boolean
   /** The peers from which a message is still arriving that may contain an awaited block. @default none */
@@ -31,10 +31,10 @@ export interface Moment {
 }
 
 /** Returns a shuffled copy of the values. The same `seed` gives the same order. */
-export function shuffled<T>(values: readonly T[], dice: number): T[] {
+export function shuffled<T>(values: readonly T[], seed: number): T[] {
   const left = [...values]
   const order: T[] = []
-  let random = dice >>> 0
+  let random = seed >>> 0
   while (left.length > 0) {
     // Linear congruential generator of Numerical Recipes. Its high bits are the most random.
     random = (Math.imul(random, 1_664_525) + 1_013_904_223) >>> 0

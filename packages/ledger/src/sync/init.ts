@@ -84,7 +84,7 @@ export interface SynchronizerComponents {
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
   /** Saves the report on a block whose execution result differs on this node. */
   readonly keepDifference?: KeepDifference
-  /** The snapshots that this node offers to new members of this implementation. */
+  /** The snapshots that this node offers to new members that run bcos-ts. */
   readonly snapshots?: SnapshotSource | undefined
   /** Lets a new node start from a snapshot. Used only while the chain has no block but the first. */
   readonly join?: JoinInit | undefined
@@ -95,7 +95,7 @@ export interface SynchronizerComponents {
 /** Where a new node stores the snapshot that it downloads, and from which chain height it uses one. */
 export interface JoinInit {
   readonly draft: SnapshotDraft
-  /** A group with fewer blocks is synchronised by execution. */
+  /** A snapshot is used only if the group has at least this many blocks. Otherwise the node executes them all. */
   readonly blocksMin: number
 }
 

@@ -1,6 +1,6 @@
 /**
  * The six packets of module 9 (protocol/synchronisation §2): the type plus one in a raw byte, then one RLP list. Types from 0x40 on
- * exist only between nodes of this implementation and are never sent to C++ nodes.
+ * exist only between bcos-ts nodes and are never sent to C++ nodes.
  * @module
  */
 import { concatBytes, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
@@ -240,10 +240,7 @@ const versionOf = (list: RlpList, at: number): number =>
 interface PacketReader {
   readonly packet: SyncPacket['type']
   readonly itemsMax: number
-  /**
-   * Index of the version field in extension packets. Version 1 writes none; whoever reads one
-   * that it does not know refuses the packet.
-   */
+  /** Index of the version field in a packet that only bcos-ts has. Version 1 omits the field. An unknown version is refused. */
   readonly versionAt?: number
   /** The newest version that this release reads. @default 1 */
   readonly versionMax?: number
@@ -435,7 +432,7 @@ function readHashes(list: RlpList, index: number): readonly HashText[] {
   return list.list(index, PACKET_HASHES_MAX).hexItems(32)
 }
 
-/** Reads up to 8 bytes where C++ nodes write the lower 4 (protocol/encodings §4). */
+/** Reads an integer of up to 8 bytes, in a field where C++ nodes write only the lower 4 (protocol/encodings §4). */
 function wideNumber(list: RlpList, index: number): number {
   const value = list.bigint(index, WIDE_BYTES)
   if (value > BigInt(Number.MAX_SAFE_INTEGER)) {

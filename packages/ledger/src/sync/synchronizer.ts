@@ -267,7 +267,7 @@ class GroupSynchronizer implements CompleteSync {
   }
 
   isHeadInDoubt(transaction: HashText): boolean {
-    return this.#gossip.isHeadInDoubt(transaction)
+    return this.#gossip.mayLackBlockFor(transaction)
   }
 
   /** Handles a transaction that failed screening. A PBFT sealer also cancels it, because a client may have sent it to a C++ node too. */

@@ -23,7 +23,7 @@ export function firstTargets(tree: ConsensusTree, startIndex: number): readonly 
   if (consensusNodes.includes(self)) return placeInTree(tree, startIndex).children
   const start = consensusNodes[startIndex]
   if (start !== undefined && reachable.has(start)) return [start]
-  // The index is used twice, as position and as offset, because C++ nodes and their receivers do the same.
+  // `startIndex` serves as both position and offset, because C++ nodes do that and their receivers expect it.
   return childrenOf(wholeTree(tree, startIndex), startIndex)
 }
 

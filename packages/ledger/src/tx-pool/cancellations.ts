@@ -124,7 +124,7 @@ export class Cancellations {
       const isDue = this.refusalOf(hash) !== undefined && this.#isValid(cancellation)
       if (!isDue || except.has(cancellation.hashText)) continue
       const slot = waiting.slotOfNonce(used.fingerprintOf(cancellation))
-      // Another waiting transaction with this nonce has the same effect on C++ pools, and must not be cancelled.
+      // Skips the cancellation if an accepted transaction waits with this nonce. That one has the same effect on C++ pools.
       if (slot === NO_SLOT || this.#open.has(waiting.transaction(slot).hashText))
         byNonce.set(cancellation.nonceText, cancellation)
     }

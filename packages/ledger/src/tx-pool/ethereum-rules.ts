@@ -91,7 +91,7 @@ export class EthereumRules {
     const { nonce, value, gas, maxFeePerGas } = fields
     const { nonce: counter, balance } = this.accountOf(sender)
     const ofSender =
-      this.#refusalOfStranger(sender, fields) ?? refusalOfNonce(fields, { sender, counter }, queues)
+      this.#refusalOfUnregistered(sender, fields) ?? refusalOfNonce(fields, { sender, counter }, queues)
     if (ofSender !== undefined) return ofSender
     const rival = queues.get(sender, nonce)
     const cost = value + (this.#current().gasPrice === 0n ? 0n : gas * maxFeePerGas)
@@ -131,7 +131,7 @@ export class EthereumRules {
   }
 
   /** Refuses a sender that is not registered in a closed group. Even its failed transaction would use a nonce, and so add a row. */
-  #refusalOfStranger(origin: Address, { to }: EthereumFields): ImportResult | undefined {
+  #refusalOfUnregistered(origin: Address, { to }: EthereumFields): ImportResult | undefined {
     const { closed } = this.#current()
     const config = (key: string) => this.#parts.chain.systemConfig?.(key)?.value
     const reason = closed && refusalOfSender(closed, { origin, to }, config)
@@ -207,7 +207,7 @@ function refusalOfNonce(
   )
 }
 
-const isTenthMore = (fee: bigint, former: bigint): boolean => 10n * fee >= 11n * former
+const isTenthMore = (fee: bigint, previous: bigint): boolean => 10n * fee >= 11n * previous
 
 /** Whether `offer` may replace `rival`: its maximum fee must be 10 % and at least 1 wei higher, and its tip 10 % higher. */
 function outbids(offer: EthereumFields, rival: EthereumFields): boolean {

@@ -92,11 +92,11 @@ export class OpenSegment implements NonceSegment {
   }
 
   #grow(): void {
-    const former = this.#slots
-    this.#slots = new DataView(new ArrayBuffer(2 * former.byteLength))
+    const previous = this.#slots
+    this.#slots = new DataView(new ArrayBuffer(2 * previous.byteLength))
     this.#mask = 2 * this.#mask + 1
     this.#count = 0
-    this.forEach((high, low, block) => this.#put(high, low, block), former)
+    this.forEach((high, low, block) => this.#put(high, low, block), previous)
   }
 }
 
@@ -128,7 +128,7 @@ class ClosedSegment implements NonceSegment {
     this.#low = new Int32Array(open.count)
     this.#place = new Uint8Array(open.count)
 
-    // Converts counts to bucket ends. They decrease to the starts while nonces are inserted.
+    // Counting sort: turns the bucket sizes into end offsets, which decrease to the start offsets as nonces are inserted.
     const starts = new Uint32Array(2 ** bucketBits + 1)
     open.forEach((high) => (starts[high >>> this.#shift]! += 1))
     for (let bucket = 1; bucket < starts.length; bucket++) starts[bucket]! += starts[bucket - 1]!

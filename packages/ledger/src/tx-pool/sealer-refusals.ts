@@ -80,7 +80,7 @@ export class SealerRefusals {
     const { suite, logger } = this.#parts
     const refusal = this.cancellations.refusalOf(rival.hashText)
     if (refusal !== undefined) return { refusal, isDisplaced: false }
-    // Heartbeats of all sealers have the same nonce.
+    // No displacement if the same account used the nonce, or for a heartbeat, whose nonce all sealers share.
     if (isHeartbeat(rival) || rival.sender(suite) === mined.sender(suite))
       return { isDisplaced: false }
     const facts = {

@@ -11,7 +11,7 @@ import {
   type BlockSyncEvent,
   type BlockSyncState,
   type BlockSyncTransition,
-  LAPSED_MAX,
+  EXPIRED_MAX,
   QUEUE_BLOCKS_MAX,
   type Shard,
   SHARDS_MAX,
@@ -33,12 +33,12 @@ const SOURCES_MAX = 4
 /** Weight of the latest block in the average size. */
 const AVERAGE_WEIGHT = 0.1
 
-/** Blocks received from a peer. Requested ones are queued, others ignored. */
+/** Queues the requested blocks in a peer's answer, and updates its open requests. Other blocks are ignored. */
 export function receive(
   state: BlockSyncState,
   { from, blocks, moment }: Extract<BlockSyncEvent, { type: 'blocks' }>,
 ): BlockSyncState {
-  const asked = shardsOf([...state.shards, ...state.lapsed], from)
+  const asked = shardsOf([...state.shards, ...state.expired], from)
   const queue = new Map(state.queue)
   let { queueBytes, averageBytes, claims } = state
   const answered = new Map<number, number>()
@@ -128,11 +128,11 @@ export function newShard(
  * Cancels the requests whose deadline has passed, unless their answer is arriving, and excludes their peers for a
  * while. Later steps request the blocks again in smaller ranges, from other peers first.
  */
-export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
+export function expireRequests(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
-  // A peer that claims blocks which do not exist must not lengthen the wait for real ones.
+  // Backs off only for blocks that certainly exist, so that a peer with false claims cannot lengthen the wait for real ones.
   const isReal = over.some(({ first }) => first <= credibleBlock(state, nowMs).number)
   let next: BlockSyncState = { ...state, unanswered: state.unanswered + (isReal ? 1 : 0) }
   for (const shard of over) {
@@ -146,8 +146,8 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
   }
   const shards = next.shards.filter((shard) => !over.includes(shard))
   const ended = state.shards.filter((shard) => !shards.includes(shard))
-  const lapsed = [...state.lapsed, ...ended].slice(-LAPSED_MAX)
-  return { state: { ...next, shards, lapsed }, effects }
+  const expired = [...state.expired, ...ended].slice(-EXPIRED_MAX)
+  return { state: { ...next, shards, expired }, effects }
 }
 
 /**
@@ -160,7 +160,7 @@ export function request(
   { target, moment }: { readonly target: number; readonly moment: Moment },
 ): BlockSyncTransition {
   const loadOf = ({ peer }: Source): number => shardsOf(state.shards, peer).length
-  const ready = shuffled(readySources(found, state.shards), moment.dice).toSorted(
+  const ready = shuffled(readySources(found, state.shards), moment.seed).toSorted(
     (a, b) => a.offences - b.offences || loadOf(a) - loadOf(b),
   )
   const last = Math.min(target, state.head.number + QUEUE_BLOCKS_MAX)
@@ -190,7 +190,7 @@ export function request(
   return { state: effects.length === 0 ? state : { ...state, shards }, effects }
 }
 
-interface Stretch {
+interface BlockSpan {
   readonly from: number
   readonly last: number
 }
@@ -198,7 +198,7 @@ interface Stretch {
 function nextMissing(
   state: BlockSyncState,
   shards: readonly Shard[],
-  { from, last }: Stretch,
+  { from, last }: BlockSpan,
 ): number | undefined {
   for (let number = from; number <= last; number++) {
     if (isMissing(state, number) && !isAsked(shards, number)) return number
@@ -207,7 +207,7 @@ function nextMissing(
 }
 
 /** End of the range of missing blocks that starts at `from`. */
-function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }: Stretch): number {
+function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }: BlockSpan): number {
   let end = from
   while (end < last && isMissing(state, end + 1) && !isAsked(shards, end + 1)) end++
   return end
@@ -217,9 +217,9 @@ function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }:
 function fittingBlocks(state: BlockSyncState, shards: readonly Shard[], start: number): number {
   const { averageBytes, options, queueBytes, head } = state
   if (averageBytes === 0) return Number.POSITIVE_INFINITY
-  let underWay = 0
-  for (const { first, last } of shards) underWay += (last - first + 1) * averageBytes
-  const free = Math.floor((options.queueBytesMax - queueBytes - underWay) / averageBytes)
+  let inFlightBytes = 0
+  for (const { first, last } of shards) inFlightBytes += (last - first + 1) * averageBytes
+  const free = Math.floor((options.queueBytesMax - queueBytes - inFlightBytes) / averageBytes)
   const least = start === head.number + 1 || free > 0 ? 1 : 0
   return Math.max(least, Math.min(Math.floor(SHARD_BYTES / averageBytes), free))
 }

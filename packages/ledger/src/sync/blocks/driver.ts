@@ -78,12 +78,12 @@ export interface BlockSyncHost {
 
 type ApplyEffect = Extract<BlockSyncEffect, { type: 'apply' }>
 
-type Happening = EventWithout<BlockSyncEvent, 'moment'>
+type DriverEvent = EventWithout<BlockSyncEvent, 'moment'>
 
 /** Holds the state of block synchronisation and executes the effects of its steps. Contains no decisions. */
 export class BlockSyncDriver {
   readonly #host: BlockSyncHost
-  readonly #inbox: Happening[] = []
+  readonly #inbox: DriverEvent[] = []
   readonly #progress = new SyncProgress()
   readonly #guard: SoleSealerGuard | undefined
   readonly #forks: RaftForkWatch | undefined
@@ -197,7 +197,7 @@ export class BlockSyncDriver {
    * and an empty list of blocks, because the peer has block 0 already.
    */
   answerHeadCheck(to: NodeId): void {
-    this.#carryOut({ type: 'sendStatus', to: [to] })
+    this.#runEffect({ type: 'sendStatus', to: [to] })
     this.#host.send([to], { type: 'blocks', blocks: [] })
   }
 
@@ -269,9 +269,9 @@ export class BlockSyncDriver {
   }
 
   /** Processes events one at a time. Events caused by effects are queued. */
-  submit(happening: Happening): void {
+  submit(event: DriverEvent): void {
     if (!this.#isRunning) return
-    this.#inbox.push(happening)
+    this.#inbox.push(event)
     if (this.#isDraining) return
     this.#isDraining = true
     try {
@@ -282,36 +282,36 @@ export class BlockSyncDriver {
         })
         assertBlockSync(state)
         this.#state = state
-        for (const effect of effects) this.#carryOut(effect)
+        for (const effect of effects) this.#runEffect(effect)
       }
     } finally {
       this.#isDraining = false
     }
   }
 
-  #moment(happening: Happening): Moment {
+  #moment(event: DriverEvent): Moment {
     const { clock, random } = this.#host
     const needsEvidence =
       this.#state.undecided !== undefined && this.#host.needsEvidence?.() === true
     return {
       nowMs: clock.nowMs(),
-      dice: randomBelow(random, 2 ** 32),
+      seed: randomBelow(random, 2 ** 32),
       needsEvidence,
-      sending: this.#awaitedPeers(happening).filter((peer) => this.#wait.waitsFor(peer)),
+      sending: this.#awaitedPeers(event).filter((peer) => this.#wait.waitsFor(peer)),
       isConsensusWriting: this.#consensusWrites > 0,
     }
   }
 
   /** The peers from which an incoming message may contain a block that this node would otherwise request now. */
-  #awaitedPeers(happening: Happening): readonly NodeId[] {
+  #awaitedPeers(event: DriverEvent): readonly NodeId[] {
     const { behindSinceMs, isDownloading, shards, view, head } = this.#state
-    const isAhead = happening.type === 'status' && happening.status.number > head.number
+    const isAhead = event.type === 'status' && event.status.number > head.number
     if (!isDownloading) return behindSinceMs !== undefined || isAhead ? view.consensusNodes : []
     const nowMs = this.#host.clock.nowMs()
     return shards.filter(({ deadlineMs }) => deadlineMs <= nowMs).map(({ peer }) => peer)
   }
 
-  #carryOut(effect: BlockSyncEffect): void {
+  #runEffect(effect: BlockSyncEffect): void {
     const { send } = this.#host
     switch (effect.type) {
       case 'sendStatus':
@@ -332,14 +332,14 @@ export class BlockSyncDriver {
     }
   }
 
-  async #import({ candidate, knowledge, isOverdue }: ApplyEffect): Promise<void> {
+  async #import({ candidate, evidence, isOverdue }: ApplyEffect): Promise<void> {
     const { number, bytes, from } = candidate
     const differing = this.#state.halt?.hashes ?? []
-    const rules = { differing, knowledge, isOverdue }
+    const rules = { differing, evidence, isOverdue }
     const outcome = await this.#host.importBlock(candidate, rules)
     if (outcome.type === 'committed') {
       this.#host.logger.info('Download block commit succ', { number, bytes: bytes.length })
-      this.#tellProgress(number)
+      this.#logProgress(number)
     }
     this.submit({ type: 'applied', number, from, outcome })
     // The result differed, but the chain has already passed that block. So the node did not halt, and the report is closed.
@@ -352,7 +352,7 @@ export class BlockSyncDriver {
     return markStatus({ number, genesisHash, latestHash: hash, timeMs }, this.#host.suite)
   }
 
-  #tellProgress(number: number): void {
+  #logProgress(number: number): void {
     const { clock, logger } = this.#host
     const nowMs = clock.nowMs()
     if (!this.#progress.isDue(nowMs)) return

@@ -36,7 +36,7 @@ export function onDiffers(
   if (state.halt === undefined) {
     const remindAtMs = moment.nowMs + REMIND_MS
     const halt = { number, hashes: [hash], heard: new Set([from]), remindAtMs }
-    return { state: standing(state, halt), effects: [haltReport(number, hash, reason)] }
+    return { state: halted(state, halt), effects: [haltReport(number, hash, reason)] }
   }
   const { hashes } = state.halt
   const heard = withHeard(state.halt, from)
@@ -48,14 +48,14 @@ export function onDiffers(
 }
 
 /** Enters the halted state, and discards all queued blocks and open requests. */
-function standing(state: BlockSyncState, halt: Halt): BlockSyncState {
+function halted(state: BlockSyncState, halt: Halt): BlockSyncState {
   return {
     ...state,
     halt,
     queue: new Map(),
     queueBytes: 0,
     shards: [],
-    lapsed: [],
+    expired: [],
     isDownloading: true,
   }
 }

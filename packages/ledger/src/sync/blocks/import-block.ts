@@ -19,7 +19,7 @@ import type {
   SyncedBlockEvidence,
 } from '@bcos-ts/protocol/ports'
 import type { BlockCommitter, CommitBlock } from '../../committer.ts'
-import type { ImportOutcome, Knowledge } from './state.ts'
+import type { ImportOutcome, CommitEvidence } from './state.ts'
 import { readSyncedBlock, successorOf } from './synced-block.ts'
 
 export interface ImportComponents {
@@ -47,7 +47,7 @@ export interface ImportRules {
   readonly differing: readonly HashText[]
   /** Called when the execution result differs from the block's header, before another block can be committed. */
   readonly onDifference: (found: DifferingBlock) => void
-  readonly knowledge: Knowledge
+  readonly evidence: CommitEvidence
   /** Whether the wait for evidence has timed out, so that the block is accepted without certainty that it was committed. */
   readonly isOverdue: boolean
 }
@@ -80,12 +80,12 @@ export async function importBlock(
     return { type: 'differs', hash: hashText, reason: 'as before' }
   }
   if (signatures?.isSharing === true) await recoverSenders(transactions, signatures)
-  const { isOverdue, knowledge } = rules
+  const { isOverdue, evidence } = rules
   return committer.exclusively((commit) =>
     addToChain(decoded, components, {
       commit,
       isOverdue,
-      evidence: evidenceOf(knowledge, suite),
+      evidence: evidenceOf(evidence, suite),
       onDifference: (own) => rules.onDifference({ bytes, ...decoded, own }),
     }),
   )
@@ -116,7 +116,7 @@ function readOnce(
 }
 
 function evidenceOf(
-  { claims, next, proof }: Knowledge,
+  { claims, next, proof }: CommitEvidence,
   suite: Pick<CryptoSuite, 'hash'>,
 ): SyncedBlockEvidence {
   return { claims, proof, next: next && successorOf(next.bytes, suite) }

@@ -7,13 +7,13 @@ import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 
-/** Maximum number of simultaneous requests, and of those to one peer (protocol/synchronisation §5). */
+/** Maximum number of open block requests (shards) in total. `PEER_SHARDS_MAX` is the limit per peer (protocol/synchronisation §5). */
 export const SHARDS_MAX = 8
 export const PEER_SHARDS_MAX = 2
 /** Maximum distance of requested blocks from the head of the chain. */
 export const QUEUE_BLOCKS_MAX = 256
 /** Number of expired requests whose late answers are still accepted. */
-export const LAPSED_MAX = 16
+export const EXPIRED_MAX = 16
 /** Maximum number of peers outside of the group that are considered because they claim more blocks. */
 export const OUTSIDERS_MAX = 256
 /**
@@ -21,12 +21,12 @@ export const OUTSIDERS_MAX = 256
  */
 export const DIFFERING_MAX = 8
 
-/** A node that is further behind does not take part in consensus (protocol/synchronisation §5). */
+/** A node that is more than this many blocks behind does not take part in consensus (protocol/synchronisation §5). */
 export const FAR_BEHIND_BLOCKS = 20
 
 /** Options of the operator. Defaults are those of C++ nodes. */
 export interface BlockSyncOptions {
-  /** Sends status messages along the tree and to random peers; otherwise to all peers. PBFT and rPBFT only. */
+  /** Whether status messages go along the tree and to random peers, instead of to all peers. PBFT and rPBFT only. */
   readonly isStatusByTree: boolean
   readonly gossipIntervalMs: number
   readonly gossipPeers: number
@@ -77,7 +77,7 @@ export interface Pace {
   readonly blocks: number
 }
 
-/** Reason and end of a peer's exclusion. Kept after it disconnects. */
+/** A peer's failures, and the time until which it is excluded for them. Kept after the peer disconnects. */
 export interface Distrust {
   /** Consecutive requests without an answer. */
   readonly silences: number
@@ -104,7 +104,7 @@ export interface BlockCandidate extends ChainPoint {
 }
 
 /** The evidence that the next block was committed, as known when its import starts. */
-export interface Knowledge {
+export interface CommitEvidence {
   /** The hash that each peer claims for this block. */
   readonly claims: ReadonlyMap<NodeId, HashText>
   /** The received block of the following height, if any. */
@@ -118,7 +118,7 @@ export interface Undecided {
   readonly hash: HashText
   readonly sinceMs: number
   /** The evidence at the last import attempt. Another attempt is made only with new evidence, or after the time limit. */
-  readonly tried: Knowledge
+  readonly tried: CommitEvidence
   /** Time of the last request for proofs. */
   readonly askedAtMs: number
 }
@@ -126,7 +126,7 @@ export interface Undecided {
 /** The block that is being imported, with the evidence that it was committed. */
 export interface Applying {
   readonly candidate: BlockCandidate
-  readonly knowledge: Knowledge
+  readonly evidence: CommitEvidence
 }
 
 /** The next block failed on this node although its signatures are valid. The next attempt is at `untilMs`. */
@@ -142,7 +142,7 @@ interface Obstacle {
  */
 export interface Halt {
   readonly number: number
-  /** Hashes of blocks with another result on this node, in order of detection. They are not executed again. */
+  /** Hashes of the blocks whose result differs on this node, in order of detection. Those blocks are not executed again. */
   readonly hashes: readonly HashText[]
   /** Peers that have already sent a block in `hashes`. Those peers are not asked again. */
   readonly heard: ReadonlySet<NodeId>
@@ -162,7 +162,7 @@ export interface BlockSyncState {
    */
   readonly removed: ReadonlyMap<NodeId, ChainPoint>
   readonly shards: readonly Shard[]
-  readonly lapsed: readonly Shard[]
+  readonly expired: readonly Shard[]
   /** Expired requests since the last received or committed block. */
   readonly unanswered: number
   readonly queue: ReadonlyMap<number, BlockCandidate>
@@ -238,7 +238,7 @@ export type BlockSyncEffect =
   | {
       readonly type: 'apply'
       readonly candidate: BlockCandidate
-      readonly knowledge: Knowledge
+      readonly evidence: CommitEvidence
       /** Whether the wait for evidence of the block's commit has timed out. */
       readonly isOverdue: boolean
     }
@@ -316,7 +316,7 @@ export function startBlockSync({
     distrust: new Map(),
     removed: new Map(),
     shards: [],
-    lapsed: [],
+    expired: [],
     unanswered: 0,
     queue: new Map(),
     queueBytes: 0,
@@ -338,7 +338,7 @@ export function startBlockSync({
 
 /** Invariants of every state, checked by the driver and by tests. */
 export function assertBlockSync(state: BlockSyncState): void {
-  const { queue, queueBytes, head, shards, lapsed, peers, removed } = state
+  const { queue, queueBytes, head, shards, expired, peers, removed } = state
   assert(queue.size <= QUEUE_BLOCKS_MAX, 'the queue of blocks is bounded')
   let bytes = 0
   for (const {
@@ -354,7 +354,7 @@ export function assertBlockSync(state: BlockSyncState): void {
     'a halted node requests only the next block, from one peer at a time',
   )
   assert(removed.size <= OUTSIDERS_MAX, 'removal notices are bounded')
-  assert(shards.length <= SHARDS_MAX && lapsed.length <= LAPSED_MAX, 'requests are bounded')
+  assert(shards.length <= SHARDS_MAX && expired.length <= EXPIRED_MAX, 'requests are bounded')
   for (const { peer } of shards) {
     assert(peers.has(peer), 'requests go to peers only')
     assert(shardsOf(shards, peer).length <= PEER_SHARDS_MAX, 'requests to a peer are bounded')

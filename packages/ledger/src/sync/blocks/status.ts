@@ -25,7 +25,7 @@ export function announce(state: BlockSyncState, moment: Moment): BlockSyncTransi
   }
   const { isStatusByTree, gossipIntervalMs, gossipPeers } = state.options
   if (isStatusByTree && moment.nowMs - state.lastGossipMs >= gossipIntervalMs) {
-    const peers = shuffled([...state.peers.keys()], moment.dice)
+    const peers = shuffled([...state.peers.keys()], moment.seed)
     effects.push(...statusTo(peers.slice(0, gossipPeers)))
     next = { ...next, lastGossipMs: moment.nowMs }
   }

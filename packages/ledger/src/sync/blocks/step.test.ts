@@ -444,7 +444,7 @@ describe('status', () => {
     expect(told(machine.commit(1)).toSorted()).toEqual(PEERS)
     const heard = new Set<NodeId>()
     for (let i = 0; i < 20; i++) {
-      machine.dice = i * 7919
+      machine.seed = i * 7919
       const gossip = told(machine.pass(1000))
       expect(gossip.length).toBeGreaterThanOrEqual(3)
       for (const id of gossip) heard.add(id)

@@ -7,7 +7,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 import { claimsOfStatuses, noteClaim } from './claims.ts'
-import { lapse, receive, request } from './download.ts'
+import { expireRequests, receive, request } from './download.ts'
 import { onDiffers, remind, requestOther, resumed } from './halt.ts'
 import { removedMembers, notifyRemoved, withoutNotified } from './removed-members.ts'
 import {
@@ -24,7 +24,7 @@ import { avoid, highest, isAvoided, sources, trust } from './trust.ts'
 import {
   isHeldBack,
   isOverdue,
-  knowledgeOf,
+  collectEvidence,
   noteProof,
   onUndecided,
   reportUndecided,
@@ -40,7 +40,10 @@ const CONSENSUS_GRACE_MS = 1500
 /** Pause after a block that failed on this node. Doubles every time. */
 const OBSTACLE_BASE_MS = 10_000
 const OBSTACLE_MAX_MS = 600_000
-/** During an outage an attempt fails at once, and the node must notice the end of the outage soon. */
+/**
+ * Retry interval while the database server is unreachable. Short, because an attempt fails at once, and the node must
+ * notice the end soon.
+ */
 const OUTAGE_RETRY_MS = 2000
 const OUTAGE_REPORT_EVERY = 30
 
@@ -99,7 +102,7 @@ function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
     peers,
     removed,
     shards: state.shards.filter(isPeer),
-    lapsed: state.lapsed.filter(isPeer),
+    expired: state.expired.filter(isPeer),
   }
   // A node that has just left the group notifies all peers.
   if (isMember(state.view) && !isMember(view)) {
@@ -146,7 +149,7 @@ function onMalformed(
   event: Extract<BlockSyncEvent, { type: 'malformed' }>,
 ): BlockSyncTransition {
   const { from, reason, moment } = event
-  const isAsked = [...state.shards, ...state.lapsed].some(({ peer }) => peer === from)
+  const isAsked = [...state.shards, ...state.expired].some(({ peer }) => peer === from)
   if (!isAsked) return stay(state)
   return avoid(state, { peer: from, isLie: true, reason, nowMs: moment.nowMs })
 }
@@ -167,7 +170,7 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     queueBytes,
     // Requests without any answer stay open, so that a peer which never sends its claimed blocks is still excluded.
     shards: state.shards.filter(({ last, bytes }) => last > head.number || bytes === 0),
-    lapsed: state.lapsed.filter(({ last }) => last > head.number),
+    expired: state.expired.filter(({ last }) => last > head.number),
     obstacle:
       state.obstacle !== undefined && state.obstacle.number > head.number
         ? state.obstacle
@@ -232,15 +235,15 @@ function onFailed(
 
 /** Does what is due after any event: expires requests, requests and imports blocks, and announces the status. */
 function advance(state: BlockSyncState, moment: Moment): BlockSyncTransition {
-  const lapsed = lapse(state, moment)
+  const expired = expireRequests(state, moment)
   const downloaded =
-    lapsed.state.halt === undefined
-      ? download(lapsed.state, moment)
-      : standStill(lapsed.state, moment)
+    expired.state.halt === undefined
+      ? download(expired.state, moment)
+      : whileHalted(expired.state, moment)
   const announced = announce(downloaded.state, moment)
   return {
     state: announced.state,
-    effects: [...lapsed.effects, ...downloaded.effects, ...announced.effects],
+    effects: [...expired.effects, ...downloaded.effects, ...announced.effects],
   }
 }
 
@@ -266,7 +269,7 @@ function download(state: BlockSyncState, moment: Moment): BlockSyncTransition {
 }
 
 /** Replaces the download while the node is halted: only looks for another block of the next height, and tries that block. */
-function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition {
+function whileHalted(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const reminded = remind(state, moment)
   const applied = applyNext(reminded.state, moment)
   const asked = requestOther(applied.state, moment)
@@ -300,16 +303,16 @@ function applyNext(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const candidate = state.queue.get(number)
   if (candidate === undefined || state.applying !== undefined) return stay(state)
   if (isHeldBack(state, candidate, moment)) return stay(state)
-  const knowledge = knowledgeOf(state, candidate)
+  const evidence = collectEvidence(state, candidate)
   const isLate = isOverdue(state, candidate, moment)
   const queue = new Map(state.queue)
   queue.delete(number)
   const queueBytes = state.queueBytes - candidate.bytes.length
   return {
-    state: { ...state, queue, queueBytes, applying: { candidate, knowledge } },
+    state: { ...state, queue, queueBytes, applying: { candidate, evidence } },
     effects: [
       ...(isLate ? [reportUndecided(candidate, true)] : []),
-      { type: 'apply', candidate, knowledge, isOverdue: isLate },
+      { type: 'apply', candidate, evidence, isOverdue: isLate },
     ],
   }
 }

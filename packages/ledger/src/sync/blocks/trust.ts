@@ -51,7 +51,7 @@ export function avoid(state: BlockSyncState, offence: Offence): BlockSyncTransit
       distrust,
       peers: withPeer(kept, peer, { isProven: false, pace: undefined }),
       shards: kept.shards.filter(isOthers),
-      lapsed: isLie ? kept.lapsed.filter(isOthers) : kept.lapsed,
+      expired: isLie ? kept.expired.filter(isOthers) : kept.expired,
     },
     effects: [{ type: 'report', report: { type: 'avoided', peer, reason, isLie, forMs } }],
   }
@@ -77,7 +77,7 @@ function withDistrust(
   distrust: Distrust,
 ): ReadonlyMap<NodeId, Distrust> {
   const next = new Map(all)
-  // Inserted again, so that the oldest offence comes first.
+  // Deletes and inserts the entry, so that the map stays ordered with the oldest offence first.
   next.delete(peer)
   next.set(peer, distrust)
   for (const oldest of next.keys()) {

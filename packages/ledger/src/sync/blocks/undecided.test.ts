@@ -29,8 +29,8 @@ function undecided(): { readonly machine: Machine; readonly effects: readonly Bl
   const machine = new Machine()
   const asked = only(requests(name(machine, 'b', 1, FAKE)))
   expect(asked).toMatchObject({ to: 'b', from: 1, count: 1 })
-  const { knowledge } = only(applies(deliver(machine, 'b', 1, FAKE)))
-  expect([...knowledge.claims]).toEqual([['b', FAKE]])
+  const { evidence } = only(applies(deliver(machine, 'b', 1, FAKE)))
+  expect([...evidence.claims]).toEqual([['b', FAKE]])
   const effects = machine.applied('b', UNDECIDED)
   return { machine, effects }
 }
@@ -47,22 +47,22 @@ describe('a block that a quorum has signed and perhaps nobody committed', () => 
 
   it('is applied again when another peer names it, or a different one', () => {
     const { machine } = undecided()
-    const { knowledge } = only(applies(name(machine, 'c', 1, FAKE)))
-    expect([...knowledge.claims]).toEqual([
+    const { evidence } = only(applies(name(machine, 'c', 1, FAKE)))
+    expect([...evidence.claims]).toEqual([
       ['b', FAKE],
       ['c', FAKE],
     ])
     expect(reports(machine.applied('b', UNDECIDED), 'undecided')).toEqual([])
     const again = only(applies(name(machine, 'd', 1, 'another')))
-    expect(again.knowledge.claims.get('d')).toBe('another')
+    expect(again.evidence.claims.get('d')).toBe('another')
   })
 
   it('is applied again when the block after it is there', () => {
     const { machine } = undecided()
     const asked = only(requests(name(machine, 'e', 2, 'two')))
     expect(asked).toMatchObject({ to: 'e', from: 2, count: 1 })
-    const { knowledge } = only(applies(deliver(machine, 'e', 2, 'two')))
-    expect(knowledge.next?.hash).toBe('two')
+    const { evidence } = only(applies(deliver(machine, 'e', 2, 'two')))
+    expect(evidence.next?.hash).toBe('two')
   })
 
   it('gives way to another when it is refused for that, and its sender is left alone', () => {
@@ -94,10 +94,10 @@ describe('a block that a quorum has signed and perhaps nobody committed', () => 
     expect(applies(tooMuch)).toEqual([])
     expect(applies(machine.feed({ type: 'proof', from: 'c', hash: FAKE, proof }))).toEqual([])
     expect(applies(machine.feed({ type: 'proof', from: 'b', hash: 'other', proof }))).toEqual([])
-    const { knowledge } = only(
+    const { evidence } = only(
       applies(machine.feed({ type: 'proof', from: 'b', hash: FAKE, proof })),
     )
-    expect(knowledge.proof).toBe(proof)
+    expect(evidence.proof).toBe(proof)
     machine.applied('b', UNDECIDED)
     const second = machine.feed({ type: 'proof', from: 'b', hash: FAKE, proof: Uint8Array.of(2) })
     expect(applies(second)).toEqual([])
@@ -121,8 +121,8 @@ describe('a block that a quorum has signed and perhaps nobody committed', () => 
     const asked = requests(machine.applied('b', UNDECIDED))
     // The block after it tells nothing: whoever is ahead shows his own of this height.
     expect(only(asked)).toMatchObject({ to: 'e', from: 1, count: 1 })
-    const { knowledge } = only(applies(deliver(machine, 'e', 1, 'right')))
-    expect(knowledge.claims.get('e')).toBe('right')
+    const { evidence } = only(applies(deliver(machine, 'e', 1, 'right')))
+    expect(evidence.claims.get('e')).toBe('right')
     machine.applied('b', UNDECIDED)
     expect(applies(machine.pass(LONG_MS - 1000))).toEqual([])
     expect(requests(name(machine, 'f', 3, 'three'))).toHaveLength(1)

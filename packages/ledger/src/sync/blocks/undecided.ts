@@ -14,7 +14,7 @@ import {
   type BlockSyncEffect,
   type BlockSyncState,
   type BlockSyncTransition,
-  type Knowledge,
+  type CommitEvidence,
   type Shard,
   SHARDS_MAX,
   type Undecided,
@@ -46,10 +46,10 @@ export function noteProof(
 
 // Evaluation
 
-export function knowledgeOf(
+export function collectEvidence(
   { head, queue, claims, proofs }: BlockSyncState,
   { hash }: BlockCandidate,
-): Knowledge {
+): CommitEvidence {
   let latest: Uint8Array | undefined
   for (const [from, proof] of proofs) if (claims.get(from) === hash) latest = proof
   return { claims, next: queue.get(head.number + 2), proof: latest }
@@ -63,7 +63,7 @@ export function isHeldBack(
 ): boolean {
   const { undecided } = state
   if (undecided?.hash !== candidate.hash) return false
-  const { claims, next, proof } = knowledgeOf(state, candidate)
+  const { claims, next, proof } = collectEvidence(state, candidate)
   const { tried } = undecided
   const isNews = claims !== tried.claims || next !== tried.next || proof !== tried.proof
   return !isNews && !isOverdue(state, candidate, moment)
@@ -90,7 +90,7 @@ export function onUndecided(
   { nowMs }: Moment,
 ): BlockSyncTransition {
   if (applying === undefined) return { state, effects: [] }
-  const { candidate, knowledge: tried } = applying
+  const { candidate, evidence: tried } = applying
   const { number, hash, bytes } = candidate
   // Consensus has filled this height in the meantime.
   if (number !== state.head.number + 1) return { state, effects: [] }

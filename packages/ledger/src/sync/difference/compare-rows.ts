@@ -93,13 +93,13 @@ export interface RowComparison {
  */
 export function compareRows(
   sides: { readonly expected: readonly HashedRows[]; readonly own: readonly HashedRows[] },
-  told: {
+  context: {
     readonly writers: Writers
     readonly transactions: readonly PlacedTransaction[]
     readonly suite: CryptoSuite
   },
 ): RowComparison {
-  const { writers, transactions, suite } = told
+  const { writers, transactions, suite } = context
   const expected = cellsOf(sides.expected)
   const own = cellsOf(sides.own)
   const differing: { readonly cell: Cell; readonly name: string; readonly pairs: Pair[] }[] = []

@@ -76,7 +76,7 @@ export class MismatchReporter {
     this.#asker.stop()
   }
 
-  #conclude({ difference, ...told }: Described, { own }: DifferingBlock, found: RowsFound): void {
+  #conclude({ difference, ...context }: Described, { own }: DifferingBlock, found: RowsFound): void {
     if (found.type === 'none') {
       const lied = found.liars.map((id) => `${id.slice(0, 8)}…`).join(', ')
       const liars =
@@ -85,7 +85,7 @@ export class MismatchReporter {
     }
     const { suite, logger } = this.#components
     const sides = { expected: found.tables, own: own.tables.hashedRows?.() ?? [] }
-    const { first, count } = compareRows(sides, { ...told, suite })
+    const { first, count } = compareRows(sides, { ...context, suite })
     const rows = `compared with node ${found.peer.slice(0, 8)}…, whose rows hash to the state root of the block`
     this.#keep({ ...difference, row: first, differingRows: count, rows })
     logger.error('the first row that differs is known', {

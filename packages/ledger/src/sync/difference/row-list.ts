@@ -7,7 +7,8 @@ import { encodeBytes, encodeInteger, encodeList, type RlpList, ZERO_HASH } from 
 import type { HashedRow, HashedRows } from '@bcos-ts/protocol/ports'
 
 /**
- * A row with its table. Without a row: a table that is part of the state root although none of its rows was written.
+ * An entry in the list of written rows. `row` is `undefined` for a table that is part of the state root although none
+ * of its rows was written.
  */
 export interface ListedRow {
   readonly table: string

@@ -2,7 +2,7 @@ import { type Clock, type Logger, LruMap } from '@bcos-ts/common'
 import type { SignedBatch } from '@bcos-ts/common/crypto'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
 import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/internal/codecs'
-import type { Parcel, Piece } from './inbox.ts'
+import type { ReceivedPacket, Piece } from './inbox.ts'
 
 const PUBLIC_KEY_BYTES = 64
 /** Minimum number of signatures for joint verification. Fewer keys are recovered one by one. */
@@ -19,7 +19,7 @@ export interface DecodedPiece extends Piece {
 /** Transactions with a claimed signer, and for each the packet in which it arrived. */
 interface Claims {
   readonly transactions: readonly Transaction[]
-  readonly parcels: readonly Parcel[]
+  readonly packets: readonly ReceivedPacket[]
   readonly batch: SignedBatch
 }
 
@@ -31,8 +31,8 @@ export interface ClaimsHost {
 }
 
 /**
- * The source of a claim: the peer that sent the packet, and separately each position in the tree where such packets
- * start. An honest peer that forwarded a false claim loses trust only for packets from that position.
+ * Identifies the source of claimed signers: the peer that sent the packet, and the position in the tree where the
+ * packet started. So an honest peer that has forwarded a false claim loses trust only for packets from that position.
  */
 export function claimantOf(from: NodeId, startIndex: number | undefined): string {
   return `${from}/${startIndex ?? ''}`
@@ -52,7 +52,7 @@ export class SignerClaims {
     this.#host = host
   }
 
-  /** Whether claims of this source are used. Not needed where signatures include their keys. */
+  /** Whether the signers that this source claims are used. Never with national cryptography, whose signatures include their keys. */
   believes(claimant: string): boolean {
     const { suite, signatures, clock } = this.#host
     if (signatures === undefined || suite.name !== 'standard') return false
@@ -76,11 +76,11 @@ export class SignerClaims {
 
   #believed(pieces: readonly DecodedPiece[]): Claims | undefined {
     const transactions: Transaction[] = []
-    const parcels: Parcel[] = []
+    const packets: ReceivedPacket[] = []
     const keys: Uint8Array[] = []
     for (const piece of pieces) {
-      const { parcel, positions } = piece
-      const { signers, claimant } = parcel
+      const { received, positions } = piece
+      const { signers, claimant } = received
       if (signers === undefined || !this.believes(claimant)) continue
       // The keys of adjacent transactions are copied as one range.
       let start = 0
@@ -88,7 +88,7 @@ export class SignerClaims {
       for (let i = 0; i < positions.length; i++) {
         if (!hasSignerAt(signers, positions[i]!)) continue
         transactions.push(piece.transactions[i]!)
-        parcels.push(parcel)
+        packets.push(received)
         const at = PUBLIC_KEY_BYTES * positions[i]!
         if (at !== end) {
           keys.push(signers.subarray(start, end))
@@ -105,12 +105,12 @@ export class SignerClaims {
       publicKeys.set(some, filled)
       filled += some.length
     }
-    return { transactions, parcels, batch: { ...signatureBatchOf(transactions), publicKeys } }
+    return { transactions, packets, batch: { ...signatureBatchOf(transactions), publicKeys } }
   }
 
-  #conclude({ transactions, parcels, batch }: Claims, valid: Uint8Array): void {
+  #conclude({ transactions, packets, batch }: Claims, valid: Uint8Array): void {
     adoptSigners(transactions, { publicKeys: batch.publicKeys, valid }, this.#host.suite)
-    for (const { from, claimant } of parcels.filter((_, i) => valid[i] !== 1)) {
+    for (const { from, claimant } of packets.filter((_, i) => valid[i] !== 1)) {
       if (!this.believes(claimant)) continue
       this.#distrusted.set(claimant, this.#host.clock.nowMs() + DISTRUST_MS)
       this.#host.logger.warn('peer sent false signers, ignored temporarily', {

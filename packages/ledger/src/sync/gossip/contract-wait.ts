@@ -20,7 +20,7 @@ export interface ContractWaitHost {
   readonly head: Pick<HeadCheck, 'ticket' | 'hasPassed'>
   readonly isVoting: () => boolean
   /** The transactions of the pool that other nodes may have. */
-  readonly underWay: () => HashText[]
+  readonly inFlight: () => HashText[]
   readonly isPending: (hash: HashText) => boolean
 }
 
@@ -55,11 +55,11 @@ export class ContractWait {
 
   /** Ends the current wait if its conditions are met. Returns whether it has ended with this call. */
   advance(): boolean {
-    const { clock, head, underWay, isPending } = this.#host
+    const { clock, head, inFlight, isPending } = this.#host
     const wait = this.#wait
     if (wait === undefined || clock.nowMs() < wait.gossipEndsMs) return false
     if (clock.nowMs() < wait.gossipEndsMs + PENDING_MS) {
-      const earlier = (wait.earlier ??= underWay())
+      const earlier = (wait.earlier ??= inFlight())
       while (earlier.length > 0 && !isPending(earlier.at(-1)!)) earlier.pop()
       if (earlier.length > 0) return false
     }

@@ -29,7 +29,7 @@ import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
-import { DeferredMentions } from './deferred-mentions.ts'
+import { DeferredAnnouncements } from './deferred-announcements.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
 import { Gathering } from './gathering.ts'
 import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
@@ -85,7 +85,7 @@ const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
 /** Statuses of refusals that may end, so that the transaction is checked again if it arrives again. */
-const PASSING: ReadonlySet<number> = new Set([
+const TEMPORARY_REFUSALS: ReadonlySet<number> = new Set([
   alreadyKnown,
   txPoolIsFull,
   overGroupMemoryLimit,
@@ -104,7 +104,7 @@ export interface GossipHost
   readonly network: Pick<P2pNetwork, 'isReceiving'>
 }
 
-type Happening = EventWithout<GossipEvent, 'moment'>
+type DriverEvent = EventWithout<GossipEvent, 'moment'>
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
@@ -116,7 +116,7 @@ export class GossipDriver {
   readonly #claims: SignerClaims
   readonly #gathering: Gathering
   readonly #holders: Holders
-  readonly #mentions: DeferredMentions
+  readonly #mentions: DeferredAnnouncements
   readonly #screening: Screening
   /** Recent transactions that were mined or refused permanently. Copies that arrive later are ignored. */
   readonly #settled = new RecentHashes()
@@ -157,11 +157,11 @@ export class GossipDriver {
     this.#holders = new Holders({
       timers: host.timers,
       view: () => this.#state.view,
-      dice: () => this.#moment().dice,
-      request: (to, hashes) => this.#carryOut({ type: 'request', to, hashes }),
+      seed: () => this.#moment().seed,
+      request: (to, hashes) => this.#runEffect({ type: 'request', to, hashes }),
     })
     const wait = new TransferWait(host.network, host.clock)
-    this.#mentions = new DeferredMentions({
+    this.#mentions = new DeferredAnnouncements({
       timers: host.timers,
       isWaiting: () => wait.waitsForAny(this.#state.view.members),
       handle: (from, hashes) =>
@@ -215,22 +215,22 @@ export class GossipDriver {
     if (!isMember(view)) return
     const startIndex = packetType === FIRST_HOP ? packet.startIndex : undefined
     const claimant = claimantOf(from, startIndex)
-    const isPlace = startIndex === undefined || startIndex < view.consensusNodes.length
+    const isValidStart = startIndex === undefined || startIndex < view.consensusNodes.length
     // The claimed signers are stripped from the packet if their source is not trusted.
-    const isAsItCame =
-      packet.type === 'transactions' || (isPlace && this.#claims.believes(claimant))
-    const told = isAsItCame ? packet : withoutSigners(packet)
-    const batch = openTransactionList(told.list, this.#host.suite, PACKET_TRANSACTIONS_MAX)
-    const { hashes, positions } = this.#newOnes(batch, packetType === FIRST_HOP ? undefined : from)
+    const isUnchanged =
+      packet.type === 'transactions' || (isValidStart && this.#claims.believes(claimant))
+    const forwarded = isUnchanged ? packet : withoutSigners(packet)
+    const batch = openTransactionList(forwarded.list, this.#host.suite, PACKET_TRANSACTIONS_MAX)
+    const { hashes, positions } = this.#selectUnknown(batch, packetType === FIRST_HOP ? undefined : from)
     if (positions.length === 0) return
-    const signers = told.type === 'signedTransactions' ? told.signers : undefined
-    const whole = { packetType, payload: isAsItCame ? payload : undefined }
+    const signers = forwarded.type === 'signedTransactions' ? forwarded.signers : undefined
+    const whole = { packetType, payload: isUnchanged ? payload : undefined }
     for (const effect of this.#stepped({ type: 'packet', from, startIndex })) {
       if (effect.type !== 'accept') continue
-      this.#outbox.spread(effect.forwardTo, told, whole)
+      this.#outbox.spread(effect.forwardTo, forwarded, whole)
       const isByTree = startIndex !== undefined
-      const parcel = { from, batch, hashes, signers, holders: effect.holders, claimant, isByTree }
-      this.#take({ parcel, positions })
+      const received = { from, batch, hashes, signers, holders: effect.holders, claimant, isByTree }
+      this.#take({ received, positions })
     }
   }
 
@@ -254,7 +254,7 @@ export class GossipDriver {
   }
 
   /** Whether this node may lack a block that a pending transaction depends on. Always `false` without C++ members. */
-  isHeadInDoubt(hash: HashText): boolean {
+  mayLackBlockFor(hash: HashText): boolean {
     const { pool } = this.#host
     const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined
     if (transaction === undefined) return false
@@ -299,9 +299,10 @@ export class GossipDriver {
   }
 
   /**
-   * Selects unknown transactions. The hash of the bytes is the transaction hash, except for non-canonical encodings.
+   * Finds the transactions of a packet that this node does not know. Hashes their raw bytes, which gives the
+   * transaction hash unless the encoding is non-canonical.
    */
-  #newOnes(batch: TransactionBatch, holder: NodeId | undefined) {
+  #selectUnknown(batch: TransactionBatch, holder: NodeId | undefined) {
     const hashes: HashText[] = []
     const positions: number[] = []
     for (let i = 0; i < batch.count; i++) hashes.push(batch.hashText(i))
@@ -320,7 +321,7 @@ export class GossipDriver {
   #take(piece: Piece): void {
     if (this.#inbox.add(piece)) return
     this.#host.logger.warn('transactions dropped: too many are waiting', {
-      from: piece.parcel.from,
+      from: piece.received.from,
       dropped: piece.positions.length,
     })
   }
@@ -362,8 +363,8 @@ export class GossipDriver {
     )
   }
 
-  #decoded({ parcel, positions: all }: Piece): DecodedPiece {
-    const { from, batch, hashes } = parcel
+  #decoded({ received, positions: all }: Piece): DecodedPiece {
+    const { from, batch, hashes } = received
     const transactions: Transaction[] = []
     const positions: number[] = []
     for (const position of all) {
@@ -379,11 +380,11 @@ export class GossipDriver {
         this.#host.logger.debug('invalid transaction', { from, reason: messageOf(error) })
       }
     }
-    return { parcel, positions, transactions }
+    return { received, positions, transactions }
   }
 
   /** Adds decoded transactions to the pool. Synchronous, so that a transaction costs little more than its signature check. */
-  #import({ parcel: { from, holders, isByTree }, transactions }: DecodedPiece): void {
+  #import({ received: { from, holders, isByTree }, transactions }: DecodedPiece): void {
     this.#host.pool.prefetch(transactions)
     const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
@@ -395,7 +396,7 @@ export class GossipDriver {
       if (status === 0) hashes.push(transaction.hashText)
       else if (mayBeEarly(result)) this.#early.keep(transaction, from)
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
-      else if (!PASSING.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
+      else if (!TEMPORARY_REFUSALS.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
     }
     const bytes = encodedBytesOf(transactions)
     this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
@@ -427,12 +428,12 @@ export class GossipDriver {
     for (const transaction of gathered) transaction.dropSigner()
   }
 
-  #submit(happening: Happening): void {
-    for (const effect of this.#stepped(happening)) this.#carryOut(effect)
+  #submit(event: DriverEvent): void {
+    for (const effect of this.#stepped(event)) this.#runEffect(effect)
   }
 
-  #stepped(happening: Happening): readonly GossipEffect[] {
-    const { state, effects } = stepGossip(this.#state, { ...happening, moment: this.#moment() })
+  #stepped(event: DriverEvent): readonly GossipEffect[] {
+    const { state, effects } = stepGossip(this.#state, { ...event, moment: this.#moment() })
     this.#state = state
     this.#scheduleTick()
     return effects
@@ -440,7 +441,7 @@ export class GossipDriver {
 
   #moment(): Moment {
     const { clock, random } = this.#host
-    return { nowMs: clock.nowMs(), dice: randomBelow(random, 2 ** 32) }
+    return { nowMs: clock.nowMs(), seed: randomBelow(random, 2 ** 32) }
   }
 
   #scheduleTick(): void {
@@ -454,7 +455,7 @@ export class GossipDriver {
     })
   }
 
-  #carryOut(effect: GossipEffect): void {
+  #runEffect(effect: GossipEffect): void {
     const { pool, chain, send } = this.#host
     switch (effect.type) {
       case 'send': {

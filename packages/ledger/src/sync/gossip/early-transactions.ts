@@ -8,7 +8,7 @@ import {
 import type { ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 
 /** Refusals that depend on the state, so that a later block can end them by a registration, a payment, or an earlier nonce. */
-const OF_STATE: ReadonlySet<number> = new Set([
+const STATE_REFUSALS: ReadonlySet<number> = new Set([
   Status.permissionDenied,
   Status.notEnoughCash,
   Status.notEnoughRemainGas,
@@ -18,7 +18,7 @@ const PEER_BYTES_MAX = 262_144
 const BLOCKS_MAX = 3
 
 export function mayBeEarly({ status, hazard }: ImportResult): boolean {
-  return OF_STATE.has(status) && hazard === undefined
+  return STATE_REFUSALS.has(status) && hazard === undefined
 }
 
 interface Early {

@@ -64,7 +64,7 @@ export class HeadCheck {
   /** Sealers that have missed a deadline. No round waits for them until they answer in time again. */
   readonly #silent = new Set<NodeId>()
   /** Peers that have claimed blocks that never came. Their claims are ignored until enough sealers confirm their height. */
-  readonly #doubted = new Set<NodeId>()
+  readonly #distrusted = new Set<NodeId>()
   readonly #everHeard = new Set<NodeId>()
   #meetsUntilMs = Infinity
   #round: Round | undefined
@@ -121,13 +121,13 @@ export class HeadCheck {
    */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): readonly Uint8Array[] {
     const { suite, clock } = this.#host
-    const question = this.#open.get(from)
+    const probe = this.#open.get(from)
     const [first] = blocks
-    if (question === undefined || (first && pointOfBlock(first, suite).number > 0)) return blocks
+    if (probe === undefined || (first && pointOfBlock(first, suite).number > 0)) return blocks
     this.#open.delete(from)
-    question.round.answered.add(from)
-    question.round.heard.add(from)
-    if (clock.nowMs() - question.atMs < ANSWER_MS) this.#silent.delete(from)
+    probe.round.answered.add(from)
+    probe.round.heard.add(from)
+    if (clock.nowMs() - probe.atMs < ANSWER_MS) this.#silent.delete(from)
     return blocks.slice(1)
   }
 
@@ -197,8 +197,8 @@ export class HeadCheck {
     const certain = this.#certainHeight() ?? 0
     let claimed = certain
     for (const [id, height] of this.#heights) {
-      if (height <= certain) this.#doubted.delete(id)
-      else if (!this.#doubted.has(id)) claimed = Math.max(claimed, height)
+      if (height <= certain) this.#distrusted.delete(id)
+      else if (!this.#distrusted.has(id)) claimed = Math.max(claimed, height)
     }
     return claimed
   }
@@ -209,7 +209,7 @@ export class HeadCheck {
     const height = this.#host.chain.height()
     if (height < round.target && nowMs >= round.deadlineMs) {
       const certain = this.#certainHeight() ?? Infinity
-      for (const [id, claimed] of this.#heights) if (claimed > certain) this.#doubted.add(id)
+      for (const [id, claimed] of this.#heights) if (claimed > certain) this.#distrusted.add(id)
       round.target = Math.min(round.target, certain)
     }
     return height >= round.target

@@ -15,7 +15,7 @@ const AGAIN_MS = 75
 export interface HoldersHost {
   readonly timers: Timers
   readonly view: () => GroupView
-  readonly dice: () => number
+  readonly seed: () => number
   readonly request: (to: NodeId, hashes: readonly HashText[]) => void
 }
 
@@ -97,18 +97,18 @@ export class Holders {
     const { consensusNodes, connected } = this.#host.view()
     const peers = shuffled(
       consensusNodes.filter((id) => connected.has(id)),
-      this.#host.dice(),
+      this.#host.seed(),
     )
-    const questions = new Map<NodeId, HashText[]>()
+    const requests = new Map<NodeId, HashText[]>()
     for (const [hash, wanted] of this.#wanted) {
-      const strangers = peers.filter((id) => !wanted.holders.has(id))
-      for (const id of strangers.slice(0, this.#missing(wanted))) {
-        const hashes = questions.get(id) ?? []
+      const candidates = peers.filter((id) => !wanted.holders.has(id))
+      for (const id of candidates.slice(0, this.#missing(wanted))) {
+        const hashes = requests.get(id) ?? []
         hashes.push(hash)
-        questions.set(id, hashes)
+        requests.set(id, hashes)
       }
     }
-    for (const [id, hashes] of questions) this.#host.request(id, hashes)
+    for (const [id, hashes] of requests) this.#host.request(id, hashes)
   }
 }
 

@@ -11,7 +11,7 @@ function pieceOf(raws: Uint8Array): Piece {
   const positions = [...raws.keys()]
   const hashes = positions.map((at) => batch.hashText(at))
   const source = { from: 'peer', claimant: 'peer', holders: [], isByTree: false }
-  return { parcel: { ...source, batch, hashes, signers: undefined }, positions }
+  return { received: { ...source, batch, hashes, signers: undefined }, positions }
 }
 
 it('decodes each pending transaction once, urgent ones first and the others in order of arrival', async () => {
@@ -21,14 +21,14 @@ it('decodes each pending transaction once, urgent ones first and the others in o
       const world = new World()
       const seen: string[] = []
       const read = (slice: readonly Piece[]): void => {
-        for (const { parcel, positions } of slice)
-          seen.push(...positions.map((at) => parcel.hashes[at]!))
+        for (const { received, positions } of slice)
+          seen.push(...positions.map((at) => received.hashes[at]!))
       }
       const terms = () => ({ budget: 3, costsOf: () => () => 1 })
       const inbox = new TransactionInbox(world, { terms, delayMs: () => 1, read, readNow: read })
       const model = new Set<string>()
       for (const [isUrgent, piece] of steps) {
-        const { hashes } = piece.parcel
+        const { hashes } = piece.received
         expect(hashes.map((hash) => inbox.has(hash))).toEqual(hashes.map((hash) => model.has(hash)))
         if (isUrgent) inbox.readFirst(hashes)
         else if (inbox.add(piece)) for (const hash of hashes) model.add(hash)

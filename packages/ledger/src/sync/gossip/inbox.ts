@@ -12,7 +12,7 @@ const PEER_BYTES_MAX = 33_554_432
 const ENTRY_BYTES_MIN = 64
 
 /** The transactions of one packet. */
-export interface Parcel {
+export interface ReceivedPacket {
   readonly from: NodeId
   readonly batch: TransactionBatch
   /** The hash of each transaction's bytes, or an empty string for a transaction that this node already knew. */
@@ -32,14 +32,14 @@ export interface Parcel {
 
 /** Some transactions of a received packet, by their positions in it. */
 export interface Piece {
-  readonly parcel: Parcel
+  readonly received: ReceivedPacket
   readonly positions: readonly number[]
 }
 
 /** Limits the size of one batch: the costs of its transactions add up to about `budget`. */
 export interface SliceTerms {
   readonly budget: number
-  readonly costsOf: (parcel: Parcel) => (position: number) => number
+  readonly costsOf: (received: ReceivedPacket) => (position: number) => number
 }
 
 /** Verifies signatures and adds valid transactions to the pool. */
@@ -67,7 +67,7 @@ export class TransactionInbox {
   readonly #slots = new SlotSupply()
   readonly #byHash = new SlotIndex()
   // For each slot, the packet that contains its transaction, and the position in that packet.
-  readonly #parcels: (Parcel | undefined)[] = []
+  readonly #packets: (ReceivedPacket | undefined)[] = []
   readonly #positions: number[] = []
   readonly #bytesOf = new Map<NodeId, number>()
   #bytes = 0
@@ -90,14 +90,14 @@ export class TransactionInbox {
 
   /** Queues transactions of a packet. Returns `false` and drops them if the queue or the peer's part of it is full. */
   add(piece: Piece): boolean {
-    const { parcel, positions } = piece
-    const { from, batch, hashes } = parcel
+    const { received, positions } = piece
+    const { from, batch, hashes } = received
     let bytes = 0
     for (const position of positions) {
       // A packet can repeat a transaction.
       if (this.hasAt(batch, position, hashes[position]!)) continue
       const slot = this.#slots.take()
-      this.#parcels[slot] = parcel
+      this.#packets[slot] = received
       this.#positions[slot] = position
       this.#byHash.add(slot, batch.hashWord(position, 0), batch.hashWord(position, 1))
       bytes += Math.max(ENTRY_BYTES_MIN, batch.length(position))
@@ -114,16 +114,16 @@ export class TransactionInbox {
   /** Processes the given transactions before all others. */
   readFirst(hashes: readonly HashText[]): void {
     if (this.#slots.used === 0) return
-    const chosen = new Map<Parcel, number[]>()
+    const chosen = new Map<ReceivedPacket, number[]>()
     for (const hash of hashes) {
       const slot = this.#slotOfHash(hash)
       if (slot === NO_SLOT) continue
-      const parcel = this.#parcels[slot]!
-      if (!chosen.has(parcel)) chosen.set(parcel, [])
-      chosen.get(parcel)!.push(this.#positions[slot]!)
-      this.#count(parcel.from, -this.#release(slot))
+      const received = this.#packets[slot]!
+      if (!chosen.has(received)) chosen.set(received, [])
+      chosen.get(received)!.push(this.#positions[slot]!)
+      this.#count(received.from, -this.#release(slot))
     }
-    const slice = [...chosen].map(([parcel, positions]) => ({ parcel, positions }))
+    const slice = [...chosen].map(([received, positions]) => ({ received, positions }))
     if (slice.length > 0) this.#reader.readNow(slice)
   }
 
@@ -131,7 +131,7 @@ export class TransactionInbox {
     this.#cancel?.()
     this.#cancel = undefined
     this.#queue.length = this.#taken = 0
-    for (const [slot, parcel] of this.#parcels.entries()) if (parcel) this.#release(slot)
+    for (const [slot, received] of this.#packets.entries()) if (received) this.#release(slot)
     this.#bytesOf.clear()
     this.#bytes = 0
   }
@@ -166,17 +166,17 @@ export class TransactionInbox {
     const { budget, costsOf } = this.#reader.terms()
     let left = budget
     while (left > 0 && this.#queue.length > 0) {
-      const { parcel, positions: all } = this.#queue[0]!
-      const costOf = costsOf(parcel)
+      const { received, positions: all } = this.#queue[0]!
+      const costOf = costsOf(received)
       const positions: number[] = []
       while (left > 0 && this.#taken < all.length) {
         const position = all[this.#taken++]!
         // Skips a duplicate, or a transaction that `readFirst` has already processed.
-        if (this.#ownSlot(parcel, position) === NO_SLOT) continue
+        if (this.#ownSlot(received, position) === NO_SLOT) continue
         positions.push(position)
         left -= costOf(position)
       }
-      if (positions.length > 0) slice.push({ parcel, positions })
+      if (positions.length > 0) slice.push({ received, positions })
       if (this.#taken < all.length) break
       this.#queue.shift()
       this.#taken = 0
@@ -184,19 +184,19 @@ export class TransactionInbox {
     return slice
   }
 
-  #remove({ parcel, positions }: Piece): void {
+  #remove({ received, positions }: Piece): void {
     let bytes = 0
     for (const position of positions) {
-      const slot = this.#ownSlot(parcel, position)
+      const slot = this.#ownSlot(received, position)
       if (slot !== NO_SLOT) bytes += this.#release(slot)
     }
-    this.#count(parcel.from, -bytes)
+    this.#count(received.from, -bytes)
   }
 
   /** Frees a slot, and returns the bytes that its transaction counted towards the limits. */
   #release(slot: Slot): number {
-    const { batch } = this.#parcels[slot]!
-    this.#parcels[slot] = undefined
+    const { batch } = this.#packets[slot]!
+    this.#packets[slot] = undefined
     this.#byHash.remove(slot)
     this.#slots.release(slot)
     return Math.max(ENTRY_BYTES_MIN, batch.length(this.#positions[slot]!))
@@ -212,10 +212,10 @@ export class TransactionInbox {
   }
 
   /** The slot of a queued transaction, or `NO_SLOT` unless the queued copy is the one at this position of this packet. */
-  #ownSlot(parcel: Parcel, position: number): Slot {
-    const slot = this.#slotAt(parcel.batch, position, parcel.hashes[position]!)
+  #ownSlot(received: ReceivedPacket, position: number): Slot {
+    const slot = this.#slotAt(received.batch, position, received.hashes[position]!)
     const isOwn =
-      slot !== NO_SLOT && this.#parcels[slot] === parcel && this.#positions[slot] === position
+      slot !== NO_SLOT && this.#packets[slot] === received && this.#positions[slot] === position
     return isOwn ? slot : NO_SLOT
   }
 
@@ -229,7 +229,7 @@ export class TransactionInbox {
 
   #find(high: number, low: number, hash: HashText): Slot {
     let slot = this.#byHash.find(high, low)
-    while (slot !== NO_SLOT && this.#parcels[slot]!.hashes[this.#positions[slot]!] !== hash)
+    while (slot !== NO_SLOT && this.#packets[slot]!.hashes[this.#positions[slot]!] !== hash)
       slot = this.#byHash.findAfter(slot)
     return slot
   }

@@ -1,14 +1,14 @@
 /**
  * In a group with C++ members, executes the transactions of clients before gossip passes them on (protocol/shares §8).
- * A C++ leader executes whatever its pool has, even a call that ends it.
+ * A C++ leader executes whatever its pool has, even a call that crashes it.
  *
  * Invariants:
  * - A transaction runs only when this node has every block that existed at its arrival.
  * - A run that has found no contract at an address gives no verdict, until the transaction has waited for that contract.
  * - Senders take turns, and the transactions of one sender are passed on in their order.
  * - A transaction runs after the pending ones of its sender, and also without them, because a C++ leader keeps no order.
- * - A transaction is refused only when its sender has no earlier pending one. Until then, a finding makes it wait.
- * - It uses at most half of the time, because it pauses for as long as a batch has taken.
+ * - A transaction is refused only when its sender has no earlier pending one. Until then, a transaction that is unsafe or too expensive waits.
+ * - Screening uses at most half of the time, because it pauses for as long as a batch has taken.
  * @module
  */
 import { type Clock, isBcosError, type Logger, messageOf } from '@bcos-ts/common'
@@ -23,7 +23,7 @@ import type { HeadCheck } from './head-check.ts'
 /** Time in which transactions are collected for one batch. */
 const GATHER_MS = 5
 const BATCH_MAX = 512
-/** Only the first new transaction of a batch may run beyond this time. */
+/** Time limit of a batch. Only its first new transaction may run beyond it. */
 const BATCH_MS = 50
 /** Time limit for executing a sender's pending transactions again. If they need longer, the sender waits for a block. */
 const REPEAT_MS = 200
@@ -54,7 +54,7 @@ export interface ScreeningHost extends Pick<
   readonly logger: Logger
   readonly head: Pick<HeadCheck, 'ticket' | 'hasPassed' | 'advance'>
   readonly isVoting: () => boolean
-  /** Whether the group has C++ members, or it is too early to tell. */
+  /** Whether screening is needed: the group has C++ members, or it is too early to tell. */
   readonly isNeeded: () => boolean
   /** Refuses a transaction, or leaves the decision to the sealers. No `hazard` means that the transaction needs too much work. */
   readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
@@ -84,7 +84,7 @@ export class Screening {
     this.#passOn = passOn
     this.#contracts = new ContractWait({
       ...host,
-      underWay: () => host.pool.pending().flatMap((one) => (this.allows(one) ? one.hashText : [])),
+      inFlight: () => host.pool.pending().flatMap((one) => (this.allows(one) ? one.hashText : [])),
       isPending: (hash) => host.pool.has(hash),
     })
   }

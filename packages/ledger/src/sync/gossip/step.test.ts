@@ -16,8 +16,8 @@ import {
 const ids = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${String(i).padStart(2, '0')}`)
 
-const moment = { nowMs: 1000, dice: 12345 }
-const later = (nowMs: number) => ({ nowMs, dice: 999 })
+const moment = { nowMs: 1000, seed: 12345 }
+const later = (nowMs: number) => ({ nowMs, seed: 999 })
 
 function viewOf(
   self: NodeId,
@@ -98,9 +98,9 @@ describe('a step of gossip', () => {
   it('chooses a start for a node that does not seal', () => {
     const view = viewOf('observer', nodes, { members: [...nodes, 'observer'] })
     const starts = new Set<number | undefined>()
-    for (let dice = 0; dice < 40; dice++) {
+    for (let seed = 0; seed < 40; seed++) {
       const { feed } = machine(view)
-      const [effect] = feed({ type: 'submitted', hashes: ['aa'], moment: { nowMs: 0, dice } })
+      const [effect] = feed({ type: 'submitted', hashes: ['aa'], moment: { nowMs: 0, seed } })
       if (effect?.type !== 'send') throw new Error('nothing is sent')
       starts.add(effect.startIndex)
       expect(effect.to).toEqual([nodes[effect.startIndex ?? 99]])

@@ -16,7 +16,7 @@ export const BUNDLES_MAX = 4096
 export const REQUESTS_MAX = 256
 
 /** Delay between the arrival and the announcement of transactions, in which the tree distributes them. */
-const MENTION_DELAY_MS = 50
+const ANNOUNCE_DELAY_MS = 50
 /**
  * Delay of the announcement for transactions that travel along the tree, if this node is connected to all consensus
  * nodes. The tree then probably works, and an announcement that overtook it would cause duplicate transfers. Many
@@ -28,11 +28,11 @@ const NARROW_BYTES_PER_MS = 100
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
 /** Share of the reachable consensus nodes that receive an announcement. */
-const MENTION_SHARE = 0.25
+const ANNOUNCE_SHARE = 0.25
 
 /** How widely a node spreads new transactions. */
 export interface GossipOptions {
-  /** Sends transactions of clients along the tree; otherwise to all consensus nodes. PBFT and rPBFT only. */
+  /** Whether transactions of clients go along the tree, instead of to all consensus nodes. PBFT and rPBFT only. */
   readonly isByTree: boolean
   /** Maximum number of nodes that receive an announcement from this node. */
   readonly mentionsMax: number
@@ -142,7 +142,7 @@ export function stepGossip(state: GossipState, event: GossipEvent): GossipTransi
     case 'submitted':
       return onSubmitted(state, event, moment)
     case 'imported':
-      return stay(event.isBacklog === true ? state : mentionLater(state, event, moment))
+      return stay(event.isBacklog === true ? state : announceLater(state, event, moment))
     case 'packet':
       return onPacket(state, event.from, event.startIndex)
     case 'waiting':
@@ -155,7 +155,7 @@ export function stepGossip(state: GossipState, event: GossipEvent): GossipTransi
 const stay = (state: GossipState): GossipTransition => ({ state, effects: [] })
 
 /** Schedules the announcement of these transactions. A node outside of the group announces nothing. */
-function mentionLater(
+function announceLater(
   state: GossipState,
   { hashes, holders, isByTree = false, bytes = 0 }: Arrival,
   { nowMs }: Moment,
@@ -165,7 +165,7 @@ function mentionLater(
   const reachesAll = consensusNodes.every((id) => id === self || connected.has(id))
   const arrivalMs = nowMs + (isByTree ? bytes / NARROW_BYTES_PER_MS : 0)
   const dueMs =
-    isByTree && reachesAll ? sharedDueMs(state, arrivalMs) : arrivalMs + MENTION_DELAY_MS
+    isByTree && reachesAll ? sharedDueMs(state, arrivalMs) : arrivalMs + ANNOUNCE_DELAY_MS
   const fresh = rounds(hashes).map((round) => ({ hashes: round, holders, dueMs }))
   // Announcements are optional. The oldest are dropped when there are too many.
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
@@ -193,7 +193,7 @@ function treeOf({ view }: GossipState): ConsensusTree {
   return { self, consensusNodes, reachable: connected }
 }
 
-function onView(state: GossipState, view: GroupView, { dice, nowMs }: Moment): GossipTransition {
+function onView(state: GossipState, view: GroupView, { seed, nowMs }: Moment): GossipTransition {
   const before = state.view
   const effects: GossipEffect[] = []
   const wasHeard = isMember(before) && reachable(before).length > 0
@@ -201,18 +201,18 @@ function onView(state: GossipState, view: GroupView, { dice, nowMs }: Moment): G
   if (!wasHeard && isHeard) effects.push({ type: 'submitPool' })
   const hasLeft =
     before.consensusNodes.includes(view.self) && !view.consensusNodes.includes(view.self)
-  const [heir] = shuffled(
+  const [newSealer] = shuffled(
     view.consensusNodes.filter(
       (id) => !before.consensusNodes.includes(id) && view.connected.has(id),
     ),
-    dice,
+    seed,
   )
-  if (hasLeft && heir !== undefined) effects.push({ type: 'handOver', to: heir })
+  if (hasLeft && newSealer !== undefined) effects.push({ type: 'handOver', to: newSealer })
   // Announces earlier if a node that should forward the transactions has disconnected, because they may never arrive.
   const isGone = (id: NodeId): boolean => before.connected.has(id) && !view.connected.has(id)
   const reviewed = (bundle: Bundle): Bundle =>
     bundle.holders.some(isGone)
-      ? { ...bundle, dueMs: Math.min(bundle.dueMs, nowMs + MENTION_DELAY_MS) }
+      ? { ...bundle, dueMs: Math.min(bundle.dueMs, nowMs + ANNOUNCE_DELAY_MS) }
       : bundle
   const bundles = isMember(view) ? state.bundles.map(reviewed) : []
   return { state: { ...state, view, bundles }, effects }
@@ -254,7 +254,7 @@ function onTick(state: GossipState, moment: Moment): GossipTransition {
   const due = state.bundles.filter(({ dueMs }) => dueMs <= moment.nowMs)
   if (due.length === 0) return stay(state)
   const bundles = state.bundles.filter(({ dueMs }) => dueMs > moment.nowMs)
-  return { state: { ...state, bundles }, effects: mentions(state, due, moment) }
+  return { state: { ...state, bundles }, effects: announcements(state, due, moment) }
 }
 
 /** Sends complete transactions to the first nodes of the tree, or to all sealers. An announcement follows. */
@@ -266,7 +266,7 @@ function onSubmitted(
   const { view, options } = state
   if (!isMember(view) || hashes.length === 0) return stay(state)
   const own = view.consensusNodes.indexOf(view.self)
-  const chosen = own >= 0 ? own : moment.dice % Math.max(1, view.consensusNodes.length)
+  const chosen = own >= 0 ? own : moment.seed % Math.max(1, view.consensusNodes.length)
   const to = options.isByTree ? firstTargets(treeOf(state), chosen) : reachable(view)
   const startIndex = options.isByTree ? chosen : undefined
   const effects: GossipEffect[] =
@@ -274,26 +274,26 @@ function onSubmitted(
       ? []
       : rounds(hashes).map((round) => ({ type: 'send', to, hashes: round, startIndex }))
   const isByTree = options.isByTree && to.length > 0
-  return { state: mentionLater(state, { hashes, holders: to, isByTree, bytes }, moment), effects }
+  return { state: announceLater(state, { hashes, holders: to, isByTree, bytes }, moment), effects }
 }
 
 /** Announces the due bundles to a few random sealers. All bundles prefer the same sealers, so that their hashes share packets. */
-function mentions(
+function announcements(
   { view, options }: GossipState,
   bundles: readonly Bundle[],
-  { dice }: Moment,
+  { seed }: Moment,
 ): readonly GossipEffect[] {
-  const sealing = shuffled(reachable(view), dice)
-  const count = Math.min(Math.ceil(sealing.length * MENTION_SHARE), options.mentionsMax)
-  const told = new Map<NodeId, HashText[]>()
+  const sealing = shuffled(reachable(view), seed)
+  const count = Math.min(Math.ceil(sealing.length * ANNOUNCE_SHARE), options.mentionsMax)
+  const hashesByPeer = new Map<NodeId, HashText[]>()
   for (const { hashes, holders } of bundles) {
     for (const to of sealing.filter((id) => !holders.includes(id)).slice(0, count)) {
-      const all = told.get(to) ?? []
+      const all = hashesByPeer.get(to) ?? []
       all.push(...hashes)
-      told.set(to, all)
+      hashesByPeer.set(to, all)
     }
   }
-  return [...told].flatMap(([to, all]) =>
+  return [...hashesByPeer].flatMap(([to, all]) =>
     rounds(all).map((hashes): GossipEffect => ({ type: 'mention', to, hashes })),
   )
 }
@@ -302,12 +302,12 @@ function mentions(
 function remind(
   { view, options, bundles }: GossipState,
   waiting: readonly HashText[],
-  { dice }: Moment,
+  { seed }: Moment,
 ): readonly GossipEffect[] {
   const unannounced = new Set(bundles.flatMap((bundle) => bundle.hashes))
   const hashes = waiting.filter((hash) => !unannounced.has(hash))
   if (!isMember(view) || hashes.length === 0) return []
-  return shuffled(reachable(view), dice)
+  return shuffled(reachable(view), seed)
     .slice(0, options.mentionsMax)
     .map((to) => ({ type: 'mention', to, hashes }))
 }

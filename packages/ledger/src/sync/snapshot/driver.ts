@@ -51,7 +51,7 @@ export interface JoinComponents {
   readonly onGivenUp: () => void
 }
 
-type Happening = EventWithout<JoinEvent, 'nowMs'>
+type DriverEvent = EventWithout<JoinEvent, 'nowMs'>
 
 /** Holds the state of joining from a snapshot and executes the effects of its steps. */
 export class JoinDriver {
@@ -146,16 +146,16 @@ export class JoinDriver {
     })
   }
 
-  submit(happening: Happening): void {
+  submit(event: DriverEvent): void {
     if (!this.#isRunning) return
     const nowMs = this.#parts.clock.nowMs()
-    const { state, effects } = stepJoin(this.#state, { ...happening, nowMs })
+    const { state, effects } = stepJoin(this.#state, { ...event, nowMs })
     this.#state = state
-    this.#tellProgress(nowMs)
-    for (const effect of effects) this.#carryOut(effect)
+    this.#logProgress(nowMs)
+    for (const effect of effects) this.#runEffect(effect)
   }
 
-  #carryOut(effect: JoinEffect): void {
+  #runEffect(effect: JoinEffect): void {
     const { send } = this.#parts
     switch (effect.type) {
       case 'askOffers':
@@ -253,7 +253,7 @@ export class JoinDriver {
     this.#proof = new ChainProof(headers, target, { suite, rules })
   }
 
-  #tellProgress(nowMs: number): void {
+  #logProgress(nowMs: number): void {
     const { phase, work, left, tasks } = this.#state
     if (phase !== 'downloading' || work === 'list') return
     if (nowMs - this.#progressMs < PROGRESS_MS) return

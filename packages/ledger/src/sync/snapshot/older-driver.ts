@@ -40,7 +40,7 @@ export interface OlderBlocksComponents {
   readonly send: (to: NodeId, packet: SyncPacket) => void
 }
 
-type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
+type DriverEvent = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 
 /**
  * Adds the blocks before a snapshot to the chain, in the background. Every block is checked by the hash in the block after
@@ -110,10 +110,10 @@ export class OlderBlocks {
     this.#submit({ type: 'tick', peers: this.#parts.peers() })
   }
 
-  #submit(happening: Happening): void {
+  #submit(event: DriverEvent): void {
     if (!this.#isRunning) return
     const { clock, send, logger } = this.#parts
-    const { state, effects } = stepOlder(this.#state, { ...happening, nowMs: clock.nowMs() })
+    const { state, effects } = stepOlder(this.#state, { ...event, nowMs: clock.nowMs() })
     this.#state = state
     for (const effect of effects) {
       this.#received = []
@@ -135,7 +135,7 @@ export class OlderBlocks {
       this.#isWriting = false
       if (!this.#isRunning) return
       this.#submit({ type: 'written', bytes: blocks.reduce((sum, { length }) => sum + length, 0) })
-      this.#tellProgress()
+      this.#logProgress()
       this.#tick()
     } catch (error) {
       this.#isWriting = false
@@ -147,7 +147,7 @@ export class OlderBlocks {
         })
         return this.#restart()
       }
-      // The next commit fails for the same reason, and closes the group until its disk works again.
+      // Stops downloading. The next commit will fail for the same reason, and close the group until its disk works again.
       logger.error('Older blocks cannot be written', { reason: messageOf(error) })
       this.#isRunning = false
       this.#stopTicks()
@@ -207,7 +207,7 @@ export class OlderBlocks {
       : (chain.header(first)?.parentHash ?? new Uint8Array())
   }
 
-  #tellProgress(): void {
+  #logProgress(): void {
     const { clock, logger } = this.#parts
     const missing = this.#state.next
     if (missing === 0) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { EventWithout } from '../event.ts'
 import { type OlderEffect, type OlderEvent, startOlder, stepOlder } from './older-step.ts'
 
-type Happening = EventWithout<OlderEvent, 'nowMs'>
+type DriverEvent = EventWithout<OlderEvent, 'nowMs'>
 
 const PEERS = ['a', 'b'].map((nodeId) => ({ nodeId, blockNumber: 1000 }))
 
@@ -10,7 +10,7 @@ class Machine {
   state = startOlder(1000)
   nowMs = 0
 
-  feed(event: Happening): readonly OlderEffect[] {
+  feed(event: DriverEvent): readonly OlderEffect[] {
     const { state, effects } = stepOlder(this.state, { ...event, nowMs: this.nowMs })
     this.state = state
     return effects

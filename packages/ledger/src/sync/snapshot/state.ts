@@ -7,7 +7,7 @@ import type { BlockRange, BlockRanges } from '../blocks/block-ranges.ts'
 import type { SnapshotPoint } from '../packet.ts'
 
 export interface JoinOptions {
-  /** A group with fewer blocks is synchronised by execution. */
+  /** A snapshot is used only if the group has at least this many blocks. Otherwise the node executes them all. */
   readonly blocksMin: number
   /** Sealers of block 1. A snapshot is downloaded only when more nodes offer it than can be malicious among them. */
   readonly genesisSealers: readonly NodeId[]
@@ -78,7 +78,7 @@ export type JoinEvent = { readonly nowMs: number } & (
       readonly from: NodeId
       readonly points: readonly SnapshotPoint[]
     }
-  /** The units of the current work that are not stored yet. */
+  /** The units of the current download stage that are not stored yet. */
   | { readonly type: 'missing'; readonly left: BlockRanges }
   /** The peer `from` has sent `count` valid units, starting at unit `first`, and they were stored. */
   | {

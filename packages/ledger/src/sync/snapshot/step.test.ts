@@ -5,7 +5,7 @@ import type { SnapshotPoint } from '../packet.ts'
 import { type JoinEffect, type JoinEvent, type JoinState, startJoin } from './state.ts'
 import { stepJoin } from './step.ts'
 
-type Happening = EventWithout<JoinEvent, 'nowMs'>
+type DriverEvent = EventWithout<JoinEvent, 'nowMs'>
 
 const SEALERS: readonly NodeId[] = ['a', 'b', 'c', 'd']
 const TRUE: SnapshotPoint = { height: 20_000, hash: 'hash', digest: 'true' }
@@ -15,7 +15,7 @@ class Machine {
   state: JoinState = startJoin({ blocksMin: 10_000, genesisSealers: SEALERS }, 0)
   nowMs = 0
 
-  feed(event: Happening): readonly JoinEffect[] {
+  feed(event: DriverEvent): readonly JoinEffect[] {
     const { state, effects } = stepJoin(this.state, { ...event, nowMs: this.nowMs })
     this.state = state
     return effects

@@ -72,7 +72,7 @@ function react(state: JoinState, event: JoinEvent): JoinTransition {
       return stay({ ...state, phase: 'confirming', sinceMs: nowMs, sealers: event.sealers })
     case 'refuted': {
       const refused = refuse(state, supporters(state, state.target), event.reason)
-      return { ...refused, state: lookAgain(refused.state, nowMs) }
+      return { ...refused, state: restartChoice(refused.state, nowMs) }
     }
     case 'installed':
       return stay({ ...state, phase: 'ended' })
@@ -92,7 +92,7 @@ function onStatus(state: JoinState, event: Extract<JoinEvent, { type: 'status' }
 function advance(state: JoinState, nowMs: number): JoinTransition {
   switch (state.phase) {
     case 'looking':
-      return look(state, nowMs)
+      return chooseSnapshot(state, nowMs)
     case 'downloading':
       return download(state, nowMs)
     case 'confirming':
@@ -106,7 +106,7 @@ function advance(state: JoinState, nowMs: number): JoinTransition {
  * Chooses a snapshot, asks for more offers, or gives up. The current members are unknown yet, so the number of genesis
  * sealers determines how many equal offers are needed.
  */
-function look(state: JoinState, nowMs: number): JoinTransition {
+function chooseSnapshot(state: JoinState, nowMs: number): JoinTransition {
   const { options, peers, refused, sinceMs } = state
   const highest = Math.max(0, ...Array.from(peers.values(), ({ height }) => height))
   const isKnown = peers.size > maxFaulty(options.genesisSealers.length)
@@ -209,15 +209,15 @@ function onStored(state: JoinState, event: Extract<JoinEvent, { type: 'stored' }
 function download(state: JoinState, nowMs: number): JoinTransition {
   const { target } = state
   if (target === undefined) return stay(state)
-  const lapsed = lapse(state, nowMs)
-  const { left, tasks } = lapsed.state
-  if (left.length === 0 && tasks.size === 0) return finishWork(lapsed.state, target)
-  const asked = assign(lapsed.state, target, nowMs)
+  const expired = expireRequests(state, nowMs)
+  const { left, tasks } = expired.state
+  if (left.length === 0 && tasks.size === 0) return finishWork(expired.state, target)
+  const asked = assign(expired.state, target, nowMs)
   // No peer offers the snapshot any more: connections are lost, or they have a newer one. Stored units will be reused.
   if (asked.state.tasks.size === 0 && !hasSource(asked.state, target)) {
-    return { state: lookAgain(asked.state, nowMs), effects: lapsed.effects }
+    return { state: restartChoice(asked.state, nowMs), effects: expired.effects }
   }
-  return { state: asked.state, effects: [...lapsed.effects, ...asked.effects] }
+  return { state: asked.state, effects: [...expired.effects, ...asked.effects] }
 }
 
 function finishWork(state: JoinState, target: SnapshotPoint): JoinTransition {
@@ -234,7 +234,7 @@ function finishWork(state: JoinState, target: SnapshotPoint): JoinTransition {
   }
 }
 
-function lapse(state: JoinState, nowMs: number): JoinTransition {
+function expireRequests(state: JoinState, nowMs: number): JoinTransition {
   const late = [...state.tasks].filter(([, { deadlineMs }]) => deadlineMs <= nowMs)
   let next = state
   for (const [id] of late) {
@@ -280,7 +280,7 @@ function refuse(state: JoinState, ids: readonly NodeId[], reason: string): JoinT
   }
 }
 
-function lookAgain(state: JoinState, nowMs: number): JoinState {
+function restartChoice(state: JoinState, nowMs: number): JoinState {
   return {
     ...state,
     phase: 'looking',

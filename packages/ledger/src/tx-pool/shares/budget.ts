@@ -18,7 +18,10 @@ import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.t
 
 /** While no other sender is active, a transaction may take this multiple of `transactionMs`. */
 const ALONE_FACTOR = 5
-/** When `transactionMs` is set, this caps the time limit of a transaction, so that a trial ends before the view does. */
+/**
+ * Cap on a transaction's time limit when `transactionMs` is set, so that the leader's trial execution ends before the
+ * PBFT view does.
+ */
 const TRIAL_MAX_MS = 2000
 /** A leader skips the trial execution when its block and the previous one both have at least this many transactions. */
 const LARGE_BLOCK = 100
@@ -48,7 +51,7 @@ export interface Bill {
   /** The usage of each sender in the block, and of the member of each sender. */
   readonly served: ReadonlyMap<Share, Usage>
   readonly leader?: number | undefined
-  /** `undefined` if this node has not executed the block as a proposal, and so has not measured it. */
+  /** When the block's execution started, and how long it took. `undefined` if this node has not executed it as a proposal. */
   readonly time: { readonly startedMs: number; readonly usedMs: number } | undefined
 }
 
@@ -165,9 +168,9 @@ export class Budget implements BlockBudget {
     if (last === undefined) return { served, time: undefined }
     for (const [share, usage] of served) {
       const ms = last.watch.timeOf(usage)
-      // One quick transaction does not make a heavy sender light.
-      const formerMs = share.averageMs / 2 ** usage.count
-      share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, formerMs, ms / usage.count)
+      // The average falls by at most half per transaction, so that one quick transaction does not hide a slow sender.
+      const previousMs = share.averageMs / 2 ** usage.count
+      share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, previousMs, ms / usage.count)
       if (share.averageMs >= HEAVY_MS) this.#heavy.add(share)
       this.#chargeShare(share, usage.count, ms + BYTE_MS * usage.bytes, nowMs)
     }
@@ -187,7 +190,7 @@ export class Budget implements BlockBudget {
   }
 
   #restAfter(share: Share, ms: number, nowMs: number): void {
-    // The time of many short transactions is predicted well, so a small excess is noise. They get twice the fraction.
+    // A share with short transactions gets twice the fraction. Their time is predicted well, so a small excess is noise.
     const part = share.averageMs < HEAVY_MS ? 2 * SHARE_BLOCK_FRACTION : SHARE_BLOCK_FRACTION
     const excessMs = ms - part * this.#parts.options.blockMs
     if (excessMs > 0) share.rest(nowMs + Math.min(REST_FACTOR * excessMs, REST_MAX_MS))

@@ -4,7 +4,7 @@
  */
 import type { Share } from './share.ts'
 
-/** This last fraction of a pool is its *reserve*. It is kept for the shares that have little in the pool. */
+/** The fraction of a pool that is its *reserve*, which is kept for the shares that have little in the pool. */
 const RESERVE_FRACTION = 1 / 10
 /** Once only the reserve is free, a share may hold at most this fraction of the free room. */
 const FREE_ROOM_FRACTION = 1 / 8

@@ -33,7 +33,10 @@ export class Share {
   servedMs: number = -Infinity
   /** Until this time the share rests: it gets no turn while another share is active. */
   restsUntilMs: number = -Infinity
-  /** After a transaction was too slow in a trial, the share has no turn before this time, even if it is alone. */
+  /**
+   * After a transaction was too slow in a trial execution, the share gets no turn before this time, even if no other
+   * share is active.
+   */
   heldUntilMs: number = -Infinity
 
   constructor(key: string, tier: Tier) {

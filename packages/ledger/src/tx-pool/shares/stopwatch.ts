@@ -12,7 +12,7 @@
 import type { Clock } from '@bcos-ts/common'
 import type { WorkWatch } from '@bcos-ts/protocol/ports'
 
-/** A transaction with less work is never blamed for a long time. The cause is a stalled machine, or code that is not compiled yet. */
+/** A transaction with less work than this is never blamed for taking long. The cause is then a stalled machine, or uncompiled code. */
 const NOTABLE_WORK = 2_000_000
 /** Work that is added to every transaction, for the steps that the executor does not count. */
 const BASE_WORK = 2000
@@ -140,7 +140,8 @@ export class Stopwatch implements WorkWatch {
     // because other nodes charge a sender only for a committed block.
     if (this.#isFirstLong && limitMs <= this.#init.blockMs) return undefined
     if (index > 0) return (this.#fitting = index)
-    // The first transaction gets a block of its own without a complete trial, which would outlast the view.
+    // If the first transaction overruns, it gets a block of its own. Its trial execution is cut short, because it would
+    // outlast the view.
     return limitMs === Infinity && !this.#init.finishesFirst ? 1 : undefined
   }
 

@@ -65,7 +65,7 @@ class Draft {
     )
   }
 
-  /** Returns `false` if the block has no room for the bytes of the transaction. An empty block takes any size. */
+  /** Adds a transaction to the block. Returns `false` if its bytes do not fit. An empty block takes any size. */
   add(transaction: Transaction, expectedMs: number): boolean {
     const { length } = transaction.raw
     if (this.#bytes + length > this.terms.bytesMax && this.chosen.length > 0) return false

@@ -12,7 +12,7 @@ import type { MeasuringPeerClock } from '../peer-clock.ts'
 const DAY_MS = 86_400_000
 const LEAP_MAX_MS = 27 * DAY_MS
 /** An unconfirmed clock is accepted after this long, because the observers that could confirm it may be gone for good. */
-const DOUBT_MAX_MS = 7 * DAY_MS
+const UNCONFIRMED_MAX_MS = 7 * DAY_MS
 
 /** What the only sealer of a group compares its clock with. */
 export interface ClockEvidence {
@@ -25,13 +25,13 @@ export interface ClockEvidence {
   readonly logger: Logger
 }
 
-export class DoubtingClock implements MeasuringPeerClock {
+export class JumpGuardClock implements MeasuringPeerClock {
   readonly #inner: MeasuringPeerClock
   readonly #self: NodeId
   readonly #evidence: ClockEvidence
   /** The latest trusted time minus the monotonic time. Adding the monotonic time gives the expected time now. */
   #baseMs = -Infinity
-  #doubtedSinceMs: number | undefined
+  #unconfirmedSinceMs: number | undefined
 
   constructor(inner: MeasuringPeerClock, self: NodeId, evidence: ClockEvidence) {
     this.#inner = inner
@@ -43,17 +43,17 @@ export class DoubtingClock implements MeasuringPeerClock {
     const { chain, monotonic, logger } = this.#evidence
     const [ownMs, runMs] = [this.#inner.nowMs(), monotonic.nowMs()]
     const believedMs = Math.max(this.#baseMs + runMs, Number(chain.head().timestamp))
-    const isOverdue = runMs - (this.#doubtedSinceMs ?? runMs) > DOUBT_MAX_MS
+    const isOverdue = runMs - (this.#unconfirmedSinceMs ?? runMs) > UNCONFIRMED_MAX_MS
     if (ownMs - believedMs <= LEAP_MAX_MS || isOverdue || !this.#sealsForObservers()) {
       this.#believe(ownMs)
       return ownMs
     }
-    if (this.#doubtedSinceMs === undefined)
+    if (this.#unconfirmedSinceMs === undefined)
       logger.error('No member confirms the clock, so blocks continue from the time of the chain', {
         daysAhead: Math.round((ownMs - believedMs) / DAY_MS),
         remedy: 'correct the clock, or connect another member',
       })
-    this.#doubtedSinceMs ??= runMs
+    this.#unconfirmedSinceMs ??= runMs
     this.#baseMs = believedMs - runMs
     return believedMs
   }
@@ -73,14 +73,14 @@ export class DoubtingClock implements MeasuringPeerClock {
    * raise the alert about the clock then, because certificates fail in a wrong year and no peer connects.
    */
   offsetMs(): number | undefined {
-    return this.#doubtedSinceMs === undefined
+    return this.#unconfirmedSinceMs === undefined
       ? this.#inner.offsetMs()
       : Math.round(this.nowMs() - this.#inner.nowMs())
   }
 
   #believe(timeMs: number): void {
     this.#baseMs = Math.max(this.#baseMs, timeMs - this.#evidence.monotonic.nowMs())
-    this.#doubtedSinceMs = undefined
+    this.#unconfirmedSinceMs = undefined
   }
 
   #sealsForObservers(): boolean {

@@ -5,7 +5,7 @@ const RETRY_MS = 250
 /** Maximum number of deferred hashes per peer. Dropping the rest is safe, because peers repeat their announcements. */
 const PEER_HASHES_MAX = 10_000
 
-export interface DeferredMentionsHost {
+export interface DeferredAnnouncementsHost {
   readonly timers: Timers
   /** Whether a message of a member is still arriving. */
   readonly isWaiting: () => boolean
@@ -16,12 +16,12 @@ export interface DeferredMentionsHost {
  * Defers announcements of transaction hashes while a member's message is still arriving, because that message probably
  * contains the transactions. Requesting them would send them a second time over a slow link.
  */
-export class DeferredMentions {
-  readonly #host: DeferredMentionsHost
+export class DeferredAnnouncements {
+  readonly #host: DeferredAnnouncementsHost
   readonly #deferred = new Map<NodeId, Set<HashText>>()
   #cancel: (() => void) | undefined
 
-  constructor(host: DeferredMentionsHost) {
+  constructor(host: DeferredAnnouncementsHost) {
     this.#host = host
   }
 
