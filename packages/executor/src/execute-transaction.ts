@@ -87,7 +87,7 @@ class TransactionRun {
       const output = errorOutput(refusal, this.#world)
       return { ...this.#unexecuted(Status.permissionDenied, txGasLimit), output }
     }
-    // Closing the group comes before the gas checks, because any account of an open group could use those to block it.
+    // Closing or extending the group precedes the gas checks, which any account of an open group could use to block it.
     if (to === GROUP_MEMBERS_ADDRESS && native.gate?.close(data) === true) {
       return this.#unexecuted(Status.none, txGasLimit)
     }

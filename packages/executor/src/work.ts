@@ -28,7 +28,7 @@ const ETHEREUM = {
    */
   transaction: 125_000_000,
   block: 120_000_000,
-  /** Work per gas, measured with the slowest instructions. */
+  /** Work per gas of instructions, set for the slowest ones. */
   gas: 4,
   receiptByte: 4,
   /**

@@ -331,7 +331,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
   }
 
-  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so this node's report counts only as one. */
+  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so one report is not enough. */
   #reportSlow(hash: HashText): void {
     const { self, consensusNodes } = this.#views.view
     if (this.#cpp.isAmong(consensusNodes)) return

@@ -19,7 +19,7 @@ import type {
   SyncedBlockEvidence,
 } from '@bcos-ts/protocol/ports'
 import type { BlockCommitter, CommitBlock } from '../../committer.ts'
-import type { ImportOutcome, CommitEvidence } from './state.ts'
+import type { CommitEvidence, ImportOutcome } from './state.ts'
 import { readSyncedBlock, successorOf } from './synced-block.ts'
 
 export interface ImportComponents {

@@ -7,7 +7,7 @@
  * - A run that has found no contract at an address gives no verdict, until the transaction has waited for that contract.
  * - Senders take turns, and the transactions of one sender are passed on in their order.
  * - A transaction runs after the pending ones of its sender, and also without them, because a C++ leader keeps no order.
- * - A transaction is refused only when its sender has no earlier pending one. Until then, a transaction that is unsafe or too expensive waits.
+ * - A transaction is refused only when its sender has no earlier pending one. Until then, an unsafe or too costly one waits.
  * - Screening uses at most half of the time, because it pauses for as long as a batch has taken.
  * @module
  */
