@@ -91,7 +91,8 @@ export class EthereumRules {
     const { nonce, value, gas, maxFeePerGas } = fields
     const { nonce: counter, balance } = this.accountOf(sender)
     const ofSender =
-      this.#refusalOfUnregistered(sender, fields) ?? refusalOfNonce(fields, { sender, counter }, queues)
+      this.#refusalOfUnregistered(sender, fields) ??
+      refusalOfNonce(fields, { sender, counter }, queues)
     if (ofSender !== undefined) return ofSender
     const rival = queues.get(sender, nonce)
     const cost = value + (this.#current().gasPrice === 0n ? 0n : gas * maxFeePerGas)

@@ -128,7 +128,10 @@ export function newShard(
  * Cancels the requests whose deadline has passed, unless their answer is arriving, and excludes their peers for a
  * while. Later steps request the blocks again in smaller ranges, from other peers first.
  */
-export function expireRequests(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
+export function expireRequests(
+  state: BlockSyncState,
+  { nowMs, sending = [] }: Moment,
+): BlockSyncTransition {
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
@@ -207,7 +210,11 @@ function nextMissing(
 }
 
 /** End of the range of missing blocks that starts at `from`. */
-function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }: BlockSpan): number {
+function runEnd(
+  state: BlockSyncState,
+  shards: readonly Shard[],
+  { from, last }: BlockSpan,
+): number {
   let end = from
   while (end < last && isMissing(state, end + 1) && !isAsked(shards, end + 1)) end++
   return end

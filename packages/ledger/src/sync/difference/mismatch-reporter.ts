@@ -76,7 +76,11 @@ export class MismatchReporter {
     this.#asker.stop()
   }
 
-  #conclude({ difference, ...context }: Described, { own }: DifferingBlock, found: RowsFound): void {
+  #conclude(
+    { difference, ...context }: Described,
+    { own }: DifferingBlock,
+    found: RowsFound,
+  ): void {
     if (found.type === 'none') {
       const lied = found.liars.map((id) => `${id.slice(0, 8)}…`).join(', ')
       const liars =

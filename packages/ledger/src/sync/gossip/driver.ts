@@ -221,7 +221,10 @@ export class GossipDriver {
       packet.type === 'transactions' || (isValidStart && this.#claims.believes(claimant))
     const forwarded = isUnchanged ? packet : withoutSigners(packet)
     const batch = openTransactionList(forwarded.list, this.#host.suite, PACKET_TRANSACTIONS_MAX)
-    const { hashes, positions } = this.#selectUnknown(batch, packetType === FIRST_HOP ? undefined : from)
+    const { hashes, positions } = this.#selectUnknown(
+      batch,
+      packetType === FIRST_HOP ? undefined : from,
+    )
     if (positions.length === 0) return
     const signers = forwarded.type === 'signedTransactions' ? forwarded.signers : undefined
     const whole = { packetType, payload: isUnchanged ? payload : undefined }
@@ -396,7 +399,8 @@ export class GossipDriver {
       if (status === 0) hashes.push(transaction.hashText)
       else if (mayBeEarly(result)) this.#early.keep(transaction, from)
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
-      else if (!TEMPORARY_REFUSALS.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
+      else if (!TEMPORARY_REFUSALS.has(status) && !transaction.ethereum)
+        this.#settled.addHashOf(transaction)
     }
     const bytes = encodedBytesOf(transactions)
     this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
