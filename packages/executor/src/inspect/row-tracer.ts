@@ -1,5 +1,5 @@
 /**
- * The rows of applications' tables that a transaction changes.
+ * Traces the rows that a transaction changes in the tables of applications.
  * @module
  */
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
@@ -9,7 +9,10 @@ import type { TraceBudget } from './trace-text.ts'
 
 type Fields = ReadonlyMap<string, ByteText>
 
-/** A row that the block has written so far. Fields are `undefined` where it does not exist. */
+/**
+ * A row that the block has written, with its committed and its current fields. Either is `undefined` if the row does
+ * not exist then.
+ */
 interface Written {
   readonly table: string
   readonly key: ByteText
@@ -18,7 +21,10 @@ interface Written {
   readonly fields: Fields | undefined
 }
 
-/** Call it before a transaction, and its result after it. Contracts can edit rows directly, so states are compared. */
+/**
+ * Call this before a transaction, and call the returned function afterwards to get the rows that it changed. The states
+ * before and after are compared, because contracts can edit rows directly.
+ */
 export function watchRows(tables: TrackedTables, budget: TraceBudget): () => readonly TracedRow[] {
   const earlier = writtenRows(tables)
   return () =>

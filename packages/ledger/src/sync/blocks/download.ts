@@ -11,7 +11,7 @@ import {
   type BlockSyncEvent,
   type BlockSyncState,
   type BlockSyncTransition,
-  LAPSED_MAX,
+  EXPIRED_MAX,
   QUEUE_BLOCKS_MAX,
   type Shard,
   SHARDS_MAX,
@@ -19,12 +19,12 @@ import {
 } from './state.ts'
 import { avoid, credibleBlock, type Source, withPeer } from './trust.ts'
 
-/** Time limit of a request. */
+/** Base time limit of a request for blocks. Each requested block adds `ANSWER_BLOCK_MS`. */
 const ANSWER_MS = 6400
 const ANSWER_BLOCK_MS = 200
-/** The limit doubles after each unanswered request, up to this: a large block takes minutes on a slow link. */
+/** The time limit doubles after each unanswered request, up to this factor, because a large block takes minutes on a slow link. */
 const BACKOFF_MAX = 16
-/** Between two packets of an answer no message is arriving. So after a packet, a peer has at least this time for the next. */
+/** After each packet of an answer, the peer has at least this long to begin the next one before its request can expire. */
 const NEXT_PACKET_MS = 500
 /** Maximum expected size of an answer. */
 const SHARD_BYTES = 4_194_304
@@ -33,12 +33,12 @@ const SOURCES_MAX = 4
 /** Weight of the latest block in the average size. */
 const AVERAGE_WEIGHT = 0.1
 
-/** Blocks received from a peer. Requested ones are queued, others ignored. */
+/** Queues the requested blocks in a peer's answer, and updates its open requests. Other blocks are ignored. */
 export function receive(
   state: BlockSyncState,
   { from, blocks, moment }: Extract<BlockSyncEvent, { type: 'blocks' }>,
 ): BlockSyncState {
-  const asked = shardsOf([...state.shards, ...state.lapsed], from)
+  const asked = shardsOf([...state.shards, ...state.expired], from)
   const queue = new Map(state.queue)
   let { queueBytes, averageBytes, claims } = state
   const answered = new Map<number, number>()
@@ -53,7 +53,7 @@ export function receive(
     queueBytes += bytes.length
   }
   if (answered.size === 0) return state
-  // A repeated block earns no time.
+  // Only a new block extends the deadline. Otherwise a peer could gain time by repeating a block.
   const untilMs = queue.size > state.queue.size ? moment.nowMs + NEXT_PACKET_MS : 0
   const received = { ...state, queue, queueBytes, averageBytes, claims, unanswered: 0 }
   let { peers } = state
@@ -77,7 +77,7 @@ function bytesFor({ first, last }: Shard, answered: Answered): number {
   return bytes
 }
 
-/** The next block is always accepted, because progress depends on it. */
+/** Whether the queue accepts a block. The block after the head is exempt from the size limits, because progress depends on it. */
 function hasRoom(
   { head, options, applying, halt }: BlockSyncState,
   queue: ReadonlyMap<number, BlockCandidate>,
@@ -110,7 +110,7 @@ function isMissing({ head, queue, applying }: BlockSyncState, number: number): b
   return number > head.number && number !== applying?.candidate.number && !queue.has(number)
 }
 
-/** A request with its time limit. It does not expire before an earlier one to the same peer, whose answer comes first. */
+/** Creates a request with its deadline. A peer answers in order, so the deadline is never before that of an earlier request to it. */
 export function newShard(
   { unanswered, shards }: BlockSyncState,
   { peer, first, last }: Pick<Shard, 'peer' | 'first' | 'last'>,
@@ -124,17 +124,23 @@ export function newShard(
   return { peer, first, last, askedAtMs: nowMs, deadlineMs, bytes: 0 }
 }
 
-/** Cancels requests after their time limit, unless their answer is arriving. Smaller ones follow, to other peers first. */
-export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): BlockSyncTransition {
+/**
+ * Cancels the requests whose deadline has passed, unless their answer is arriving, and excludes their peers for a
+ * while. Later steps request the blocks again in smaller ranges, from other peers first.
+ */
+export function expireRequests(
+  state: BlockSyncState,
+  { nowMs, sending = [] }: Moment,
+): BlockSyncTransition {
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
-  // A peer that claims blocks which do not exist must not lengthen the wait for real ones.
+  // Backs off only for blocks that certainly exist, so that a peer with false claims cannot lengthen the wait for real ones.
   const isReal = over.some(({ first }) => first <= credibleBlock(state, nowMs).number)
   let next: BlockSyncState = { ...state, unanswered: state.unanswered + (isReal ? 1 : 0) }
   for (const shard of over) {
     const { peer, first, last } = shard
-    // Consensus may have delivered the blocks, but a peer that claims them must send them too.
+    // A peer is at fault if it has sent nothing, even when consensus has delivered the blocks in the meantime.
     if (!next.shards.includes(shard) || (shard.bytes > 0 && !lacks(state, shard))) continue
     const reason = `incomplete answer to a request for blocks ${first} to ${last}`
     const avoided = avoid(next, { peer, isLie: false, reason, nowMs })
@@ -143,13 +149,13 @@ export function lapse(state: BlockSyncState, { nowMs, sending = [] }: Moment): B
   }
   const shards = next.shards.filter((shard) => !over.includes(shard))
   const ended = state.shards.filter((shard) => !shards.includes(shard))
-  const lapsed = [...state.lapsed, ...ended].slice(-LAPSED_MAX)
-  return { state: { ...next, shards, lapsed }, effects }
+  const expired = [...state.expired, ...ended].slice(-EXPIRED_MAX)
+  return { state: { ...next, shards, expired }, effects }
 }
 
 /**
- * Requests missing blocks up to `target`. A peer gets one range in a step, because it would answer two that arrive
- * together with one packet.
+ * Requests missing blocks up to `target`. A peer gets at most one range per step, because it would answer two requests
+ * that arrive together with one packet.
  */
 export function request(
   state: BlockSyncState,
@@ -157,7 +163,7 @@ export function request(
   { target, moment }: { readonly target: number; readonly moment: Moment },
 ): BlockSyncTransition {
   const loadOf = ({ peer }: Source): number => shardsOf(state.shards, peer).length
-  const ready = shuffled(readySources(found, state.shards), moment.dice).toSorted(
+  const ready = shuffled(readySources(found, state.shards), moment.seed).toSorted(
     (a, b) => a.offences - b.offences || loadOf(a) - loadOf(b),
   )
   const last = Math.min(target, state.head.number + QUEUE_BLOCKS_MAX)
@@ -187,7 +193,7 @@ export function request(
   return { state: effects.length === 0 ? state : { ...state, shards }, effects }
 }
 
-interface Stretch {
+interface BlockSpan {
   readonly from: number
   readonly last: number
 }
@@ -195,7 +201,7 @@ interface Stretch {
 function nextMissing(
   state: BlockSyncState,
   shards: readonly Shard[],
-  { from, last }: Stretch,
+  { from, last }: BlockSpan,
 ): number | undefined {
   for (let number = from; number <= last; number++) {
     if (isMissing(state, number) && !isAsked(shards, number)) return number
@@ -204,7 +210,11 @@ function nextMissing(
 }
 
 /** End of the range of missing blocks that starts at `from`. */
-function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }: Stretch): number {
+function runEnd(
+  state: BlockSyncState,
+  shards: readonly Shard[],
+  { from, last }: BlockSpan,
+): number {
   let end = from
   while (end < last && isMissing(state, end + 1) && !isAsked(shards, end + 1)) end++
   return end
@@ -214,9 +224,9 @@ function runEnd(state: BlockSyncState, shards: readonly Shard[], { from, last }:
 function fittingBlocks(state: BlockSyncState, shards: readonly Shard[], start: number): number {
   const { averageBytes, options, queueBytes, head } = state
   if (averageBytes === 0) return Number.POSITIVE_INFINITY
-  let underWay = 0
-  for (const { first, last } of shards) underWay += (last - first + 1) * averageBytes
-  const free = Math.floor((options.queueBytesMax - queueBytes - underWay) / averageBytes)
+  let inFlightBytes = 0
+  for (const { first, last } of shards) inFlightBytes += (last - first + 1) * averageBytes
+  const free = Math.floor((options.queueBytesMax - queueBytes - inFlightBytes) / averageBytes)
   const least = start === head.number + 1 || free > 0 ? 1 : 0
   return Math.max(least, Math.min(Math.floor(SHARD_BYTES / averageBytes), free))
 }

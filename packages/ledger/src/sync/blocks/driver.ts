@@ -43,7 +43,10 @@ import { pointOfBlock } from './synced-block.ts'
 import { credibleBlock, highest, sources } from './trust.ts'
 
 const TICK_MS = 200
-/** A node is stalled when it has added no block for this long, and lacks more than the one that may wait for its proof. */
+/**
+ * A node counts as stalled when it has added no block for this long and is more than one block behind. One block is
+ * tolerated, because that block may be waiting for its commit proof.
+ */
 const STALLED_MS = 5000
 
 export interface BlockSyncHost {
@@ -67,27 +70,27 @@ export interface BlockSyncHost {
   ) => Promise<ImportOutcome>
   /** Requests proofs from peers that support them. */
   readonly requestProof: (to: readonly NodeId[], hash: HashText) => void
-  /** See {@link Moment.needsEvidence}. */
+  /** Whether a block must wait for evidence of its commit without a time limit. See {@link Moment.needsEvidence}. */
   readonly needsEvidence?: () => boolean
-  /** A block was added after a difference at this height. */
+  /** Called when the chain has passed the height at which this node's execution result differed from the group's. */
   readonly onResumed: () => void
 }
 
 type ApplyEffect = Extract<BlockSyncEffect, { type: 'apply' }>
 
-type Happening = EventWithout<BlockSyncEvent, 'moment'>
+type DriverEvent = EventWithout<BlockSyncEvent, 'moment'>
 
 /** Holds the state of block synchronisation and executes the effects of its steps. Contains no decisions. */
 export class BlockSyncDriver {
   readonly #host: BlockSyncHost
-  readonly #inbox: Happening[] = []
+  readonly #inbox: DriverEvent[] = []
   readonly #progress = new SyncProgress()
   readonly #guard: SoleSealerGuard | undefined
   readonly #forks: RaftForkWatch | undefined
   readonly #wait: TransferWait
   #consensusWrites = 0
   #state: BlockSyncState
-  /** Whether this node was far behind, cached for one state and time. */
+  /** The number of blocks by which this node is behind, cached for one state and time. */
   #lag: {
     readonly state: BlockSyncState | undefined
     readonly nowMs: number
@@ -181,17 +184,20 @@ export class BlockSyncDriver {
   }
 
   /**
-   * The highest block that a node may receive: no limit for members and for peers that are ahead, its last block for a
-   * former member, and none for others.
+   * The highest block that this node sends to a peer. Members and peers that are ahead have no limit. A removed member
+   * gets blocks up to that of its removal, and other nodes get none (`undefined`).
    */
   servedUpTo(id: NodeId): number | undefined {
     const { peers, removed } = this.#state
     return peers.has(id) ? Number.POSITIVE_INFINITY : removed.get(id)?.number
   }
 
-  /** The peer wants to know the height of this node (protocol/shares §8). It has block 0, so the answer has no block. */
+  /**
+   * Answers a peer that checks this node's height by requesting block 0 (protocol/shares §8). The answer is a status
+   * and an empty list of blocks, because the peer has block 0 already.
+   */
   answerHeadCheck(to: NodeId): void {
-    this.#carryOut({ type: 'sendStatus', to: [to] })
+    this.#runEffect({ type: 'sendStatus', to: [to] })
     this.#host.send([to], { type: 'blocks', blocks: [] })
   }
 
@@ -227,7 +233,7 @@ export class BlockSyncDriver {
     return this.#behind() > FAR_BEHIND_BLOCKS
   }
 
-  /** Called for every transaction of a client, so the result is cached for one state and time. */
+  /** The number of blocks by which this node is behind. Cached, because every transaction of a client needs it. */
   #behind(): number {
     const nowMs = this.#host.clock.nowMs()
     if (this.#lag.state !== this.#state || this.#lag.nowMs !== nowMs) {
@@ -263,9 +269,9 @@ export class BlockSyncDriver {
   }
 
   /** Processes events one at a time. Events caused by effects are queued. */
-  submit(happening: Happening): void {
+  submit(event: DriverEvent): void {
     if (!this.#isRunning) return
-    this.#inbox.push(happening)
+    this.#inbox.push(event)
     if (this.#isDraining) return
     this.#isDraining = true
     try {
@@ -276,36 +282,36 @@ export class BlockSyncDriver {
         })
         assertBlockSync(state)
         this.#state = state
-        for (const effect of effects) this.#carryOut(effect)
+        for (const effect of effects) this.#runEffect(effect)
       }
     } finally {
       this.#isDraining = false
     }
   }
 
-  #moment(happening: Happening): Moment {
+  #moment(event: DriverEvent): Moment {
     const { clock, random } = this.#host
     const needsEvidence =
       this.#state.undecided !== undefined && this.#host.needsEvidence?.() === true
     return {
       nowMs: clock.nowMs(),
-      dice: randomBelow(random, 2 ** 32),
+      seed: randomBelow(random, 2 ** 32),
       needsEvidence,
-      sending: this.#awaitedPeers(happening).filter((peer) => this.#wait.waitsFor(peer)),
+      sending: this.#awaitedPeers(event).filter((peer) => this.#wait.waitsFor(peer)),
       isConsensusWriting: this.#consensusWrites > 0,
     }
   }
 
-  /** The peers whose message may have a block that this node would otherwise request now. */
-  #awaitedPeers(happening: Happening): readonly NodeId[] {
+  /** The peers from which an incoming message may contain a block that this node would otherwise request now. */
+  #awaitedPeers(event: DriverEvent): readonly NodeId[] {
     const { behindSinceMs, isDownloading, shards, view, head } = this.#state
-    const isAhead = happening.type === 'status' && happening.status.number > head.number
+    const isAhead = event.type === 'status' && event.status.number > head.number
     if (!isDownloading) return behindSinceMs !== undefined || isAhead ? view.consensusNodes : []
     const nowMs = this.#host.clock.nowMs()
     return shards.filter(({ deadlineMs }) => deadlineMs <= nowMs).map(({ peer }) => peer)
   }
 
-  #carryOut(effect: BlockSyncEffect): void {
+  #runEffect(effect: BlockSyncEffect): void {
     const { send } = this.#host
     switch (effect.type) {
       case 'sendStatus':
@@ -326,17 +332,17 @@ export class BlockSyncDriver {
     }
   }
 
-  async #import({ candidate, knowledge, isOverdue }: ApplyEffect): Promise<void> {
+  async #import({ candidate, evidence, isOverdue }: ApplyEffect): Promise<void> {
     const { number, bytes, from } = candidate
     const differing = this.#state.halt?.hashes ?? []
-    const rules = { differing, knowledge, isOverdue }
+    const rules = { differing, evidence, isOverdue }
     const outcome = await this.#host.importBlock(candidate, rules)
     if (outcome.type === 'committed') {
       this.#host.logger.info('Download block commit succ', { number, bytes: bytes.length })
-      this.#tellProgress(number)
+      this.#logProgress(number)
     }
     this.submit({ type: 'applied', number, from, outcome })
-    // The chain has passed the block before the difference was analysed.
+    // The result differed, but the chain has already passed that block. So the node did not halt, and the report is closed.
     if (outcome.type === 'differs' && this.#state.halt === undefined) this.#host.onResumed()
   }
 
@@ -346,7 +352,7 @@ export class BlockSyncDriver {
     return markStatus({ number, genesisHash, latestHash: hash, timeMs }, this.#host.suite)
   }
 
-  #tellProgress(number: number): void {
+  #logProgress(number: number): void {
     const { clock, logger } = this.#host
     const nowMs = clock.nowMs()
     if (!this.#progress.isDue(nowMs)) return

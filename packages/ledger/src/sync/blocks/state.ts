@@ -7,13 +7,13 @@ import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 
-/** Maximum number of simultaneous requests, and of those to one peer (protocol/synchronisation §5). */
+/** Maximum number of open block requests (shards) in total. `PEER_SHARDS_MAX` is the limit per peer (protocol/synchronisation §5). */
 export const SHARDS_MAX = 8
 export const PEER_SHARDS_MAX = 2
 /** Maximum distance of requested blocks from the head of the chain. */
 export const QUEUE_BLOCKS_MAX = 256
 /** Number of expired requests whose late answers are still accepted. */
-export const LAPSED_MAX = 16
+export const EXPIRED_MAX = 16
 /** Maximum number of peers outside of the group that are considered because they claim more blocks. */
 export const OUTSIDERS_MAX = 256
 /**
@@ -21,20 +21,20 @@ export const OUTSIDERS_MAX = 256
  */
 export const DIFFERING_MAX = 8
 
-/** A node that is further behind does not take part in consensus (protocol/synchronisation §5). */
+/** A node that is more than this many blocks behind does not take part in consensus (protocol/synchronisation §5). */
 export const FAR_BEHIND_BLOCKS = 20
 
 /** Options of the operator. Defaults are those of C++ nodes. */
 export interface BlockSyncOptions {
-  /** Sends status messages along the tree and to random peers; otherwise to all peers. PBFT and rPBFT only. */
+  /** Whether status messages go along the tree and to random peers, instead of to all peers. PBFT and rPBFT only. */
   readonly isStatusByTree: boolean
   readonly gossipIntervalMs: number
   readonly gossipPeers: number
   /** Maximum size of the blocks that wait for execution. */
   readonly queueBytesMax: number
   /**
-   * Time limit for a block without certainty that it was committed, ms. `Infinity` when all members have this
-   * implementation, because every node that has committed a block can prove it.
+   * How long a downloaded block waits for evidence that it was committed, ms. Use `Infinity` when all members run
+   * bcos-ts, because every such node can prove its commits.
    */
   readonly undecidedWaitMs: number
 }
@@ -48,20 +48,23 @@ export const BLOCK_SYNC_DEFAULTS: BlockSyncOptions = {
   undecidedWaitMs: 20_000,
 }
 
-/** A block of a chain. */
+/** Identifies a block by its number and hash. */
 export interface ChainPoint {
   readonly number: number
   readonly hash: HashText
 }
 
-/** Status of a peer, and whether its blocks confirmed it. */
+/** What this node knows about a peer's chain, and how well the peer has served blocks. */
 export interface PeerState {
   readonly latest: ChainPoint
-  /** Its height at the start of this session. Consensus does not deliver these blocks again. */
+  /** The peer's height in its first status since it connected. Consensus does not deliver those blocks again. */
   readonly arrivedWith: number | undefined
-  /** A block of this peer was committed since this node fell behind. */
+  /** Whether a block that this peer sent has been committed since this node fell behind. */
   readonly isProven: boolean
-  /** Absent until the peer has completed a request of the current download, and after an offence. */
+  /**
+   * The peer's download speed. Absent until it has completed a request of the current download, and after a timeout or
+   * invalid data.
+   */
   readonly pace?: Pace | undefined
 }
 
@@ -74,7 +77,7 @@ export interface Pace {
   readonly blocks: number
 }
 
-/** Reason and end of a peer's exclusion. Kept after it disconnects. */
+/** A peer's failures, and the time until which it is excluded for them. Kept after the peer disconnects. */
 export interface Distrust {
   /** Consecutive requests without an answer. */
   readonly silences: number
@@ -100,13 +103,13 @@ export interface BlockCandidate extends ChainPoint {
   readonly from: NodeId
 }
 
-/** Evidence for the next block when it is executed. */
-export interface Knowledge {
-  /** Its hash according to peers. */
+/** The evidence that the next block was committed, as known when its import starts. */
+export interface CommitEvidence {
+  /** The hash that each peer claims for this block. */
   readonly claims: ReadonlyMap<NodeId, HashText>
-  /** The block received as its successor. */
+  /** The received block of the following height, if any. */
   readonly next: BlockCandidate | undefined
-  /** Proof of its commit, from a peer of this implementation. */
+  /** A proof that the block was committed, from a bcos-ts peer. */
   readonly proof: Uint8Array | undefined
 }
 
@@ -114,16 +117,16 @@ export interface Knowledge {
 export interface Undecided {
   readonly hash: HashText
   readonly sinceMs: number
-  /** Evidence at the last attempt. The next attempt needs more. */
-  readonly tried: Knowledge
+  /** The evidence at the last import attempt. Another attempt is made only with new evidence, or after the time limit. */
+  readonly tried: CommitEvidence
   /** Time of the last request for proofs. */
   readonly askedAtMs: number
 }
 
-/** A block in execution, and the reason why it may be committed. */
+/** The block that is being imported, with the evidence that it was committed. */
 export interface Applying {
   readonly candidate: BlockCandidate
-  readonly knowledge: Knowledge
+  readonly evidence: CommitEvidence
 }
 
 /** The next block failed on this node although its signatures are valid. The next attempt is at `untilMs`. */
@@ -134,14 +137,14 @@ interface Obstacle {
 }
 
 /**
- * The next block has signatures of a quorum and another result on this node. Execution continues only when a peer sends
- * another block of this height.
+ * Synchronisation has halted: the next block is signed by a quorum, but has a different result on this node. Execution
+ * continues only when a peer sends another block of this height.
  */
 export interface Halt {
   readonly number: number
-  /** Hashes of blocks with another result on this node, in order of detection. They are not executed again. */
+  /** Hashes of the blocks whose result differs on this node, in order of detection. Those blocks are not executed again. */
   readonly hashes: readonly HashText[]
-  /** Peers that have sent one of these blocks or did not answer. They are not asked again. */
+  /** Peers that have already sent a block in `hashes`. Those peers are not asked again. */
   readonly heard: ReadonlySet<NodeId>
   readonly remindAtMs: number
 }
@@ -159,7 +162,7 @@ export interface BlockSyncState {
    */
   readonly removed: ReadonlyMap<NodeId, ChainPoint>
   readonly shards: readonly Shard[]
-  readonly lapsed: readonly Shard[]
+  readonly expired: readonly Shard[]
   /** Expired requests since the last received or committed block. */
   readonly unanswered: number
   readonly queue: ReadonlyMap<number, BlockCandidate>
@@ -167,17 +170,17 @@ export interface BlockSyncState {
   /** Average size of recent blocks; 0 before the first. */
   readonly averageBytes: number
   readonly applying: Applying | undefined
-  /** Claimed successors of the head. */
+  /** The hash that each peer claims for the block after the head. */
   readonly claims: ReadonlyMap<NodeId, HashText>
-  /** Proofs that peers sent for their claims. */
+  /** Commit proofs that peers have sent for the blocks in `claims`. */
   readonly proofs: ReadonlyMap<NodeId, Uint8Array>
   readonly undecided: Undecided | undefined
   readonly obstacle: Obstacle | undefined
   readonly halt: Halt | undefined
   readonly isDownloading: boolean
-  /** The blocks come from a snapshot. No block is requested until it is certain that there is none. */
+  /** Whether downloads are suspended because the node tries to join from a snapshot. They resume if it gives that up. */
   readonly isHeld: boolean
-  /** Time since which some peer has more blocks and none was added here. */
+  /** Since when some peer has had more blocks while this node has added none. */
   readonly behindSinceMs: number | undefined
   readonly isStatusDue: boolean
   readonly lastStatusMs: number
@@ -187,15 +190,15 @@ export interface BlockSyncState {
 /** Result of an attempt to add a block. */
 export type ImportOutcome =
   | { readonly type: 'committed' }
-  /** Consensus has committed it already. */
+  /** Consensus has already committed a block of this height. */
   | { readonly type: 'stale' }
-  /** Its signatures are valid, but another block of this height may have been committed. */
+  /** The block's signatures are valid, but another block of this height may have been committed. */
   | { readonly type: 'undecided' }
   /** The block is invalid. */
   | { readonly type: 'refused'; readonly reason: string }
-  /** Its signatures are valid, but it could not be executed or stored. An outage of the storage ends by itself. */
+  /** The block's signatures are valid, but it could not be executed or stored. `isOutage` marks an unreachable database server. */
   | { readonly type: 'failed'; readonly reason: string; readonly isOutage?: boolean }
-  /** Its signatures are valid, but execution has another result. */
+  /** The block's signatures are valid, but its execution has a different result on this node. */
   | { readonly type: 'differs'; readonly hash: HashText; readonly reason: string }
 
 export type BlockSyncEvent = { readonly moment: Moment } & (
@@ -223,7 +226,7 @@ export type BlockSyncEvent = { readonly moment: Moment } & (
 )
 
 export type BlockSyncEffect =
-  /** Requests the latest block, or another one. */
+  /** Sends a status that names this node's latest block, or the block `of`. */
   | { readonly type: 'sendStatus'; readonly to: readonly NodeId[]; readonly of?: ChainPoint }
   | {
       readonly type: 'requestBlocks'
@@ -235,8 +238,8 @@ export type BlockSyncEffect =
   | {
       readonly type: 'apply'
       readonly candidate: BlockCandidate
-      readonly knowledge: Knowledge
-      /** The time limit for certainty has passed. */
+      readonly evidence: CommitEvidence
+      /** Whether the wait for evidence of the block's commit has timed out. */
       readonly isOverdue: boolean
     }
   /** Asks peers that support it for a proof that this block was committed. */
@@ -268,21 +271,21 @@ export type SyncReport =
       readonly reason: string
       readonly forMs: number
     }
-  /** A block waits for certainty, or its time limit has passed. */
+  /** A block waits for evidence that it was committed. With `isOverdue`, the wait has timed out and the block is accepted. */
   | {
       readonly type: 'undecided'
       readonly point: ChainPoint
       readonly peer: NodeId
       readonly isOverdue: boolean
     }
-  /** The group has stopped on this node: first message, or a repetition. */
+  /** Synchronisation has halted because a block has a different result on this node. Reminders have no `reason`. */
   | {
       readonly type: 'halted'
       readonly number: number
       readonly hash: HashText
       readonly reason: string | undefined
     }
-  /** A matching block has arrived. */
+  /** The halt has ended, because a block of that height has been committed. */
   | { readonly type: 'resumed'; readonly number: number }
 
 export interface BlockSyncTransition {
@@ -313,7 +316,7 @@ export function startBlockSync({
     distrust: new Map(),
     removed: new Map(),
     shards: [],
-    lapsed: [],
+    expired: [],
     unanswered: 0,
     queue: new Map(),
     queueBytes: 0,
@@ -335,7 +338,7 @@ export function startBlockSync({
 
 /** Invariants of every state, checked by the driver and by tests. */
 export function assertBlockSync(state: BlockSyncState): void {
-  const { queue, queueBytes, head, shards, lapsed, peers, removed } = state
+  const { queue, queueBytes, head, shards, expired, peers, removed } = state
   assert(queue.size <= QUEUE_BLOCKS_MAX, 'the queue of blocks is bounded')
   let bytes = 0
   for (const {
@@ -351,7 +354,7 @@ export function assertBlockSync(state: BlockSyncState): void {
     'a halted node requests only the next block, from one peer at a time',
   )
   assert(removed.size <= OUTSIDERS_MAX, 'removal notices are bounded')
-  assert(shards.length <= SHARDS_MAX && lapsed.length <= LAPSED_MAX, 'requests are bounded')
+  assert(shards.length <= SHARDS_MAX && expired.length <= EXPIRED_MAX, 'requests are bounded')
   for (const { peer } of shards) {
     assert(peers.has(peer), 'requests go to peers only')
     assert(shardsOf(shards, peer).length <= PEER_SHARDS_MAX, 'requests to a peer are bounded')

@@ -7,7 +7,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 import { claimsOfStatuses, noteClaim } from './claims.ts'
-import { lapse, receive, request } from './download.ts'
+import { expireRequests, receive, request } from './download.ts'
 import { onDiffers, remind, requestOther, resumed } from './halt.ts'
 import { removedMembers, notifyRemoved, withoutNotified } from './removed-members.ts'
 import {
@@ -24,7 +24,7 @@ import { avoid, highest, isAvoided, sources, trust } from './trust.ts'
 import {
   isHeldBack,
   isOverdue,
-  knowledgeOf,
+  collectEvidence,
   noteProof,
   onUndecided,
   reportUndecided,
@@ -40,11 +40,14 @@ const CONSENSUS_GRACE_MS = 1500
 /** Pause after a block that failed on this node. Doubles every time. */
 const OBSTACLE_BASE_MS = 10_000
 const OBSTACLE_MAX_MS = 600_000
-/** During an outage an attempt fails at once, and the node must notice the end of the outage soon. */
+/**
+ * Retry interval while the database server is unreachable. Short, because an attempt fails at once, and the node must
+ * notice the end soon.
+ */
 const OUTAGE_RETRY_MS = 2000
 const OUTAGE_REPORT_EVERY = 30
 
-/** Deterministic: the same state and event give the same result. */
+/** Applies one event to block synchronisation, and returns the new state and the effects to execute. Deterministic. */
 export function stepBlockSync(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransition {
   const reacted = react(state, event)
   const advanced = advance(reacted.state, event.moment)
@@ -76,7 +79,7 @@ function react(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransitio
 
 const stay = (state: BlockSyncState): BlockSyncTransition => ({ state, effects: [] })
 
-/** Members or connections have changed (protocol/synchronisation §1). */
+/** Updates the peers after the members or the connections have changed (protocol/synchronisation §1). */
 function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
   const peers = new Map<NodeId, PeerState>()
   const members = new Set(view.members)
@@ -99,7 +102,7 @@ function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
     peers,
     removed,
     shards: state.shards.filter(isPeer),
-    lapsed: state.lapsed.filter(isPeer),
+    expired: state.expired.filter(isPeer),
   }
   // A node that has just left the group notifies all peers.
   if (isMember(state.view) && !isMember(view)) {
@@ -128,7 +131,10 @@ function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): Bloc
   return stay(noteClaim({ ...state, removed, peers }, from, latest))
 }
 
-/** Accepts a status of an unknown node with more blocks. A former member learns of new members this way. */
+/**
+ * Whether an unknown node becomes a peer, which requires that it claims more blocks. A removed member learns of new
+ * members this way.
+ */
 function isWelcome(
   { head, peers, view }: BlockSyncState,
   from: NodeId,
@@ -143,12 +149,12 @@ function onMalformed(
   event: Extract<BlockSyncEvent, { type: 'malformed' }>,
 ): BlockSyncTransition {
   const { from, reason, moment } = event
-  const isAsked = [...state.shards, ...state.lapsed].some(({ peer }) => peer === from)
+  const isAsked = [...state.shards, ...state.expired].some(({ peer }) => peer === from)
   if (!isAsked) return stay(state)
   return avoid(state, { peer: from, isLie: true, reason, nowMs: moment.nowMs })
 }
 
-/** The chain has grown, by consensus or synchronisation. */
+/** Updates the state after the chain has grown, by consensus or synchronisation. */
 function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
   const queue = new Map(state.queue)
   let { queueBytes } = state
@@ -162,9 +168,9 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     head,
     queue,
     queueBytes,
-    // A peer that has not answered yet must still prove its claim.
+    // Requests without any answer stay open, so that a peer which never sends its claimed blocks is still excluded.
     shards: state.shards.filter(({ last, bytes }) => last > head.number || bytes === 0),
-    lapsed: state.lapsed.filter(({ last }) => last > head.number),
+    expired: state.expired.filter(({ last }) => last > head.number),
     obstacle:
       state.obstacle !== undefined && state.obstacle.number > head.number
         ? state.obstacle
@@ -204,7 +210,7 @@ function onApplied(
   }
 }
 
-/** The failure was not caused by the peer. An immediate retry would fail again. */
+/** Schedules a retry with backoff after a valid block has failed on this node. The peer is not at fault. */
 function onFailed(
   state: BlockSyncState,
   failure: {
@@ -227,17 +233,17 @@ function onFailed(
   }
 }
 
-/** Applies every rule that the current time and state allow. */
+/** Does what is due after any event: expires requests, requests and imports blocks, and announces the status. */
 function advance(state: BlockSyncState, moment: Moment): BlockSyncTransition {
-  const lapsed = lapse(state, moment)
+  const expired = expireRequests(state, moment)
   const downloaded =
-    lapsed.state.halt === undefined
-      ? download(lapsed.state, moment)
-      : standStill(lapsed.state, moment)
+    expired.state.halt === undefined
+      ? download(expired.state, moment)
+      : whileHalted(expired.state, moment)
   const announced = announce(downloaded.state, moment)
   return {
     state: announced.state,
-    effects: [...lapsed.effects, ...downloaded.effects, ...announced.effects],
+    effects: [...expired.effects, ...downloaded.effects, ...announced.effects],
   }
 }
 
@@ -262,8 +268,8 @@ function download(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   return { state: asked.state, effects: [...effects, ...applied.effects, ...asking] }
 }
 
-/** Only another block of the next height helps. */
-function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition {
+/** Replaces the download while the node is halted: only looks for another block of the next height, and tries that block. */
+function whileHalted(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const reminded = remind(state, moment)
   const applied = applyNext(reminded.state, moment)
   const asked = requestOther(applied.state, moment)
@@ -276,7 +282,7 @@ function standStill(state: BlockSyncState, moment: Moment): BlockSyncTransition 
 function isTimeToAsk(state: BlockSyncState, known: ChainPoint, moment: Moment): boolean {
   const { head, view, behindSinceMs, queue, peers } = state
   const { nowMs, sending = [], isConsensusWriting = false } = moment
-  // The block is already in the chain.
+  // No need to wait for consensus if the next block is already queued, or if this node does not vote.
   if (queue.has(head.number + 1) || !view.consensusNodes.includes(view.self)) return true
   // Consensus may be writing the next block.
   if (isConsensusWriting) return false
@@ -297,21 +303,21 @@ function applyNext(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const candidate = state.queue.get(number)
   if (candidate === undefined || state.applying !== undefined) return stay(state)
   if (isHeldBack(state, candidate, moment)) return stay(state)
-  const knowledge = knowledgeOf(state, candidate)
+  const evidence = collectEvidence(state, candidate)
   const isLate = isOverdue(state, candidate, moment)
   const queue = new Map(state.queue)
   queue.delete(number)
   const queueBytes = state.queueBytes - candidate.bytes.length
   return {
-    state: { ...state, queue, queueBytes, applying: { candidate, knowledge } },
+    state: { ...state, queue, queueBytes, applying: { candidate, evidence } },
     effects: [
       ...(isLate ? [reportUndecided(candidate, true)] : []),
-      { type: 'apply', candidate, knowledge, isOverdue: isLate },
+      { type: 'apply', candidate, evidence, isOverdue: isLate },
     ],
   }
 }
 
-/** No available peer has more blocks. */
+/** Ends the download when no available peer has more blocks, and reports peers with a different block at this height. */
 function finish(state: BlockSyncState): BlockSyncTransition {
   if (!state.isDownloading) {
     return stay(state.behindSinceMs === undefined ? state : { ...state, behindSinceMs: undefined })
@@ -321,7 +327,7 @@ function finish(state: BlockSyncState): BlockSyncTransition {
   for (const [peer, known] of state.peers) {
     peers.set(peer, { ...known, isProven: false, pace: undefined })
     const { number, hash } = known.latest
-    // An excluded peer counts too, because the blocks of another chain get it excluded.
+    // Excluded peers are compared too, because a peer on another chain gets excluded for its blocks.
     if (number !== state.head.number || hash === state.head.hash) continue
     effects.push(reported({ type: 'otherHead', peer, own: state.head, theirs: hash }))
   }

@@ -2,24 +2,24 @@ import { type Clock, type Logger, LruMap } from '@bcos-ts/common'
 import type { SignedBatch } from '@bcos-ts/common/crypto'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
 import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/internal/codecs'
-import type { Parcel, Piece } from './inbox.ts'
+import type { ReceivedPacket, Piece } from './inbox.ts'
 
 const PUBLIC_KEY_BYTES = 64
 /** Minimum number of signatures for joint verification. Fewer keys are recovered one by one. */
 const CLAIMS_MIN = 8
-/** Time for which a node with a false claim is ignored. */
+/** After a false claim about a signer, the claims of that source are ignored for this long. */
 const DISTRUST_MS = 600_000
 const DISTRUSTED_MAX = 1024
 
-/** Has a transaction for each position. */
+/** Part of a received packet, with the decoded transaction for each of its positions. */
 export interface DecodedPiece extends Piece {
   readonly transactions: readonly Transaction[]
 }
 
-/** Transactions with a claimed signer, and the parcel of each. */
+/** Transactions with a claimed signer, and for each the packet in which it arrived. */
 interface Claims {
   readonly transactions: readonly Transaction[]
-  readonly parcels: readonly Parcel[]
+  readonly packets: readonly ReceivedPacket[]
   readonly batch: SignedBatch
 }
 
@@ -31,27 +31,28 @@ export interface ClaimsHost {
 }
 
 /**
- * The source of a claim: the peer that sent the packet, and separately each position in the tree where such packets
- * start. An honest peer that forwarded a false claim loses trust only for packets from that position.
+ * Identifies the source of claimed signers: the peer that sent the packet, and the position in the tree where the
+ * packet started. So an honest peer that has forwarded a false claim loses trust only for packets from that position.
  */
 export function claimantOf(from: NodeId, startIndex: number | undefined): string {
   return `${from}/${startIndex ?? ''}`
 }
 
 /**
- * Uses claims of peers of this implementation about signers. To verify a signature with a known key costs a fraction of
- * a recovery. A false claim costs that fraction, and its source is then ignored. Claims are always verified.
+ * Verifies the public keys that bcos-ts peers claim for the signers of their transactions. Verifying a signature with a
+ * known key costs a fraction of recovering the key. A false claim wastes only that fraction, and its source is then
+ * ignored.
  */
 export class SignerClaims {
   readonly #host: ClaimsHost
-  /** End of the exclusion of each source. */
+  /** For each source of a false claim, the time until which its claims are ignored. */
   readonly #distrusted = new LruMap<string, number>(DISTRUSTED_MAX)
 
   constructor(host: ClaimsHost) {
     this.#host = host
   }
 
-  /** Whether claims of this source are used. Not needed where signatures include their keys. */
+  /** Whether the signers that this source claims are used. Never with national cryptography, whose signatures include their keys. */
   believes(claimant: string): boolean {
     const { suite, signatures, clock } = this.#host
     if (signatures === undefined || suite.name !== 'standard') return false
@@ -59,14 +60,14 @@ export class SignerClaims {
     return untilMs === undefined || clock.nowMs() >= untilMs
   }
 
-  /** Sets the senders of transactions with true claims, on other threads if available. */
+  /** Verifies the claimed signers, on other threads if available, and sets the sender of each transaction whose claim is true. */
   async check(pieces: readonly DecodedPiece[]): Promise<void> {
     const { signatures } = this.#host
     const claims = this.#believed(pieces)
     if (signatures && claims) this.#conclude(claims, await signatures.verify(claims.batch))
   }
 
-  /** The same synchronously. */
+  /** Like {@link check}, but synchronous. */
   checkNow(pieces: readonly DecodedPiece[]): void {
     const { signatures } = this.#host
     const claims = this.#believed(pieces)
@@ -75,19 +76,19 @@ export class SignerClaims {
 
   #believed(pieces: readonly DecodedPiece[]): Claims | undefined {
     const transactions: Transaction[] = []
-    const parcels: Parcel[] = []
+    const packets: ReceivedPacket[] = []
     const keys: Uint8Array[] = []
     for (const piece of pieces) {
-      const { parcel, positions } = piece
-      const { signers, claimant } = parcel
+      const { received, positions } = piece
+      const { signers, claimant } = received
       if (signers === undefined || !this.believes(claimant)) continue
-      // The keys of neighbours are copied together.
+      // The keys of adjacent transactions are copied as one range.
       let start = 0
       let end = 0
       for (let i = 0; i < positions.length; i++) {
         if (!hasSignerAt(signers, positions[i]!)) continue
         transactions.push(piece.transactions[i]!)
-        parcels.push(parcel)
+        packets.push(received)
         const at = PUBLIC_KEY_BYTES * positions[i]!
         if (at !== end) {
           keys.push(signers.subarray(start, end))
@@ -104,12 +105,12 @@ export class SignerClaims {
       publicKeys.set(some, filled)
       filled += some.length
     }
-    return { transactions, parcels, batch: { ...signatureBatchOf(transactions), publicKeys } }
+    return { transactions, packets, batch: { ...signatureBatchOf(transactions), publicKeys } }
   }
 
-  #conclude({ transactions, parcels, batch }: Claims, valid: Uint8Array): void {
+  #conclude({ transactions, packets, batch }: Claims, valid: Uint8Array): void {
     adoptSigners(transactions, { publicKeys: batch.publicKeys, valid }, this.#host.suite)
-    for (const { from, claimant } of parcels.filter((_, i) => valid[i] !== 1)) {
+    for (const { from, claimant } of packets.filter((_, i) => valid[i] !== 1)) {
       if (!this.believes(claimant)) continue
       this.#distrusted.set(claimant, this.#host.clock.nowMs() + DISTRUST_MS)
       this.#host.logger.warn('peer sent false signers, ignored temporarily', {

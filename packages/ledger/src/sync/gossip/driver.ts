@@ -29,7 +29,7 @@ import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
 import { claimantOf, type DecodedPiece, SignerClaims } from './claims.ts'
-import { DeferredMentions } from './deferred-mentions.ts'
+import { DeferredAnnouncements } from './deferred-announcements.ts'
 import { EarlyTransactions, mayBeEarly } from './early-transactions.ts'
 import { Gathering } from './gathering.ts'
 import { GENESIS_REQUEST, HeadCheck } from './head-check.ts'
@@ -73,19 +73,19 @@ const SHARED_SLICE = 512
  * cheaper per signature.
  */
 const SLICE = 256
-/** Cost of a signature with an unknown signer relative to a known one. */
+/** Cost of recovering an unknown signer, as a multiple of the cost of verifying a known one. */
 const RECOVERY_COST = 4
 /**
- * Transactions that stay in the pool are announced again. Otherwise only this node could seal them, and another one may
- * lead for long.
+ * Interval at which transactions that stay in the pool are announced again. Otherwise a transaction that only this node
+ * has would wait for as long as another node leads.
  */
 const REMIND_MS = 5000
-/** A later bundle may be due before the one for which the timer was set. */
+/** Maximum delay of the announcement timer. The timer is not reset, and a newer announcement may be due before the awaited one. */
 const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
-/** Refusals that are not permanent. */
-const PASSING: ReadonlySet<number> = new Set([
+/** Statuses of refusals that may end, so that the transaction is checked again if it arrives again. */
+const TEMPORARY_REFUSALS: ReadonlySet<number> = new Set([
   alreadyKnown,
   txPoolIsFull,
   overGroupMemoryLimit,
@@ -97,18 +97,18 @@ export interface GossipHost
   extends OutboxHost, Omit<ScreeningHost, 'head' | 'isVoting' | 'isNeeded'> {
   /** Whether a member that has sent no status yet may be a C++ node, although the pool does not count it as one. */
   readonly mayMeetCpp: () => boolean
-  /** Verifies signatures on other cores. Without it, this thread does. */
+  /** Verifies signatures on other cores. If absent, this thread verifies them. */
   readonly signatures?: SignatureBatches | undefined
   readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
   readonly random: RandomSource
   readonly network: Pick<P2pNetwork, 'isReceiving'>
 }
 
-type Happening = EventWithout<GossipEvent, 'moment'>
+type DriverEvent = EventWithout<GossipEvent, 'moment'>
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
-  /** Needs the statuses and the packets of blocks that members send. */
+  /** Checks that this node has the latest blocks. The caller must pass it the members' statuses and block packets. */
   readonly head: HeadCheck
   readonly #host: GossipHost
   readonly #inbox: TransactionInbox
@@ -116,16 +116,16 @@ export class GossipDriver {
   readonly #claims: SignerClaims
   readonly #gathering: Gathering
   readonly #holders: Holders
-  readonly #mentions: DeferredMentions
+  readonly #mentions: DeferredAnnouncements
   readonly #screening: Screening
-  /** Transactions that were mined, or refused permanently. */
+  /** Recent transactions that were mined or refused permanently. Copies that arrive later are ignored. */
   readonly #settled = new RecentHashes()
   readonly #early = new EarlyTransactions()
   #state: GossipState
   #cancelTick: (() => void) | undefined
-  /** Transactions in the pool at the last check. */
+  /** The transactions that were in the pool at the last reminder. Those that are still there at the next one are announced again. */
   #waiting: ReadonlySet<HashText> = new Set()
-  /** Tells the transactions of gossip from those that consensus adds to the pool. */
+  /** True while gossip adds a transaction to the pool. Tells such transactions from those that consensus adds for a proposal. */
   #isImporting = false
   #subscriptions: readonly (() => void)[] = []
 
@@ -157,11 +157,11 @@ export class GossipDriver {
     this.#holders = new Holders({
       timers: host.timers,
       view: () => this.#state.view,
-      dice: () => this.#moment().dice,
-      request: (to, hashes) => this.#carryOut({ type: 'request', to, hashes }),
+      seed: () => this.#moment().seed,
+      request: (to, hashes) => this.#runEffect({ type: 'request', to, hashes }),
     })
     const wait = new TransferWait(host.network, host.clock)
-    this.#mentions = new DeferredMentions({
+    this.#mentions = new DeferredAnnouncements({
       timers: host.timers,
       isWaiting: () => wait.waitsForAny(this.#state.view.members),
       handle: (from, hashes) =>
@@ -201,8 +201,9 @@ export class GossipDriver {
   }
 
   /**
-   * `payload` is the complete packet, which is forwarded unchanged, except that 2.x nodes do not receive the signers.
-   * Throws `PROTOCOL_INVALID_BLOCK`.
+   * Forwards a peer's packet of transactions along the tree, and queues the new ones for the pool. `payload` is the
+   * encoded packet, which is forwarded unchanged, except that C++ nodes do not receive the signers. Throws
+   * `PROTOCOL_INVALID_BLOCK`.
    */
   onTransactions(
     from: NodeId,
@@ -210,26 +211,29 @@ export class GossipDriver {
     { payload, packetType }: { readonly payload: Uint8Array; readonly packetType: number },
   ): void {
     const { view } = this.#state
-    // A node outside of the group ignores them (protocol/synchronisation §1).
+    // A node outside of the group ignores transactions of peers (protocol/synchronisation §1).
     if (!isMember(view)) return
     const startIndex = packetType === FIRST_HOP ? packet.startIndex : undefined
     const claimant = claimantOf(from, startIndex)
-    const isPlace = startIndex === undefined || startIndex < view.consensusNodes.length
-    // Untrusted claims are not forwarded.
-    const isAsItCame =
-      packet.type === 'transactions' || (isPlace && this.#claims.believes(claimant))
-    const told = isAsItCame ? packet : withoutSigners(packet)
-    const batch = openTransactionList(told.list, this.#host.suite, PACKET_TRANSACTIONS_MAX)
-    const { hashes, positions } = this.#newOnes(batch, packetType === FIRST_HOP ? undefined : from)
+    const isValidStart = startIndex === undefined || startIndex < view.consensusNodes.length
+    // The claimed signers are stripped from the packet if their source is not trusted.
+    const isUnchanged =
+      packet.type === 'transactions' || (isValidStart && this.#claims.believes(claimant))
+    const forwarded = isUnchanged ? packet : withoutSigners(packet)
+    const batch = openTransactionList(forwarded.list, this.#host.suite, PACKET_TRANSACTIONS_MAX)
+    const { hashes, positions } = this.#selectUnknown(
+      batch,
+      packetType === FIRST_HOP ? undefined : from,
+    )
     if (positions.length === 0) return
-    const signers = told.type === 'signedTransactions' ? told.signers : undefined
-    const whole = { packetType, payload: isAsItCame ? payload : undefined }
+    const signers = forwarded.type === 'signedTransactions' ? forwarded.signers : undefined
+    const whole = { packetType, payload: isUnchanged ? payload : undefined }
     for (const effect of this.#stepped({ type: 'packet', from, startIndex })) {
       if (effect.type !== 'accept') continue
-      this.#outbox.spread(effect.forwardTo, told, whole)
+      this.#outbox.spread(effect.forwardTo, forwarded, whole)
       const isByTree = startIndex !== undefined
-      const parcel = { from, batch, hashes, signers, holders: effect.holders, claimant, isByTree }
-      this.#take({ parcel, positions })
+      const received = { from, batch, hashes, signers, holders: effect.holders, claimant, isByTree }
+      this.#take({ received, positions })
     }
   }
 
@@ -252,25 +256,25 @@ export class GossipDriver {
     this.#outbox.answer(from, allowed)
   }
 
-  /** Whether a verdict on a transaction of the pool could rest on a head that peers have passed. */
-  isHeadInDoubt(hash: HashText): boolean {
+  /** Whether this node may lack a block that a pending transaction depends on. Always `false` without C++ members. */
+  mayLackBlockFor(hash: HashText): boolean {
     const { pool } = this.#host
     const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined
     if (transaction === undefined) return false
     return this.#screening.awaitsHead(transaction) || this.head.isBehind()
   }
 
-  /** Consensus needs these transactions immediately, on this node and on the others. */
+  /** Sends and imports these transactions without the usual delay, because consensus needs them now. */
   prioritize(hashes: readonly HashText[]): void {
     this.#gathering.prioritize(hashes)
     this.#inbox.readFirst(hashes)
   }
 
   #onAdded(transaction: Transaction, from: NodeId | undefined): void {
-    // After an outage of the storage, the node itself brings its earlier pool back.
+    // `from` is this node when it restores its own pool after a storage outage. That counts as a client's submission.
     if (from === undefined || from === this.#state.view.self)
       return this.#screening.add(transaction)
-    // Only a transaction that is new for this node is announced to others.
+    // Frees the signer's public key. This node adds such keys only to the packets with its own clients' transactions.
     transaction.dropSigner()
     if (!this.#isImporting) this.#screening.addProposed(transaction)
   }
@@ -298,9 +302,10 @@ export class GossipDriver {
   }
 
   /**
-   * Selects unknown transactions. The hash of the bytes is the transaction hash, except for non-canonical encodings.
+   * Finds the transactions of a packet that this node does not know. Hashes their raw bytes, which gives the
+   * transaction hash unless the encoding is non-canonical.
    */
-  #newOnes(batch: TransactionBatch, holder: NodeId | undefined) {
+  #selectUnknown(batch: TransactionBatch, holder: NodeId | undefined) {
     const hashes: HashText[] = []
     const positions: number[] = []
     for (let i = 0; i < batch.count; i++) hashes.push(batch.hashText(i))
@@ -319,7 +324,7 @@ export class GossipDriver {
   #take(piece: Piece): void {
     if (this.#inbox.add(piece)) return
     this.#host.logger.warn('transactions dropped: too many are waiting', {
-      from: piece.parcel.from,
+      from: piece.received.from,
       dropped: piece.positions.length,
     })
   }
@@ -354,20 +359,20 @@ export class GossipDriver {
     for (const piece of pieces) this.#import(piece)
   }
 
-  /** The pool refuses a malformed signature without its sender. */
+  /** The transactions whose sender must still be recovered. Skips malformed signatures, which the pool refuses anyway. */
   #withoutSender(pieces: readonly DecodedPiece[]): Transaction[] {
     return pieces.flatMap(({ transactions }) =>
       transactions.filter((one) => !one.isSenderKnown && one.isWellFormed(this.#host.suite)),
     )
   }
 
-  #decoded({ parcel, positions: all }: Piece): DecodedPiece {
-    const { from, batch, hashes } = parcel
+  #decoded({ received, positions: all }: Piece): DecodedPiece {
+    const { from, batch, hashes } = received
     const transactions: Transaction[] = []
     const positions: number[] = []
     for (const position of all) {
       const hashText = hashes[position]!
-      // It may have arrived in a proposal or a block in the meantime.
+      // The transaction may have arrived in a proposal or a block in the meantime.
       if (this.#isProcessed(batch, position, hashText)) continue
       try {
         transactions.push(batch.decode(position, hashText))
@@ -378,11 +383,11 @@ export class GossipDriver {
         this.#host.logger.debug('invalid transaction', { from, reason: messageOf(error) })
       }
     }
-    return { parcel, positions, transactions }
+    return { received, positions, transactions }
   }
 
-  /** Synchronous, so that a transaction costs little more than its signature check. */
-  #import({ parcel: { from, holders, isByTree }, transactions }: DecodedPiece): void {
+  /** Adds decoded transactions to the pool. Synchronous, so that a transaction costs little more than its signature check. */
+  #import({ received: { from, holders, isByTree }, transactions }: DecodedPiece): void {
     this.#host.pool.prefetch(transactions)
     const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
@@ -394,7 +399,8 @@ export class GossipDriver {
       if (status === 0) hashes.push(transaction.hashText)
       else if (mayBeEarly(result)) this.#early.keep(transaction, from)
       // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
-      else if (!PASSING.has(status) && !transaction.ethereum) this.#settled.addHashOf(transaction)
+      else if (!TEMPORARY_REFUSALS.has(status) && !transaction.ethereum)
+        this.#settled.addHashOf(transaction)
     }
     const bytes = encodedBytesOf(transactions)
     this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree, bytes })
@@ -403,7 +409,7 @@ export class GossipDriver {
   #remind(): void {
     const { pool, suite } = this.#host
     this.#screening.screenProposed()
-    // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
+    // Skips transactions behind a nonce gap. Nodes would keep sending them to each other, so they would never expire.
     const isSealable = (one: Transaction): boolean =>
       !one.ethereum || one.nonce < pool.nextNonce(one.sender(suite) ?? '')
     const first = this.#pending(ROUND_MAX)
@@ -422,16 +428,16 @@ export class GossipDriver {
   #sendGathered(gathered: readonly Transaction[]): void {
     const hashes = gathered.map(({ hashText }) => hashText)
     this.#submit({ type: 'submitted', hashes, bytes: encodedBytesOf(gathered) })
-    // Signers that are unknown now stay unknown.
+    // Frees the signers' public keys, which only the first transmission includes.
     for (const transaction of gathered) transaction.dropSigner()
   }
 
-  #submit(happening: Happening): void {
-    for (const effect of this.#stepped(happening)) this.#carryOut(effect)
+  #submit(event: DriverEvent): void {
+    for (const effect of this.#stepped(event)) this.#runEffect(effect)
   }
 
-  #stepped(happening: Happening): readonly GossipEffect[] {
-    const { state, effects } = stepGossip(this.#state, { ...happening, moment: this.#moment() })
+  #stepped(event: DriverEvent): readonly GossipEffect[] {
+    const { state, effects } = stepGossip(this.#state, { ...event, moment: this.#moment() })
     this.#state = state
     this.#scheduleTick()
     return effects
@@ -439,7 +445,7 @@ export class GossipDriver {
 
   #moment(): Moment {
     const { clock, random } = this.#host
-    return { nowMs: clock.nowMs(), dice: randomBelow(random, 2 ** 32) }
+    return { nowMs: clock.nowMs(), seed: randomBelow(random, 2 ** 32) }
   }
 
   #scheduleTick(): void {
@@ -453,7 +459,7 @@ export class GossipDriver {
     })
   }
 
-  #carryOut(effect: GossipEffect): void {
+  #runEffect(effect: GossipEffect): void {
     const { pool, chain, send } = this.#host
     switch (effect.type) {
       case 'send': {

@@ -8,45 +8,49 @@ import { NO_SLOT, type Slot, SlotSupply } from '../../slots/slot-list.ts'
 /** Maximum size of transactions that wait to be decoded, in total and per peer. */
 const BYTES_MAX = 67_108_864
 const PEER_BYTES_MAX = 33_554_432
-/** Shorter entries count as this size, which limits the number of slots. A signature alone is as long. */
+/** A shorter transaction counts as this size, which bounds the number of queued ones. A signature alone is this long. */
 const ENTRY_BYTES_MIN = 64
 
 /** The transactions of one packet. */
-export interface Parcel {
+export interface ReceivedPacket {
   readonly from: NodeId
   readonly batch: TransactionBatch
-  /** The hashes of their bytes; empty texts for those that were known. */
+  /** The hash of each transaction's bytes, or an empty string for a transaction that this node already knew. */
   readonly hashes: readonly HashText[]
-  /** Public keys of their signers according to the sender, X || Y each. */
+  /**
+   * The public key of each transaction's signer as claimed by the peer, 64 bytes (X
+   *
+   * Y) each.
+   */
   readonly signers: Uint8Array | undefined
-  /** Nodes that have them. */
+  /** The nodes that have these transactions already. */
   readonly holders: readonly NodeId[]
-  /** Source of the claims about their signers. */
+  /** Identifies the source of `signers`, which is distrusted after a false claim. See `claimantOf`. */
   readonly claimant: string
   readonly isByTree: boolean
 }
 
-/** Some transactions of a parcel. */
+/** Some transactions of a received packet, by their positions in it. */
 export interface Piece {
-  readonly parcel: Parcel
+  readonly received: ReceivedPacket
   readonly positions: readonly number[]
 }
 
-/** Cost limit of one batch. */
+/** Limits the size of one batch: the costs of its transactions add up to about `budget`. */
 export interface SliceTerms {
   readonly budget: number
-  readonly costsOf: (parcel: Parcel) => (position: number) => number
+  readonly costsOf: (received: ReceivedPacket) => (position: number) => number
 }
 
 /** Verifies signatures and adds valid transactions to the pool. */
 export interface Reader {
-  /** Cost of a transaction. */
+  /** Returns the cost limit of the next batch, and the cost of each transaction. */
   readonly terms: () => SliceTerms
   /** Time to wait for further transactions, ms, when this many are queued. */
   readonly delayMs: (queued: number) => number
-  /** Processes parts of parcels in order. The next batch waits until it resolves. Never rejects. */
+  /** Processes a batch of transactions in order. The next batch waits until the result resolves. Never rejects. */
   readonly read: (slice: readonly Piece[]) => void | Promise<void>
-  /** The same synchronously. */
+  /** Like {@link read}, but synchronous. */
   readonly readNow: (slice: readonly Piece[]) => void
 }
 
@@ -58,12 +62,12 @@ export class TransactionInbox {
   readonly #timers: Timers
   readonly #reader: Reader
   readonly #queue: Piece[] = []
-  /** How many positions of the first piece have been taken. */
+  /** How many transactions of the first entry of `#queue` have already been taken into batches. */
   #taken = 0
   readonly #slots = new SlotSupply()
   readonly #byHash = new SlotIndex()
-  // Where the transaction of each slot is.
-  readonly #parcels: (Parcel | undefined)[] = []
+  // For each slot, the packet that contains its transaction, and the position in that packet.
+  readonly #packets: (ReceivedPacket | undefined)[] = []
   readonly #positions: number[] = []
   readonly #bytesOf = new Map<NodeId, number>()
   #bytes = 0
@@ -79,21 +83,21 @@ export class TransactionInbox {
     return this.#slotOfHash(hash) !== NO_SLOT
   }
 
-  /** The same for a position in a batch, whose hash is `hash`. */
+  /** Like {@link has}, for the transaction at `position` of a batch, whose hash is `hash`. */
   hasAt(batch: TransactionBatch, position: number, hash: HashText): boolean {
     return this.#slotAt(batch, position, hash) !== NO_SLOT
   }
 
-  /** Returns `false` when the queue is full. */
+  /** Queues transactions of a packet. Returns `false` and drops them if the queue or the peer's part of it is full. */
   add(piece: Piece): boolean {
-    const { parcel, positions } = piece
-    const { from, batch, hashes } = parcel
+    const { received, positions } = piece
+    const { from, batch, hashes } = received
     let bytes = 0
     for (const position of positions) {
       // A packet can repeat a transaction.
       if (this.hasAt(batch, position, hashes[position]!)) continue
       const slot = this.#slots.take()
-      this.#parcels[slot] = parcel
+      this.#packets[slot] = received
       this.#positions[slot] = position
       this.#byHash.add(slot, batch.hashWord(position, 0), batch.hashWord(position, 1))
       bytes += Math.max(ENTRY_BYTES_MIN, batch.length(position))
@@ -110,16 +114,16 @@ export class TransactionInbox {
   /** Processes the given transactions before all others. */
   readFirst(hashes: readonly HashText[]): void {
     if (this.#slots.used === 0) return
-    const chosen = new Map<Parcel, number[]>()
+    const chosen = new Map<ReceivedPacket, number[]>()
     for (const hash of hashes) {
       const slot = this.#slotOfHash(hash)
       if (slot === NO_SLOT) continue
-      const parcel = this.#parcels[slot]!
-      if (!chosen.has(parcel)) chosen.set(parcel, [])
-      chosen.get(parcel)!.push(this.#positions[slot]!)
-      this.#count(parcel.from, -this.#release(slot))
+      const received = this.#packets[slot]!
+      if (!chosen.has(received)) chosen.set(received, [])
+      chosen.get(received)!.push(this.#positions[slot]!)
+      this.#count(received.from, -this.#release(slot))
     }
-    const slice = [...chosen].map(([parcel, positions]) => ({ parcel, positions }))
+    const slice = [...chosen].map(([received, positions]) => ({ received, positions }))
     if (slice.length > 0) this.#reader.readNow(slice)
   }
 
@@ -127,7 +131,7 @@ export class TransactionInbox {
     this.#cancel?.()
     this.#cancel = undefined
     this.#queue.length = this.#taken = 0
-    for (const [slot, parcel] of this.#parcels.entries()) if (parcel) this.#release(slot)
+    for (const [slot, received] of this.#packets.entries()) if (received) this.#release(slot)
     this.#bytesOf.clear()
     this.#bytes = 0
   }
@@ -151,7 +155,7 @@ export class TransactionInbox {
     this.#finish(slice)
   }
 
-  /** They counted as pending until now, so that nobody requested them again. */
+  /** Removes a processed batch. Its transactions stayed in the index until now, so that they were not requested again. */
   #finish(slice: readonly Piece[]): void {
     for (const piece of slice) this.#remove(piece)
     this.#schedule()
@@ -162,17 +166,17 @@ export class TransactionInbox {
     const { budget, costsOf } = this.#reader.terms()
     let left = budget
     while (left > 0 && this.#queue.length > 0) {
-      const { parcel, positions: all } = this.#queue[0]!
-      const costOf = costsOf(parcel)
+      const { received, positions: all } = this.#queue[0]!
+      const costOf = costsOf(received)
       const positions: number[] = []
       while (left > 0 && this.#taken < all.length) {
         const position = all[this.#taken++]!
-        // It may have been processed earlier.
-        if (this.#ownSlot(parcel, position) === NO_SLOT) continue
+        // Skips a duplicate, or a transaction that `readFirst` has already processed.
+        if (this.#ownSlot(received, position) === NO_SLOT) continue
         positions.push(position)
         left -= costOf(position)
       }
-      if (positions.length > 0) slice.push({ parcel, positions })
+      if (positions.length > 0) slice.push({ received, positions })
       if (this.#taken < all.length) break
       this.#queue.shift()
       this.#taken = 0
@@ -180,25 +184,25 @@ export class TransactionInbox {
     return slice
   }
 
-  #remove({ parcel, positions }: Piece): void {
+  #remove({ received, positions }: Piece): void {
     let bytes = 0
     for (const position of positions) {
-      const slot = this.#ownSlot(parcel, position)
+      const slot = this.#ownSlot(received, position)
       if (slot !== NO_SLOT) bytes += this.#release(slot)
     }
-    this.#count(parcel.from, -bytes)
+    this.#count(received.from, -bytes)
   }
 
-  /** Returns the size that its transaction has counted as. */
+  /** Frees a slot, and returns the bytes that its transaction counted towards the limits. */
   #release(slot: Slot): number {
-    const { batch } = this.#parcels[slot]!
-    this.#parcels[slot] = undefined
+    const { batch } = this.#packets[slot]!
+    this.#packets[slot] = undefined
     this.#byHash.remove(slot)
     this.#slots.release(slot)
     return Math.max(ENTRY_BYTES_MIN, batch.length(this.#positions[slot]!))
   }
 
-  /** Returns the bytes that the peer then has. */
+  /** Adds `bytes`, which can be negative, to the queued bytes of a peer. Returns the peer's new total. */
   #count(from: NodeId, bytes: number): number {
     const ofPeer = (this.#bytesOf.get(from) ?? 0) + bytes
     this.#bytes += bytes
@@ -207,11 +211,11 @@ export class TransactionInbox {
     return ofPeer
   }
 
-  /** `NO_SLOT` unless this very copy of the transaction waits. */
-  #ownSlot(parcel: Parcel, position: number): Slot {
-    const slot = this.#slotAt(parcel.batch, position, parcel.hashes[position]!)
+  /** The slot of a queued transaction, or `NO_SLOT` unless the queued copy is the one at this position of this packet. */
+  #ownSlot(received: ReceivedPacket, position: number): Slot {
+    const slot = this.#slotAt(received.batch, position, received.hashes[position]!)
     const isOwn =
-      slot !== NO_SLOT && this.#parcels[slot] === parcel && this.#positions[slot] === position
+      slot !== NO_SLOT && this.#packets[slot] === received && this.#positions[slot] === position
     return isOwn ? slot : NO_SLOT
   }
 
@@ -225,7 +229,7 @@ export class TransactionInbox {
 
   #find(high: number, low: number, hash: HashText): Slot {
     let slot = this.#byHash.find(high, low)
-    while (slot !== NO_SLOT && this.#parcels[slot]!.hashes[this.#positions[slot]!] !== hash)
+    while (slot !== NO_SLOT && this.#packets[slot]!.hashes[this.#positions[slot]!] !== hash)
       slot = this.#byHash.findAfter(slot)
     return slot
   }

@@ -22,9 +22,9 @@ import { type OlderPeer, type OlderState, startOlder, stepOlder } from './older-
 
 const TICK_MS = 500
 const PROGRESS_MS = 30_000
-/** Time of this thread for one portion of blocks. Consensus runs between two portions. */
+/** How long this thread checks blocks before it writes them and yields to consensus. */
 const PORTION_MS = 8
-/** Pause after a portion, as a multiple of its duration. */
+/** Pause after a portion of blocks, as a multiple of the time that the portion took. */
 const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {
@@ -35,12 +35,12 @@ export interface OlderBlocksComponents {
   readonly clock: Clock
   readonly timers: Timers
   readonly logger: Logger
-  /** Nodes that can be asked at present. None while newer blocks are missing. */
+  /** The peers that can be asked now. Empty while the node is still downloading newer blocks. */
   readonly peers: () => readonly OlderPeer[]
   readonly send: (to: NodeId, packet: SyncPacket) => void
 }
 
-type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
+type DriverEvent = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 
 /**
  * Adds the blocks before a snapshot to the chain, in the background. Every block is checked by the hash in the block after
@@ -49,7 +49,7 @@ type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 export class OlderBlocks {
   readonly #parts: OlderBlocksComponents
   #state: OlderState
-  /** Blocks of the open request. */
+  /** The blocks received so far for the open request. */
   #received: Uint8Array[] = []
   /** Hash of the highest missing block. */
   #expected: Uint8Array | undefined
@@ -86,7 +86,7 @@ export class OlderBlocks {
     await this.#work
   }
 
-  /** Returns whether these are the requested blocks. */
+  /** Takes a peer's blocks if they belong to the open request. Returns `false` if they do not. */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): boolean {
     const { task } = this.#state
     const [first] = blocks
@@ -110,10 +110,10 @@ export class OlderBlocks {
     this.#submit({ type: 'tick', peers: this.#parts.peers() })
   }
 
-  #submit(happening: Happening): void {
+  #submit(event: DriverEvent): void {
     if (!this.#isRunning) return
     const { clock, send, logger } = this.#parts
-    const { state, effects } = stepOlder(this.#state, { ...happening, nowMs: clock.nowMs() })
+    const { state, effects } = stepOlder(this.#state, { ...event, nowMs: clock.nowMs() })
     this.#state = state
     for (const effect of effects) {
       this.#received = []
@@ -135,7 +135,7 @@ export class OlderBlocks {
       this.#isWriting = false
       if (!this.#isRunning) return
       this.#submit({ type: 'written', bytes: blocks.reduce((sum, { length }) => sum + length, 0) })
-      this.#tellProgress()
+      this.#logProgress()
       this.#tick()
     } catch (error) {
       this.#isWriting = false
@@ -147,21 +147,21 @@ export class OlderBlocks {
         })
         return this.#restart()
       }
-      // The next commit fails for the same reason, and closes the group until its disk works again.
+      // Stops downloading. The next commit will fail for the same reason, and close the group until its disk works again.
       logger.error('Older blocks cannot be written', { reason: messageOf(error) })
       this.#isRunning = false
       this.#stopTicks()
     }
   }
 
-  /** Blocks that were written before the false one stay. */
+  /** Continues with another peer after an invalid block. The blocks that were written before it are kept. */
   #restart(): void {
     this.#submit({ type: 'false' })
     this.#expected = undefined
     this.#state = { ...this.#state, next: this.#first() - 1 }
   }
 
-  /** Takes blocks from the end of the list. Throws `LEDGER_CORRUPT`. */
+  /** Checks blocks from the end of `left` for one time slice, removes them from it, and writes them. Throws `LEDGER_CORRUPT`. */
   async #writePortion(left: Uint8Array[]): Promise<void> {
     const { chain, clock, timers } = this.#parts
     const startMs = clock.nowMs()
@@ -193,7 +193,7 @@ export class OlderBlocks {
         throw new CorruptChainError(
           `block ${block.header.number} is not the parent of the next one`,
         )
-      // Evidence needs the signatures of its own block.
+      // The hash does not cover the signatures, and an evidence file for a transaction needs those of its block.
       assertSealed(block, hash, this.#parts.suite)
     })
   }
@@ -207,7 +207,7 @@ export class OlderBlocks {
       : (chain.header(first)?.parentHash ?? new Uint8Array())
   }
 
-  #tellProgress(): void {
+  #logProgress(): void {
     const { clock, logger } = this.#parts
     const missing = this.#state.next
     if (missing === 0) {

@@ -18,13 +18,16 @@ import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.t
 
 /** While no other sender is active, a transaction may take this multiple of `transactionMs`. */
 const ALONE_FACTOR = 5
-/** When `transactionMs` is set, this caps the time limit of a transaction, so that a trial ends before the view does. */
+/**
+ * Cap on a transaction's time limit when `transactionMs` is set, so that the leader's trial execution ends before the
+ * PBFT view does.
+ */
 const TRIAL_MAX_MS = 2000
-/** A leader skips the trial when its block and the previous one both have at least this many transactions. */
+/** A leader skips the trial execution when its block and the previous one both have at least this many transactions. */
 const LARGE_BLOCK = 100
-/** After a slow transaction or block, the leader tries every block for this long, whatever its size. */
+/** After a slow transaction or block, the leader executes every block before proposing it for this long, whatever its size. */
 const FORCED_TRIAL_MS = 600_000
-/** A share rests for this multiple of the time that it has used beyond its fraction of a block. */
+/** A share that has exceeded its fraction of a block's time rests (gets no turn) for this multiple of the excess. */
 const REST_FACTOR = 8
 const REST_MAX_MS = 10_000
 /** After a transaction was too slow, its sender gets no turn for this long, so that another sealer leads in between. */
@@ -48,7 +51,7 @@ export interface Bill {
   /** The usage of each sender in the block, and of the member of each sender. */
   readonly served: ReadonlyMap<Share, Usage>
   readonly leader?: number | undefined
-  /** `undefined` if this node has not executed the block as a proposal, and so has not measured it. */
+  /** When the block's execution started, and how long it took. `undefined` if this node has not executed it as a proposal. */
   readonly time: { readonly startedMs: number; readonly usedMs: number } | undefined
 }
 
@@ -57,7 +60,7 @@ export class Budget implements BlockBudget {
   readonly #tooSlow = new Emitter<HashText>()
   /** The transactions that have exceeded their time limit in a trial before. */
   readonly #wasTooSlow = new LruMap<HashText, true>(TOO_SLOW_REMEMBERED)
-  /** The last successful execution of a proposal. It is charged if that block is committed. */
+  /** The last successful execution of a proposal. Its time is charged to the shares if that block is committed. */
   #last:
     | {
         readonly hash: Uint8Array
@@ -71,7 +74,7 @@ export class Budget implements BlockBudget {
   /** The number of transactions in the last committed block. */
   #lastCount = 0
   #forcedTrialUntilMs = -Infinity
-  /** A share that had more waiting after the last block than the next one can take. */
+  /** A share that had more transactions waiting after the last block than the next block can take. */
   #backlog: Share | undefined
 
   constructor(parts: BudgetParts) {
@@ -165,9 +168,9 @@ export class Budget implements BlockBudget {
     if (last === undefined) return { served, time: undefined }
     for (const [share, usage] of served) {
       const ms = last.watch.timeOf(usage)
-      // One quick transaction does not make a heavy sender light.
-      const formerMs = share.averageMs / 2 ** usage.count
-      share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, formerMs, ms / usage.count)
+      // The average falls by at most half per transaction, so that one quick transaction does not hide a slow sender.
+      const previousMs = share.averageMs / 2 ** usage.count
+      share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, previousMs, ms / usage.count)
       if (share.averageMs >= HEAVY_MS) this.#heavy.add(share)
       this.#chargeShare(share, usage.count, ms + BYTE_MS * usage.bytes, nowMs)
     }
@@ -187,13 +190,13 @@ export class Budget implements BlockBudget {
   }
 
   #restAfter(share: Share, ms: number, nowMs: number): void {
-    // The time of many short transactions is predicted well, so a small excess is noise. They get twice the fraction.
+    // A share with short transactions gets twice the fraction. Their time is predicted well, so a small excess is noise.
     const part = share.averageMs < HEAVY_MS ? 2 * SHARE_BLOCK_FRACTION : SHARE_BLOCK_FRACTION
     const excessMs = ms - part * this.#parts.options.blockMs
     if (excessMs > 0) share.rest(nowMs + Math.min(REST_FACTOR * excessMs, REST_MAX_MS))
   }
 
-  /** The time that one transaction of this sender may take in a trial. */
+  /** The time that one transaction of this sender may take in the leader's trial execution. */
   #limitOf(sender: Share, nowMs: number): number {
     const { transactionMs } = this.#parts.options
     if (transactionMs === 0) return Infinity
@@ -201,7 +204,7 @@ export class Budget implements BlockBudget {
     return Math.min(factor * transactionMs, TRIAL_MAX_MS)
   }
 
-  /** Charges the sender of the transaction at which an execution has ended. No block will charge it for that time. */
+  /** Charges the sender of the transaction at which an execution was aborted, because no committed block will charge that time. */
   #afterFailure(transactions: readonly Transaction[], watch: Stopwatch): void {
     const { clock, shareOf, logger } = this.#parts
     const index = watch.slow ?? watch.index
