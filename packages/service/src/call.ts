@@ -12,20 +12,27 @@ export interface ServiceCall {
   readonly key?: string | undefined
   /** The file with the uploaded content of a document, and its SHA-256. */
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
-  /** The present users and API tokens. An approval rule chooses from them, and only their requests and approvals count. */
+  /**
+   * The users and API tokens that exist now. An approval rule can name only these, and requests and approvals of others
+   * no longer count.
+   */
   readonly knownActors?: readonly Actor[] | undefined
-  /** Sets an approval rule without a second person. Only a command of the folder's owner has it. */
+  /**
+   * Changes the approval rule without the approval of a second person. Only a local command, run by the owner of the
+   * member's folder, can set this.
+   */
   readonly isReset?: true | undefined
   /**
-   * The auditor that the payer has accepted. The payment is refused if the asset now has another auditor about whom the payer would
-   * be warned.
+   * The public key of the asset's auditor, as the payer has accepted it. An auditor can read hidden amounts, so the
+   * payment is refused if the asset now has another auditor about whom the payer would be warned.
    */
   readonly auditor?: string | undefined
-  /** The list that a row belongs to. Only the command `pay --list` of release 0.3.0 sends it. */
+  /** The payment list that this payment is a row of. Only the command `pay --list` of release 0.3.0 sends this field. */
   readonly list?: ListPlace | undefined
   /**
-   * The id of the run of `pay --list` 0.3.0 that orders this row. The row is refused if somebody else has ordered a row since that
-   * run began.
+   * The id of the `pay --list` process of release 0.3.0 that sends this payment as a row of a payment list. The payment
+   * is refused if somebody else has ordered a row since that process began, because the process has not compared its
+   * file with that row.
    */
   readonly run?: string | undefined
   /** Set when the sender has not validated `input` and `key`, so that the service must. */
@@ -33,8 +40,8 @@ export interface ServiceCall {
 }
 
 /**
- * A query by which the command `pay --list` of release 0.3.0 finds earlier payments of lists: by their keys, by hints, or as a page
- * of one list.
+ * A query for earlier payments of payment lists, sent by the command `pay --list` of release 0.3.0. It finds them by
+ * their idempotency keys, by lookup digests (`hints`), or as a page of one list.
  */
 export interface ListQuery {
   readonly keys?: readonly string[]
@@ -43,36 +50,42 @@ export interface ListQuery {
   readonly cursor?: string | undefined
   /** The id of the run of `pay --list` that relies on the answer. */
   readonly run?: string
-  /** If set, the query finds nothing, and only starts or ends that run. */
+  /** If set, the query searches nothing. It only reports that the `pay --list` command with the id `run` starts or ends. */
   readonly event?: 'start' | 'end'
 }
 
-/** A vote that a user of the web console wants to cast for the member. */
+/** A vote in the alliance that a user of the web console wants to cast for the member. */
 export interface Vote {
   /** A digest of everything that the vote agrees to. */
   readonly digest: string
   readonly text: string
   /**
-   * Whether one approval allows several tries. That holds for a vote that needs the verification phrase of a candidate, which can
-   * be mistyped.
+   * Whether the user may try to cast the vote several times after one approval by a second person. This is set for a
+   * vote on a candidate member, where the user must type a verification phrase and can mistype it.
    */
   readonly isRepeatable: boolean
   readonly knownActors: readonly Actor[]
 }
 
-/** What a folder with a new root key takes over from the backup of the previous folder: its secret, approval rules and pinned names. */
+/**
+ * What a member's new folder, created with a new root key, inherits from the backup of its previous folder: the
+ * service's secret, the approval rules, and the pinned meanings of asset and contract names.
+ */
 export interface PreviousFolderState {
   readonly rootKey: string
   /**
-   * Whether the user distrusts the newest backup and has chosen this one. Its rules and names then replace those that were taken
-   * over before.
+   * Whether the user distrusts the newest backup and has chosen this earlier one. Its approval rules and pinned names
+   * then replace those that were inherited from the newest backup.
    */
   readonly isEarlier: boolean
-  /** The reasons why the access policy in that backup may not be the newest. */
+  /** The reasons why the access policy (users, API tokens and approval rules) in the backup may be out of date. */
   readonly doubts?: readonly string[]
-  /** False if the previous folder had itself never taken over from its predecessor. */
+  /**
+   * False if the previous folder also had a predecessor, and never inherited that one's state. The backup then lacks
+   * that state too.
+   */
   readonly isComplete: boolean
-  /** The addresses of the accounts that earlier root keys have labelled. */
+  /** The addresses of the accounts to which this member gave a name (a label) under its earlier root keys. */
   readonly labelled: readonly string[]
   readonly secret: string | undefined
   readonly settings: SettingsContent
@@ -84,7 +97,7 @@ export interface PreviousFolderState {
  * date.
  */
 export interface GuardsReview {
-  /** The reasons why the service distrusts the policy. Empty if it trusts the policy and pays. */
+  /** The reasons why the service suspects that the access policy is an old copy. The service pays only while this is empty. */
   readonly doubts: readonly string[]
   readonly rules: readonly { readonly group: string; readonly text: string }[]
   readonly logins: readonly { readonly name: string; readonly role: string }[]
@@ -97,7 +110,7 @@ export interface Greeting {
   readonly isReady: boolean
 }
 
-/** A call of a route, or one that only the programs of the member can make. */
+/** Any call to the service: a request to a route of the API, or an internal call that only the member's own programs can make. */
 export type AnyCall =
   | ServiceCall
   /** The first call of another process. The answer is a {@link Greeting}. Releases up to 0.3.0 answer with an error. */
@@ -107,8 +120,8 @@ export type AnyCall =
   /** Reviews the access policy. The answer is a {@link GuardsReview}, and a second call with its `code` confirms the policy. */
   | { readonly name: 'reviewGuards'; readonly code: string | undefined }
   /**
-   * Takes over from the folder of an earlier root key. Without `guards`, the service starts without the earlier idempotency keys
-   * and rules.
+   * Makes a folder with a new root key inherit the state of the member's previous folder, which is given in `guards`.
+   * Without `guards`, the service starts without the earlier idempotency keys and approval rules.
    */
   | { readonly name: 'takeOverGuards'; readonly guards: PreviousFolderState | undefined }
 

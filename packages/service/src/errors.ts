@@ -4,8 +4,9 @@ import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 
 /**
- * A refusal of the service. In its details, `operation` is the operation concerned, and `operations` are all of the same request,
- * both as JSON. `receivable` is the number of the invoice that has stopped a payment, and `invoice` explains why, as JSON.
+ * An error of the service. In its details, `operation` is the operation concerned, and `operations` are all operations
+ * of the same request, both as JSON. If a payment was refused because of an invoice, `receivable` is that invoice's
+ * number on the chain, and `invoice` has the reason as JSON.
  */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
@@ -43,7 +44,10 @@ export function operationOf(error: unknown): Operation | undefined {
   return typeof text === 'string' ? JSON.parse(text) : undefined
 }
 
-/** Returns all operations of a request with many payments that has ended with failures. */
+/**
+ * Extracts the operations from the error of a request for many payments, of which some have failed. Returns `undefined`
+ * for other errors.
+ */
 export function operationsOf(error: unknown): readonly Operation[] | undefined {
   const text = isBcosError(error) ? error.details['operations'] : undefined
   return typeof text === 'string' ? JSON.parse(text) : undefined

@@ -24,7 +24,10 @@ const WATCH_MS = 5000
 const HANDOVER_MS = 250
 /** How often a call is repeated when the service moves to another process. The call's idempotency key makes that safe. */
 const HANDOVERS_MAX = 40
-/** The agent gets two minutes to open the service, which is enough also on an overloaded machine. */
+/**
+ * How often to poll for the agent's service. That gives the agent two minutes to open it, which is enough even on an
+ * overloaded machine.
+ */
 const START_POLLS_MAX = 120_000 / HANDOVER_MS
 const PATH_BYTES_MAX = 4096
 
@@ -40,7 +43,10 @@ function assertNoPath(content: Uint8Array): void {
     fail('SERVICE_INVALID_REQUEST', 'the body is the path of a file, and not its content')
 }
 
-/** Connects at the first call, and again when the process that runs the service ends. */
+/**
+ * Forwards calls to the member's service, in whichever process that runs. It connects at the first call, and again when
+ * that process ends.
+ */
 export class ServiceGateway {
   readonly #init: ServiceInit
   readonly #hasThread: boolean
@@ -103,18 +109,21 @@ export class ServiceGateway {
   }
 
   /**
-   * Resolves if the member has no approval rule, or if two of its people have allowed the vote. Otherwise it requests their
-   * approval, and throws.
+   * Checks that a vote in the alliance may be cast. Resolves if the member has no approval rule, or if two people of
+   * the rule have approved the vote. Otherwise it stores a request for their approval, and throws.
    */
   async assertVoteAllowed(actor: Actor, describe: () => Promise<Vote>): Promise<void> {
     const { mayHaveRule } = await import('./guards/votes.ts')
-    // Call the service only if there may be a rule. A member without one must be able to vote even while its groups are stalled and
-    // the service cannot answer.
+    // Call the service only if the member may have an approval rule. A member without one must be able to vote even while
+    // its groups are stalled and the service cannot answer.
     if (await mayHaveRule(this.#init))
       await this.send({ name: 'requestVote', vote: await describe(), actor })
   }
 
-  /** Writes the content of a document to a file, which stays until its operation has an outcome. Throws `SERVICE_TOO_LARGE`. */
+  /**
+   * Writes an uploaded document to a file, which stays until the operation that sends it has an outcome. Throws
+   * `SERVICE_TOO_LARGE` above 1 GiB.
+   */
   async storeUpload(
     content: AsyncIterable<Uint8Array>,
     announcedBytes: number,
@@ -173,7 +182,10 @@ export class ServiceGateway {
     return (this.#service = opening)
   }
 
-  /** Finds the running service, waits for that of the agent, or takes the service over. */
+  /**
+   * Connects to the running service. If there is none, waits for the agent to start it, or starts it in this process if
+   * no agent runs.
+   */
   async #connect(onLost: () => void): Promise<RunningService> {
     const { folder, isRunByAgent } = this.#init
     this.#own = undefined
@@ -184,8 +196,8 @@ export class ServiceGateway {
       if (this.#remote !== undefined) return this.#remote
       if (isRunByAgent?.() === true) {
         polls += 1
-        // Unlock the keys here to show the caller any error of the key manager, for which an agent that has not started may be
-        // waiting.
+        // An agent that has not started yet may be waiting for the key manager. Unlock the member's keys here too, so that
+        // the caller sees the key manager's error instead of a timeout.
         if (!existsSync(memberPath(folder, 'control'))) await unlockMember(folder)
         await this.#askAgent()
       } else {

@@ -14,9 +14,12 @@ export interface GroupContext extends ActionScope {
   readonly freshness: Freshness
   /** Returns the context of another group, or `undefined` if this member is not in that group. */
   otherScope(group: string): Promise<GroupContext | undefined>
-  /** Returns what keeps this member's service, as the issuer, from ending a transfer. */
+  /**
+   * For a transfer between groups that this member carries as the asset's issuer: returns why the service can neither
+   * deliver nor refund it.
+   */
   problemOf(transfer: string): string | undefined
-  /** Returns the reasons why links of this member in this group are stopped. */
+  /** Returns the reasons why this member, as an issuer, has stopped carrying transfers between this group and others. */
   linkStops(): Promise<readonly string[]>
 }
 

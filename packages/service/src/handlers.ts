@@ -52,8 +52,8 @@ function before(cursor: string | undefined): number {
 }
 
 /**
- * Throws the problem of an operation that has ended without effect, so that a caller who ignores its state does not take it for a
- * success.
+ * Returns the operation, but throws its error if it has ended without effect. A caller who ignores the operation's
+ * state then cannot mistake it for a success.
  */
 export function unlessFailed(operation: Operation): Operation {
   const { outcome, state, problem } = operation
@@ -107,7 +107,8 @@ const HANDLERS: Handlers = {
   getEvidence: (context, { transaction, disclose = false }) =>
     getEvidence(context, transaction.toLowerCase(), disclose),
   listOperations: async ({ operations }, { limit = LIMIT_DEFAULT, ...filter }, { knownActors }) => {
-    // A failure here is harmless: the listing reports an outage in `gaps`, and an approval checks the rights again.
+    // Ends waiting operations whose requester has lost the right to request them. A failure is harmless: the listing reports
+    // an outage in `gaps`, and an approval checks the requester's rights again.
     await operations.endLapsed(knownActors).catch(() => {})
     return operations.list({ ...filter, limit })
   },
@@ -140,7 +141,8 @@ const HANDLERS: Handlers = {
     const { operations, store } = context
     const page = await listMessages(context, store, await operations.scanner.scan(), cursor)
     const ids = page.items.flatMap(({ operation }) => operation?.id ?? [])
-    // Hold back the receipt of an operation that is being cancelled. It gets a new receipt afterwards.
+    // Leave out the receipt messages of operations that `checkEndings` has reopened in order to cancel them on the chain.
+    // Each gets a new receipt message when it has ended again.
     const reopened = await operations.checkEndings(ids, 'rebuilt')
     return { ...page, items: page.items.filter((one) => !reopened.has(one.operation?.id ?? '')) }
   },

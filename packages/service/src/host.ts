@@ -30,7 +30,7 @@ export interface GuardsInLog {
   /** False while the node may have an old copy of the alliance's log. */
   readonly isCurrent: boolean
   readonly own?: GuardsVersion | undefined
-  /** The latest versions under the member's earlier root keys, by the addresses of those keys. */
+  /** The latest policy versions that the member recorded under its earlier root keys, by the addresses of those keys. */
   readonly former: Readonly<Record<string, GuardsVersion>>
 }
 
@@ -49,7 +49,10 @@ export interface MemberHost {
   }): Promise<{ readonly owner?: string }>
   /** Backs up a new key file. If that fails, it removes the file and throws. */
   keepKey(file: string): Promise<void>
-  /** Backs up keys and settings, or throws. Resolves with the files that the backup has and the folder has lost. */
+  /**
+   * Backs up the member's keys and settings, or throws. Resolves with the files that are in the backup but missing from
+   * the member's folder.
+   */
   backUp(): Promise<readonly string[]>
   /**
    * Reads the versions of the access policy from the alliance's log. Without this method, the service cannot tell an old copy of
@@ -83,8 +86,9 @@ export interface ServiceInit extends MemberPlace {
 export const MAIN = 'main'
 
 /**
- * The issuer's account that receives the orders of transfers and pays them out. It is separate, so that a link spends only what the
- * issuer has put there.
+ * The name of the account with which an asset's issuer carries transfers between groups: it receives the payer's money
+ * in one group, and pays the receiver in the other. It is separate from `main`, so that transfers can spend only what
+ * the issuer has put there.
  */
 export const LINK_ACCOUNT = 'transfers'
 
@@ -95,14 +99,20 @@ export interface Actor {
   readonly credential: string
   /** False for an API token. Programs can request operations, but only people can approve them. */
   readonly isPerson: boolean
-  /** The rights that this user has now. Set only in a list of the present users, and all rights apply if it is missing. */
+  /**
+   * The rights that this user has now. Set only in a list of the current users (`knownActors`). If it is missing, the
+   * user has all rights.
+   */
   readonly rights?: readonly string[]
-  /** The file or folder that defines this user. A user of the same name in an old copy of that file does not count as the same one. */
+  /**
+   * The path of the file or folder that defines this user. It distinguishes the user from one of the same name in an
+   * old copy of that file.
+   */
   readonly origin?: string | undefined
 }
 
-/** The user of the commands, who can read the folder of the organisation. */
+/** The actor of all local commands. Whoever can read the organisation's folder can act as this user. */
 export const LOCAL_ACTOR: Actor = { name: '(commands)', credential: 'local', isPerson: true }
 
-/** The actor of the operations that the service requests itself, to deliver and return transfers. */
+/** The actor of the operations that the service requests itself, to deliver or refund transfers between groups. */
 export const SERVICE_ACTOR: Actor = { name: '(transfers)', credential: '', isPerson: false }

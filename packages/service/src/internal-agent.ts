@@ -24,7 +24,10 @@ export interface AgentServiceParts {
   readonly onProblem: (problem: string | undefined) => void
 }
 
-/** One run of the service and the background upkeep. Both share a connection, and with it the keys and the queue of each account. */
+/**
+ * One run of the service and of its background tasks (`Upkeep`). Both share a connection, and with it the keys and each
+ * account's queue.
+ */
 interface Session {
   readonly connection: Connection
   readonly upkeep: Upkeep
@@ -34,9 +37,10 @@ interface Session {
 }
 
 /**
- * Runs the service inside the agent. It opens the service as soon as it is needed and no other process has locked its journal, and
- * again after a failure or a change of its files. The upkeep, which opens accounts in new assets, runs even without the service, so
- * that others can pay a member that has never used it.
+ * Runs the service inside the member's agent. It opens the service as soon as the service is needed and no other
+ * process has locked the journal, and reopens it after a failure or a change of its files. The background tasks of
+ * `Upkeep` run even while the service is closed. They open accounts in new assets, so that others can pay a member that
+ * has never used its service.
  */
 export class AgentService implements Startable {
   readonly #init: ServiceInit
@@ -69,8 +73,9 @@ export class AgentService implements Startable {
   }
 
   /**
-   * Whether the service must run: it has a journal, or the member has linked an asset. Other members order transfers at any time,
-   * so an issuer's service must run even after its journal is lost.
+   * Whether the service must run: it has a journal, or the member has the issuer's account for transfers between
+   * groups. Other members can order such a transfer at any time, so an issuer's service must run even after its journal
+   * is lost.
    */
   #isNeeded({ keys }: Connection): boolean {
     const hasJournal = existsSync(memberPath(this.#init.folder, 'journal'))
@@ -86,7 +91,7 @@ export class AgentService implements Startable {
       else if (clock.nowMs() >= this.#retryMs) await this.#open(session)
     } catch (error) {
       this.#report(messageOf(error))
-      // A failure long after the last pause begins with a short pause again.
+      // If the service ran for a long time before this failure, restart the backoff from its shortest pause.
       if (clock.nowMs() > this.#retryMs + BACKOFF.maxMs) this.#backoff.reset()
       this.#retryMs = clock.nowMs() + this.#backoff.next()
       if (session.service !== undefined) await this.#close()
@@ -102,13 +107,14 @@ export class AgentService implements Startable {
 
   async #open(session: Session): Promise<void> {
     const { connection } = session
-    // Do not open the service without the HSM. A command or a web console may have the PIN or the variables that the agent lacks,
-    // and can then run the service.
+    // Do not open the service if the agent cannot reach the HSM with the account keys. A command or a web console may have
+    // the PIN or the environment variables that the agent lacks, and can then run the service instead.
     connection.keys.assertHsmsReached()
     const service = await Service.open(connection, (error) => (session.failure = error))
     if (service !== undefined) {
       session.service = service
-      // If the files have changed, tell a new caller to wait for the next service, so that it does not use outdated files.
+      // If the service's files have changed since it opened, tell a connecting process that it is not ready. That process
+      // then waits until the agent has reopened the service with the new files.
       const answer = async (call: AnyCall): Promise<unknown> =>
         call.name === 'greet' && !isCurrent(session)
           ? ({ isReady: false } satisfies Greeting)

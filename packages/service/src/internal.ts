@@ -24,7 +24,7 @@ export type { MemberContext } from './commands/member-context.ts'
 /** The commands of a member. */
 export { commands }
 export type { DecimalMark } from './business/typed-amount.ts'
-/** Exported for tests, which patch it to hold back the rows of a batch. */
+/** Exported for tests, which patch this class to delay the payments of a payment list. */
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
 export { encryptJournal } from './store/encrypt-journal.ts'

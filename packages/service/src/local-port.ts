@@ -92,7 +92,8 @@ function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
     const failure = await callLoopbackLines(target, lines, (index, answer) =>
       calls[index]?.resolve(recordOf(answer)),
     ).catch((error: unknown) => error)
-    // Reject all calls. That changes nothing for those that already have their answer.
+    // Reject every call of this HTTP request. A call that already has its answer ignores that, so only the unanswered ones
+    // fail.
     const cause = failure ?? new Error('its answer has ended early')
     for (const call of calls) call.reject(cause)
   }
@@ -106,8 +107,8 @@ function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
 }
 
 /**
- * Prepares a call for a service of release 0.3.0 or older, which validates no input and has no batches. Throws `SERVICE_REFUSED`
- * for a call about batches.
+ * Prepares a call for a service of release 0.3.0 or older, which does not validate input and cannot store payment lists
+ * as batches. Validates the call here instead, and throws `SERVICE_REFUSED` if the call needs batches.
  */
 async function forOlder(call: AnyCall): Promise<AnyCall> {
   if (/^(?:checkList|payList)$|Batch/.test(call.name))

@@ -59,7 +59,8 @@ export async function shareService(
     const address = JSON.stringify({ port: listener.port, token })
     const close = async (): Promise<void> => {
       try {
-        // Remove the address file only if it is still ours. After the journal was moved away, another process may have written it.
+        // Remove the file with the service's port only if it still has this process's port. If the journal was moved away,
+        // another process may have started a service and overwritten the file.
         if (existsSync(file) && readFileSync(file, 'utf8') === address) rmSync(file)
       } finally {
         await listener.stop()

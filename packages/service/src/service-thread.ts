@@ -1,5 +1,6 @@
 /**
- * The thread on which a web console runs the service while no agent does, so that no proof delays its pages.
+ * The worker thread on which a web console runs the service while no agent does. Computing the zero-knowledge proofs of
+ * hidden payments on the main thread would delay the console's pages.
  * @module
  */
 import type { WorkerChannel } from '@bcos-ts/common'

@@ -35,12 +35,13 @@ import { returnKey } from './transfers/payouts.ts'
 import { getTransfer } from './transfers/status.ts'
 
 const RESUME_MS = 2000
-/** An upload that no operation has taken within this time was left by a crash. */
+/** The age at which an uploaded file that no operation uses counts as left over from a crash, and is deleted. */
 const UPLOAD_MS = 86_400_000
 
 /**
- * The routes, besides single operations, that a new folder refuses until it has taken over from its predecessor. They would deny an
- * earlier payment or rule.
+ * After a change of the root key, the member's new folder must first inherit the state of the previous one. Until then,
+ * it refuses all single operations and these routes, which would wrongly report that an earlier payment or approval
+ * rule does not exist.
  */
 const NEEDS_INHERITED_STATE: ReadonlySet<RouteName> = new Set([
   'payMany',
@@ -51,7 +52,7 @@ const NEEDS_INHERITED_STATE: ReadonlySet<RouteName> = new Set([
   'getApprovalRule',
 ])
 
-/** The routes, besides single operations, that can move money. */
+/** The routes that can move money, in addition to those that submit a single operation. */
 const PAYS: ReadonlySet<RouteName> = new Set(['payMany', 'payList', 'approveOperation'])
 
 function isAboutRule({ store }: GroupContext, { name, input }: ServiceCall): boolean {
@@ -101,7 +102,7 @@ export class Service {
     const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
     try {
-      // Erase the unencrypted running sums of hidden amounts that an older journal has.
+      // Earlier releases stored running sums of hidden amounts in the journal without encryption. Erase them.
       await journal.erase(below('sums/'))
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
@@ -138,7 +139,10 @@ export class Service {
     await this.#journal.close()
   }
 
-  /** False after somebody has moved, removed or changed the journal, the secret or the settings, or has moved a group to another node. */
+  /**
+   * False if the service must be reopened: somebody has moved, removed or changed its journal, secret or settings, or a
+   * group has moved to another node.
+   */
   get isInPlace(): boolean {
     if (this.#connection.hasLostGroup) return false
     const secret = memberPath(this.#connection.init.folder, 'serviceSecret')
@@ -174,8 +178,9 @@ export class Service {
   }
 
   /**
-   * Throws unless two people have approved a vote. A vote concerns the whole member, so the rule of every group must allow it.
-   * Groups whose rules have the same people ask them only once.
+   * Throws unless two people have approved this member's vote in the alliance. Approval rules are set per group, but a
+   * vote concerns the whole member, so every group's rule must allow it. If several rules name the same people, these
+   * are asked only once.
    */
   async #requestVote(vote: Vote, actor: Actor): Promise<void> {
     await this.#watch.assertNewest(actor)
@@ -212,7 +217,8 @@ export class Service {
 
   async #answerRoute(call: ServiceCall): Promise<unknown> {
     const { name, actor, input } = call
-    // A listing must show the present names, so drop the agent's cached answers. Operations keep using that cache.
+    // A listing must show the current names of members and groups, so drop the cached answers of the agent. Other routes use
+    // the cache.
     if (name.startsWith('list')) this.#connection.refresh()
     if (name === 'getMember') return this.#member(actor)
     const { number } = await this.#connection.groupNamed(String(input['group']))
@@ -220,8 +226,8 @@ export class Service {
     if (this.#inherited.isUnchecked && (isKind(name) || NEEDS_INHERITED_STATE.has(name)))
       await this.#inherited.check(context.group)
     const isRuleChange = isAboutRule(context, call)
-    // A change of the rule is allowed under a distrusted policy, because the owner may have to correct the rule before confirming
-    // it.
+    // Refuse writes while the access policy (users and approval rules) may be an old copy. A change of the approval rule is
+    // exempt, because the folder's owner may have to correct the rule before confirming the policy.
     if (!isRuleChange && (isKind(name) || PAYS.has(name))) await this.#watch.assertNewest(actor)
     const answer = await (isKind(name)
       ? this.#submit(
@@ -235,7 +241,10 @@ export class Service {
     return answer
   }
 
-  /** Gives a request to end a transfer by hand the idempotency key of the automatic return, so that only one of the two takes effect. */
+  /**
+   * Prepares a request by which the issuer's people end a transfer between groups by hand. The request gets the same
+   * idempotency key as the service's automatic refund of that transfer, so that only one of the two can take effect.
+   */
   async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
     const transfer = String(call.input['transfer']).toLowerCase()
     const key = returnKey(transfer)
@@ -248,8 +257,9 @@ export class Service {
   }
 
   /**
-   * Throws unless the service may act on its own: it needs the newest access policy, a current node, and a journal with all
-   * operations of the chain.
+   * Throws unless the service may make payments that no user has requested, such as delivering a transfer between
+   * groups. That needs the newest access policy, a node that is not behind, and a journal that has caught up with the
+   * chain.
    */
   async #assertCurrent({ group, freshness, operations }: GroupContext): Promise<void> {
     if (this.#inherited.isUnchecked) await this.#inherited.check(group)
@@ -282,14 +292,15 @@ export class Service {
     }
     const seconds = Number(wait ?? WAIT_SECONDS)
     const operation = await context.operations.outcome(checked.id, seconds, checked.digest)
-    // The first write of a new folder has registered an account, so the check can now clear `isNew`. If it fails, the next request
-    // reports that.
+    // A new folder cannot finish checking for a predecessor until its first write has registered an account. So repeat the
+    // check now, which clears `isNew` in the settings. If it fails, the next request reports the error.
     if (this.#inherited.isUnchecked) await this.#inherited.check(context.group).catch(() => {})
     return unlessFailed(operation)
   }
 
   #dropUpload({ store, operations }: GroupContext, { upload, key = '' }: ServiceCall): void {
-    // Keep the upload if the service has closed, because the caller repeats its call with the next service.
+    // Keep the uploaded file if this service has closed, because the caller will repeat its call when the service has
+    // reopened.
     if (upload === undefined || this.#isClosed) return
     if (store.get(operations.idOf(key))?.payload?.upload === upload.file) return
     rmSync(upload.file, { force: true })

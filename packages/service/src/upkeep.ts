@@ -1,6 +1,6 @@
 /**
- * The background tasks of a member: it opens its account in each new asset, publishes viewing keys, and tidies its accounts. Each
- * task waits in the queue of its account, as operations do.
+ * The background tasks of a member: opening its account in each new asset, publishing viewing keys, and ending expired
+ * offers and collecting hidden income (`Tidying`). Each task waits in the queue of its account, as operations do.
  * @module
  */
 import { every, type Logger, messageOf } from '@bcos-ts/common'
@@ -10,8 +10,8 @@ import { Tidying } from './business/tidying.ts'
 
 const PERIOD_MS = 2000
 /**
- * How often a group is checked even without a new block. Roles and labels change in group 1, and cause no block in the group that
- * they concern.
+ * How often a group is checked even without a new block. Members' roles and account names are stored in group 1, so
+ * changing them creates no block in the group that they concern.
  */
 const RECHECK_MS = 30_000
 
@@ -70,7 +70,7 @@ export class Upkeep {
       const isDue = group.clock.nowMs() >= state.dueMs
       if (!isDue && (await group.client.getBlockNumber()) === state.height) return
       const { indexedBlock } = await group.client.index.status()
-      // Drop the cached list of members, because it must be at least as new as the blocks.
+      // Drop the cached list of members, so that it includes every member that appears in the blocks read below.
       this.#connection.refresh()
       await prepareMember(group, state.done, () => group.mayWrite())
       await publishViewingKeys(group, state.done)

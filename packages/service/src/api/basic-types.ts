@@ -9,12 +9,12 @@ export interface Problem {
   readonly code: ServiceErrorCode
   readonly message: string
   readonly remedy: string
-  /** The invoice that a refused payment names. */
+  /** If a payment was refused because of an invoice: the number of that invoice's receivable on the chain. */
   readonly receivable?: number | undefined
   readonly invoice?: InvoiceStop | undefined
 }
 
-/** An account or a contract. `name` is what a request calls it. */
+/** An account or a contract. `name` is the text by which API requests refer to it. */
 export interface Party extends Optional<{ displayName: string; registeredBy: string }> {
   readonly name: string
   readonly address: string

@@ -63,7 +63,7 @@ export class HttpApi {
   readonly #findGateway: () => ServiceGateway | undefined
   readonly #clock: Clock
   #second = 0
-  /** The requests of each caller in this second. */
+  /** The number of requests that each caller has sent in the current second, for the rate limit. */
   #requests = new Map<string, number>()
 
   /** While `findGateway` returns `undefined`, every route answers that there is no service. */

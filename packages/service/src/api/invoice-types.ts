@@ -31,7 +31,10 @@ export type InvoiceStopReason =
 /** The option of a request with which a caller overrides a refusal because of an invoice. */
 export type InvoiceChoice = 'keepsInvoiceOpen' | 'allowsOverpayment' | 'paysInFull'
 
-/** The details of a refusal because of an invoice. An invoice that has not arrived has only its number and its creditor. */
+/**
+ * The details of why an operation was refused because of an invoice. If the creditor has not yet sent that invoice to
+ * this member, only `reason`, `invoiceNumber` and `creditor` are known.
+ */
 export interface InvoiceStop
   extends
     Optional<InvoiceSums>,

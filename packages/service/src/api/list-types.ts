@@ -1,12 +1,15 @@
 /**
- * What the service takes and answers about lists. A *list* is a file of payments with its later versions. A *batch* is one stored
- * order to pay a version.
+ * The API's types for payment lists. A *list* is a CSV file or workbook of payments, together with its later versions.
+ * A *batch* is a stored order to pay one version of that file.
  * @module
  */
 import type { Optional, Problem } from './basic-types.ts'
 import type { InvoiceStop } from './invoice-types.ts'
 
-/** How a file is read, and which list it belongs to. `name` is the name of the file. */
+/**
+ * The options for reading an uploaded file of payments, and for choosing the payment list that it belongs to. `name` is
+ * the file's name.
+ */
 export interface ListRequest extends Optional<{
   account: string
   asset: string
@@ -21,7 +24,7 @@ export interface ListRequest extends Optional<{
   readonly name: string
 }
 
-/** The status of one row of a list. */
+/** The status of one row of a payment list. */
 export type RowStatus =
   | 'notStarted'
   | 'awaitingApproval'
@@ -31,7 +34,10 @@ export type RowStatus =
   | 'noEffect'
   | 'cancelled'
 
-/** One payment of a list. With `receivable`, it repays that invoice to its present owner. */
+/**
+ * One row of a payment list. If `receivable` is set, the row repays the invoice with that receivable number to its
+ * present owner.
+ */
 export interface ListRow extends Optional<{
   reference: string
   serial: string
@@ -55,8 +61,8 @@ export interface ListRow extends Optional<{
 }
 
 /**
- * The totals of a list for one asset. `dueRows` and `dueAmount` cover only the rows that the batch orders, and not those that were
- * paid or begun before.
+ * The totals of a payment list for one asset. `dueRows` and `dueAmount` cover only the rows that remain to be paid, and
+ * not those that were paid or begun before.
  */
 export interface ListTotal extends Optional<{
   assetId: string
@@ -74,7 +80,10 @@ export interface ListTotal extends Optional<{
   readonly dueAmount: string
 }
 
-/** A payment of an earlier list, a row that waits in a batch, or a single payment. */
+/**
+ * An earlier payment that a row of a new payment list may repeat: a row of another list, whether paid or still waiting,
+ * or a single payment.
+ */
 export interface EarlierPayment extends Optional<{
   reference: string
   list: string
@@ -87,8 +96,8 @@ export interface EarlierPayment extends Optional<{
 }
 
 /**
- * One conflict between a file and an earlier payment, which the file may repeat or has dropped. `line` is absent if the file lacks
- * that payment.
+ * One conflict between an uploaded payment list and an earlier payment: a line of the file may repeat that payment, or
+ * the file no longer contains it. In the second case, `line` is absent.
  */
 export interface ListDoubt extends Optional<{ line: number }> {
   readonly kind: 'equal' | 'rewritten' | 'similar' | 'serial' | 'changed' | 'twin' | 'missing'
@@ -96,8 +105,9 @@ export interface ListDoubt extends Optional<{ line: number }> {
 }
 
 /**
- * The rejection of a file, with its conflicts in `doubts`. Nothing is paid until the user corrects the file, or sends the offered
- * value of `continue` or `batch`.
+ * Why an uploaded payment list is rejected: it conflicts with the earlier payments in `doubts`. Nothing is paid until
+ * the user corrects the file, or repeats the request with the offered value of `continue` (same list as before) or
+ * `batch` (a new list).
  */
 export interface ListStop extends Optional<{ continue: string; batch: string }> {
   readonly reason: 'sameOrNew' | 'changedPayment' | 'paidElsewhere'
@@ -123,7 +133,10 @@ export interface ListCheck extends Optional<{
   readonly replacedRows: number
 }
 
-/** The state of a batch. Even after it was declined, cancelled, replaced or stopped, rows that have begun can still finish. */
+/**
+ * The state of a batch, which is a stored order to pay a payment list. Even after the batch was declined, cancelled,
+ * replaced or stopped, payments that have begun can still finish.
+ */
 export type BatchState =
   | 'awaitingApproval'
   | 'running'
@@ -133,10 +146,10 @@ export type BatchState =
   | 'replaced'
   | 'stopped'
 
-/** What an approver sees of a batch. */
+/** What the second person sees of a payment list when asked to approve its payment. */
 export interface BatchSummary {
   readonly id: string
-  /** The name of the list, or else that of its file. */
+  /** The name that the user gave the payment list, or else the name of its file. */
   readonly name: string
   readonly totals: readonly ListTotal[]
 }
@@ -156,11 +169,10 @@ export interface ListBatch
 }
 
 /**
- * The list, file and row that a payment comes from. Its transaction carries this in encrypted form, so it survives the loss of the
- * journal.
- *
- * `edition` is a digest of all rows of the file, and `period` one of its titles and the row's unread cells. `formerContents` are
- * the digests in the idempotency keys that release 0.2.0 would give the row.
+ * The payment list, file and row that a payment comes from. The payment's transaction carries this in encrypted form,
+ * so it survives the loss of the journal. `edition` is a digest of all rows of the file. `period` is a digest of the
+ * file's title lines and of the row's cells that are not part of the payment, such as a date. `formerContents` are the
+ * digests in the idempotency keys that release 0.2.0 would give the row.
  */
 export interface ListPlace {
   readonly id: string

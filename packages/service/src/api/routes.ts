@@ -30,7 +30,10 @@ export interface Route {
   readonly body?: z.ZodType | 'content'
   readonly bodyBytesMax?: number
   readonly answer: z.ZodType | 'content'
-  /** Set for a write, which needs an idempotency key and is logged. `payMany` lacks it, because each of its payments has its own key. */
+  /**
+   * Set for a route that writes, and so needs an idempotency key and is logged. The route `payMany` does not have this
+   * flag, because each of its payments carries its own key.
+   */
   readonly isWrite?: true | undefined
   /** Set if the HTTP status of the answer says whether the operation has succeeded. */
   readonly reportsOutcome?: true

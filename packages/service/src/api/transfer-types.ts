@@ -1,16 +1,20 @@
 /**
- * Transfers between groups, and the links that they need. `transfer-schemas.ts` describes and checks each value.
+ * The API's types for transfers between groups, and for the links by which an asset's issuer offers to carry them.
+ * `transfer-schemas.ts` describes and checks each value.
  * @module
  */
 import type { Optional, Party } from './basic-types.ts'
 
-/** Why an issuer has returned a transfer. */
+/** Why an asset's issuer has refunded a transfer between groups instead of delivering it. */
 export type ReturnReason = 'closed' | 'limit' | 'receiver' | 'unreadable' | 'unpaid' | 'decided'
 
-/** Of the payments of a transfer, the `order` pays the issuer. The issuer then makes the `delivery`, or the `return`. */
+/**
+ * The three payments of a transfer between groups. With the `order`, the payer pays the asset's issuer in the payer's
+ * group. The issuer then pays the receiver in the other group (`delivery`), or refunds the payer (`return`).
+ */
 export type TransferRole = 'order' | 'delivery' | 'return'
 
-/** An asset that its issuer pays out in another group. */
+/** A link: the promise of an asset's issuer to pay out in another group what it receives in this one, up to a daily `limit`. */
 export interface AssetLink {
   readonly address: string
   readonly asset: string
@@ -28,7 +32,7 @@ export interface AssetLink {
 export interface TransferPart extends Optional<{ party: string; reason: ReturnReason }> {
   readonly id: string
   readonly role: TransferRole
-  /** The address of the link in this group. */
+  /** The address of the issuer's link contract in this group, which connects the asset with the other group. */
   readonly link: string
   /** The name of the other group. */
   readonly group: string
@@ -39,7 +43,7 @@ export interface Transfer extends Optional<{
   to: string
   amount: string
   reference: string
-  /** The hash of the delivery or the return. */
+  /** The hash of the transaction with which the issuer has paid the receiver, or refunded the payer. */
   payment: string
   isVerified: boolean
   reason: ReturnReason
@@ -56,25 +60,37 @@ export interface Transfer extends Optional<{
   readonly time: string
 }
 
-/** The terms of an operation that belongs to a transfer between groups, or that changes a link. */
+/**
+ * The details of an operation that is part of a transfer between groups, or that changes the link of an asset to
+ * another group.
+ */
 export interface TransferTerms extends Optional<{
   role: TransferRole
   id: string
-  /** The address of the link in the group of the operation. */
+  /** The address of the contract that links the asset to the other group. The contract is in the group of the operation. */
   link: string
-  /** The original payer for a delivery. For a return, the receiver that the transfer has not reached. */
+  /** If the operation delivers a transfer between groups: the original payer. If it refunds one: the intended receiver. */
   party: string
-  /** Why the transfer is returned. A delivery that has a reason is cancelled instead of paid. */
+  /**
+   * Why the issuer refunds the transfer between groups. If this is set on the operation that would deliver the
+   * transfer, that operation is cancelled instead of paid.
+   */
   reason: ReturnReason
   otherAsset: string
-  /** The hash of the delivery, when people end the transfer by hand and have found it. */
+  /**
+   * Set when the issuer's people end a transfer between groups by hand: the hash of the transaction that they found to
+   * have delivered it.
+   */
   payment: string
 }> {
   /** The number of the other group. */
   readonly group: number
 }
 
-/** The requests for links and transfers. */
+/**
+ * The request bodies for linking an asset to another group, for a transfer between groups, and for ending such a
+ * transfer by hand.
+ */
 export interface TransferRequests {
   readonly linkAsset: {
     readonly asset: string

@@ -59,7 +59,10 @@ export interface Balance extends Optional<{ amount: string; locked: string; prob
   readonly asset: Asset
 }
 
-/** The invoice that a payment has bought or repaid. Only the readers of its terms get `invoiceNumber`. */
+/**
+ * The invoice that a payment has bought or repaid. `invoiceNumber` is present only if this member can decrypt the
+ * invoice's terms.
+ */
 export interface PaidInvoice extends Optional<{ invoiceNumber: string }> {
   readonly receivable: number
   readonly creditor: Party
@@ -87,7 +90,10 @@ export interface Payment extends Optional<{
   readonly time: string
 }
 
-/** What an account owns at one moment. `balance` includes `locked`. */
+/**
+ * What an account owns of an asset at one moment. `balance` includes `locked`, the part that is reserved for the
+ * account's open offers.
+ */
 export interface Holding {
   readonly balance: string
   readonly locked: string
@@ -105,7 +111,10 @@ export interface Movement
   readonly amount: string
   readonly change: string
   readonly party?: Party | undefined
-  /** The payer or receiver in another group, where `party` is the issuer that carries the transfer. */
+  /**
+   * For a transfer between groups: the payer or receiver in the other group. `party` is then only the issuer that
+   * carries the transfer.
+   */
   readonly realParty?: string | undefined
   readonly movedBy?: Party | undefined
   readonly transaction?: string | undefined
@@ -132,7 +141,7 @@ export interface Statement {
   readonly gaps?: readonly string[] | undefined
 }
 
-/** Which statement is wanted. */
+/** The asset, account and period for which an account statement is requested. */
 export interface StatementRequest {
   readonly asset: string
   readonly account?: string | undefined
@@ -148,7 +157,7 @@ export interface StatementFormat {
   readonly currency?: string | undefined
 }
 
-/** A document. Only its parties learn its name. */
+/** A document that one member has sent to others. Only its sender and its recipients can see its name. */
 export interface Document extends Optional<{ name: string; size: number; number: number }> {
   readonly id: string
   readonly sender: Party
@@ -166,7 +175,7 @@ type InvoiceTerms = Optional<{
   dueDate: string
 }>
 
-/** Filters for listing receivables. Each selects among the open ones that this member owes or owns. */
+/** Filters for listing receivables. With any of them, the listing has only open receivables that this member owes or owns. */
 export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueBy: string }>
 
 /** A claim to the payment of an invoice. */
@@ -206,7 +215,7 @@ export interface Offer extends Optional<{
   readonly expiresAt: string
 }
 
-/** Which operations need two people. Without people, none does. */
+/** An approval rule, which says which operations need a second person's approval. If `people` is empty, none does. */
 export interface ApprovalRule extends Optional<{ exemptAccounts: readonly string[] }> {
   readonly people: readonly string[]
   readonly limits: readonly ({ readonly asset: string; readonly amount: string } & Optional<{
@@ -298,11 +307,11 @@ export type Terms = Optional<{
   owedAsset: string
   /** The member whose invoice a payment names in `invoiceNumber`. */
   creditor: string
-  /** Whether the payment is the repayment that ends `receivable`. */
+  /** Whether the payment repays the invoice in full, and so closes the receivable with the number `receivable`. */
   endsInvoice: boolean
   allowsOverpayment: boolean
   keepsInvoiceOpen: boolean
-  /** The receivables that a payment names, and does not end. */
+  /** The receivables of the invoices that a payment mentions, but that stay open after it. */
   keptInvoices: readonly number[]
   paysInFull: boolean
   lostUpTo: number
@@ -315,19 +324,22 @@ export type Terms = Optional<{
   function: string
   arguments: readonly unknown[]
   toGroup: string
-  /** The most that a link between groups delivers on one day. */
+  /** The largest total that the issuer pays out per day for transfers between the two linked groups. */
   limit: string
   isCorrected: boolean
   transfer: TransferTerms
   list: ListPlace
-  /** The batch that the operation asks two people to approve. */
+  /** The payment list whose payment this operation asks a second person to approve. */
   batch: BatchSummary
   rule: ApprovalRule
-  /** The people of the present rule who have another password or token in the new one. */
+  /** In a change of the approval rule: the people who stay in the rule, but whose password or API token has changed. */
   renewed: readonly string[]
-  /** Whether the owner of the folder has set the rule without a second person. */
+  /** Whether the owner of the member's folder has set the approval rule by a local command, without a second person. */
   isReset: boolean
-  /** The text of the vote, or the summary of the batch, that the operation asks two people to approve. */
+  /**
+   * What this operation asks a second person to approve: the text of a vote in the alliance, or the summary of a
+   * payment list.
+   */
   vote: string
 }>
 
@@ -400,7 +412,10 @@ export interface Page<T> extends Optional<{ next: string; gaps: readonly string[
   readonly items: readonly T[]
 }
 
-/** The content of a file of `bcos-ts evidence`, or with `disclosure` that of `discloseHiddenPayment`. */
+/**
+ * Proof of a transaction. `evidence` has the format of the files of `bcos-ts evidence`. `disclosure` proves the amount
+ * of a hidden payment, and is the result of `discloseHiddenPayment`.
+ */
 export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<string, unknown>> }> {
   readonly evidence: Readonly<Record<string, unknown>>
 }
@@ -408,7 +423,7 @@ export interface EvidenceFile extends Optional<{ disclosure: Readonly<Record<str
 type InGroup<T = unknown> = { readonly group: string } & T
 type Paged<T = unknown> = InGroup<Optional<{ cursor: string; limit: number }> & T>
 type Written<T> = InGroup<T & Optional<{ wait: number; retry: boolean }>>
-/** The input of a route that takes a list. `content` is the file in Base64. Over HTTP, the file is the body. */
+/** The input of a route that takes a payment list. `content` is the file in Base64. Over HTTP, the file is the request body. */
 type ListUpload<T = unknown> = InGroup<ListRequest & { readonly content: string } & T>
 type Write<TKind extends Kind> = [Written<Requests[TKind]>, Operation]
 

@@ -23,7 +23,10 @@ export interface ScopeWithNotes extends Scope {
   }
 }
 
-/** The large inputs of an operation. Unlike its terms, they are too long to be copied into the transaction's `extraData`. */
+/**
+ * The large inputs of an operation. The operation's other fields (its terms) are copied into its transaction's
+ * `extraData`, but these are too long for that.
+ */
 export interface Payload {
   readonly arguments?: readonly unknown[] | undefined
   readonly artifact?: unknown
@@ -39,11 +42,11 @@ export interface StoredOperation {
   readonly result?: Result | undefined
 }
 
-/** A payment that may concern an invoice: an operation, or a row of a list that has not begun. */
+/** A payment that may concern an invoice: an operation, or a row of a payment list that is still waiting to be paid. */
 export interface InvoicePayment extends StoredOperation {
   readonly key: string
   readonly timeMs: number
-  /** The line number, if the payment is a row of the file that is being checked. */
+  /** The line number, if the payment is a row of the payment list that is being checked. */
   readonly line?: number
 }
 
@@ -88,15 +91,19 @@ export interface ScopeWithStore extends Scope {
 export interface ActionScope extends ScopeWithStore {
   /** Returns the scope of the group with this name or number, or `undefined` if this member is not in it. */
   otherScope(group: string): Promise<ActionScope | undefined>
-  /** Resolves when the journal has the recent transactions of the service in this group. */
+  /** Resolves when the journal of operations has caught up with the transactions that this service has in the group's blocks. */
   followChain(): Promise<unknown>
-  /** Whether the issuer has returned a transfer that this member has ordered in this group. */
+  /** Whether a transfer to another group, which this member ordered in this group, was refunded by the asset's issuer. */
   isReturned(transfer: string): Promise<boolean>
-  /** Returns the rows that wait in batches and name this invoice. `folded` is the normalised invoice number. */
+  /**
+   * Returns the rows of stored payment lists that wait to be paid and name this invoice. `folded` is the normalised
+   * invoice number.
+   */
   waitingRows(folded: string): readonly InvoicePayment[]
   /**
-   * The operation that is being checked, once it needs no further approval. A row that is just beginning has the time `Infinity`,
-   * so all other payments count as earlier.
+   * The operation that is being checked against other payments for the same invoice. Set once it needs no further
+   * approval. For a row of a payment list that is just starting, `timeMs` is `Infinity`, so that all other payments
+   * count as earlier.
    */
   readonly operation?: Pick<InvoicePayment, 'key' | 'timeMs'>
 }
@@ -124,11 +131,14 @@ export interface Plan extends Unsigned {
 }
 
 export interface Action<TKind extends Kind = Kind> {
-  /** When an approval rule asks for a second person: above the limit of its asset, always, or never. */
+  /**
+   * When this kind of operation needs a second person under an approval rule: above the rule's limit for the asset,
+   * always, or never.
+   */
   readonly approval: 'byAmount' | 'always' | 'never'
   /**
-   * Whether the operation does nothing but spend its account's balance. Only such an operation needs no approval in an exempt
-   * account.
+   * Set if the operation does nothing but spend its own account's balance. An approval rule can exempt accounts from
+   * approval, and that exemption applies only to such operations.
    */
   readonly spendsOwnBalance?: true
   /** Validates a request, and resolves its names and amounts, before the operation is stored. Changes nothing on the chain. */

@@ -1,6 +1,7 @@
 /**
- * What the chain says about the names of assets and contracts. Any member can *claim* any name: it creates a hidden asset with
- * some spelling of it, or publishes a contract under it. `names.ts` decides what a name means to this member.
+ * Finds out from the chain who uses a name for an asset or a contract. Names are not unique: any member can *claim* any
+ * name, by creating a hidden asset with some spelling of it, or by publishing a contract under it. `names.ts` decides
+ * which claim this member uses.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -27,9 +28,15 @@ const SEARCHED_MAX = 5000
 
 export interface Claim extends AssetRef {
   readonly by: Party
-  /** The exact name of the asset in the contract of hidden assets. A public asset that the service has created has such an entry too. */
+  /**
+   * The exact name under which the asset is registered in the native contract of hidden assets. The service registers
+   * its public assets there too, to reserve their names.
+   */
   readonly entry?: string
-  /** The block in which the token was published. Set only for a token without an entry among the hidden assets. */
+  /**
+   * The block in which the token's name was published. Set only for a token that is not registered in the contract of
+   * hidden assets.
+   */
   readonly block?: number
 }
 
@@ -37,14 +44,14 @@ export const isSameAsset = (a: AssetRef, b: AssetRef): boolean =>
   a.id === b.id && a.isHidden === b.isHidden
 
 /**
- * Returns an entry name with a random suffix, for a name that another member may have taken. Nobody can guess it, so nobody takes
- * it first.
+ * Appends a random suffix to an asset name, for registering it in the contract of hidden assets when another member may
+ * have taken the plain name. Nobody can guess the suffix, so nobody can register the result first.
  */
 export const freeEntryOf = (name: string): string => `${name}~${randomUUID().slice(0, 8)}`
 
 /**
- * Returns the name that an entry or a published name claims, without a random suffix. `undefined` if a reader could mistake it for
- * another name.
+ * Removes the random suffix from an asset's registered name. Returns `undefined` if the name has characters with which
+ * it could imitate another name, or looks like an address.
  */
 export function claimedName(text: string): string | undefined {
   const name = text.replace(/~[0-9a-f]{8}$/, '')
@@ -98,8 +105,9 @@ export async function publishedName(group: Group, id: string): Promise<string> {
 }
 
 /**
- * Returns the address whose creator counts as the issuer of a hidden asset. Anybody can back an asset of any name with a bank's
- * token. So the bank counts as its issuer only if the asset has the name that the bank gave its token.
+ * Returns the address whose creator counts as the issuer of a hidden asset. For an asset that is backed by a token,
+ * that is the token's address, but only if the asset has the name that the token's creator published. Otherwise anybody
+ * could back an asset of any name with a bank's token, and the bank would appear as its issuer.
  */
 export async function sourceOf(group: Group, entry: string): Promise<string | undefined> {
   const { token = '', unit } = (await findVault(group.hidden, entry)) ?? {}
@@ -107,7 +115,10 @@ export async function sourceOf(group: Group, entry: string): Promise<string | un
   return isBacked && (await publishedName(group, token)) === entry ? token : issuerOf(group, entry)
 }
 
-/** Returns the asset behind an entry in the contract of hidden assets, or `undefined` if there is no such entry. */
+/**
+ * Returns the asset that is registered under the exact name `entry` in the contract of hidden assets, or `undefined` if
+ * there is none.
+ */
 export async function claimOfEntry(group: Group, entry: string): Promise<Claim | undefined> {
   const issuer = await issuerOf(group, entry)
   if (issuer === undefined) return undefined
@@ -179,8 +190,9 @@ export async function paidEntries({
 }
 
 /**
- * Picks the asset that a name means to a member that has not used the name yet: the only claim, or an entry that is older than the
- * claims of all other members. A stranger's asset never wins over the member's own.
+ * Chooses among several assets that use the same name (`claims`), for a member that has not used that name yet. The
+ * winner is registered in the contract of hidden assets, and is older than the assets of all other members. Another
+ * member's asset never wins over this member's own. Returns `undefined` if there is no clear winner.
  */
 export async function firstClaim(
   group: Group,
@@ -192,7 +204,8 @@ export async function firstClaim(
   for (const { block, entry = '' } of claims)
     ages.push(block === undefined ? await ageOf(group, entry) : exactly(block))
   const placeOf = (at: number): number => [...paid, claims[at]!.entry].indexOf(claims[at]!.entry)
-  // If the other entry's age has no lower bound, it could block every name. So it blocks only if its first payment was earlier.
+  // Whether the asset at index `at` is certainly older than the one at `its`. If the latter's creation block is unknown,
+  // assuming the worst would let it make any name ambiguous. So it counts as older only if it had its first payment earlier.
   const isOlder = (at: number, its: number): boolean =>
     (ages[at]!.latest ?? Infinity) <
     (ages[its]!.earliest ?? (placeOf(its) < placeOf(at) ? 0 : Infinity))
@@ -206,7 +219,7 @@ export async function firstClaim(
   )
 }
 
-/** The blocks between which a claim was made, as far as they are known. */
+/** The range of blocks in which an asset got its name, as far as that is known. */
 interface Age {
   readonly earliest?: number | undefined
   readonly latest?: number | undefined
@@ -215,8 +228,8 @@ interface Age {
 const exactly = (block: number | undefined): Age => ({ earliest: block, latest: block })
 
 /**
- * Finds the blocks between which an entry was created. An unknown contract can have made its entry at any time after its own
- * creation.
+ * Finds the range of blocks in which a name was registered in the contract of hidden assets. If a contract with unknown
+ * code has registered it, that can have happened at any time after the contract's own creation.
  */
 async function ageOf(group: Group, entry: string): Promise<Age> {
   const { client, hidden } = group
@@ -255,7 +268,8 @@ export async function hiddenAssetsOf(group: Group, address: string): Promise<Rea
     names.add(Buffer.from(name.slice(2), 'hex').toString())
   }
   if (count !== undefined) return names
-  // A group without the extension `ownership` has no such list, so return all hidden assets that the index knows.
+  // Only groups with the extension `ownership` list the assets of an account. In other groups, return all hidden assets that
+  // the index knows.
   for await (const { asset } of everyItem(group.client.index.tokens, { token: `0x${at}` }))
     if (asset !== undefined) names.add(asset)
   return names

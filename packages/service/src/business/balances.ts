@@ -87,7 +87,10 @@ async function assetsOf(
   return assets.filter((one) => one !== undefined)
 }
 
-/** Whether a hidden asset is only the empty entry of a public one. An account is opened there only to publish its viewing key. */
+/**
+ * Whether this hidden asset is only a placeholder without supply, which reserves the name of a public asset. Accounts
+ * are opened in such a placeholder only to publish their viewing keys.
+ */
 async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
   const supply = await supplyOf(group, { id: name, isHidden: true }).catch(unlessOutage)
   return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false

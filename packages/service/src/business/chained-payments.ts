@@ -1,6 +1,7 @@
 /**
- * Prepares a hidden payment as one link of a *chain*: several payments of an account that are proved in sequence and sent without
- * waiting for a block. A payment that needs a preparing transaction cannot be a link, and runs alone.
+ * Prepares a hidden payment for a *chain*: a sequence of payments (*links*) from one account, each proved against the
+ * balance that the previous one leaves, and sent without waiting for a block. A payment that first needs another
+ * transaction runs alone instead.
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
@@ -13,8 +14,9 @@ import { ReaderKeys } from './reader-keys.ts'
 import { sharedReferenceOf, withReference } from './references.ts'
 
 /**
- * Returns what the prover needs for the payment, and a function that turns the proven call into a plan. Resolves with `undefined`
- * if the payment cannot be a link.
+ * Prepares a hidden payment to be sent directly after the account's previous one, without waiting for a block. Returns
+ * the prover's input, and a function that builds the unsigned transaction from the proven call. Resolves with
+ * `undefined` if the payment must run alone.
  */
 export async function planLink(
   step: Step,

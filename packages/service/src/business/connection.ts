@@ -43,7 +43,10 @@ export class Connection {
     this.#node = new NodeLink(init, kind, this.clock)
   }
 
-  /** Whether a group has moved to an additional node of the member. Only a new connection can then send its transactions. */
+  /**
+   * Whether a group has moved from the member's first node to another of its nodes. Sending to that group then needs a
+   * new `Connection`.
+   */
   get hasLostGroup(): boolean {
     return this.#node.hasLostGroup
   }
@@ -67,7 +70,7 @@ export class Connection {
     this.#hosted.forget('')
   }
 
-  /** Finds a group by name or number. Throws `SERVICE_NOT_FOUND`. */
+  /** Finds a group by name or number. Throws `SERVICE_NOT_FOUND` if this member has no such group. */
   async groupNamed(text: string): Promise<Group> {
     const find = async () => findGroup(await this.hostedGroups(), text)
     const found = (await find()) ?? (this.refresh(), await find())
@@ -81,7 +84,8 @@ export class Connection {
 
   group(groupId: number): Promise<Group> {
     return this.#groups.get(String(groupId), async () => {
-      // Unlock the member's keys now, because a group reads the viewing keys synchronously.
+      // Unlock the member's encrypted keys now, because `Group` later reads the viewing keys synchronously and cannot wait
+      // for that.
       await unlockMember(this.init.folder)
       const transport = await this.#node.transportOf(groupId)
       const suite = (await createNodeSuites())[(await new Client({ transport }).suite()).name]

@@ -53,7 +53,8 @@ export async function query({ group, names }: Scope, call: ContractCall): Promis
   const address = await names.contract(call.contract, { isPinned: false })
   const { abi, item, data } = await encodeCall(group, address, call.function, call)
   const name = group.accountNamed(call.account)
-  // Use `present` for an account with a key, so that a retired one throws its error, and no other account is used as the caller.
+  // Choose the caller's address. If the named account has a key file, `present` returns its current key, and throws if the
+  // account is retired without a successor. That is better than silently calling from another account.
   const from = group.keys.accountNames().includes(name)
     ? await group.present(name)
     : ((await group.accounts()).find(([one]) => one === name)?.[1] ?? group.hidden.account)
@@ -90,8 +91,8 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
     plan: async ({ group, terms: { address = '', function: name = '' }, payload, account }) => {
       const { abi, data } = await encodeCall(group, address, name, payload)
       await assertPayableCall(group.client, name, argumentsIn(payload))
-      // Try the call first. A node silently drops a transaction above the work limit, and its outcome would stay unknown until it
-      // expires.
+      // Simulate the call before sending it. A node silently drops a transaction that exceeds the limit on execution time
+      // (work), and the operation's outcome would then stay unknown until the transaction expires.
       if (!address.startsWith(`0x${'0'.repeat(32)}`))
         await group.client.read(account.address, bareHex(address), data, abi)
       return { to: bareHex(address), data }

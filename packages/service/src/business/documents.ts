@@ -20,10 +20,13 @@ import { memberOf, rootOf } from './parties.ts'
 
 /** The most document records that are searched for one page of a listing. */
 const SEARCHED_MAX = 2000
-/** How long an upload is relied on. A node removes an upload after a day without its transaction, and this is half of that. */
+/**
+ * How long the service assumes that the node still has an uploaded document. The node deletes an upload if its
+ * transaction has not come within a day, and this is half of that.
+ */
 const UPLOAD_VALID_MS = 43_200_000
 
-/** Finds a document by id or number. Throws `SERVICE_NOT_FOUND`. */
+/** Finds a document by id or number. Throws `SERVICE_NOT_FOUND` if the group has no such document. */
 export async function findDocument(
   { client }: Group,
   text: string,
@@ -54,7 +57,8 @@ export async function shownDocument(
     })),
   )
   const isParty = sender.isOwn || recipients.some(({ party }) => party.isOwn)
-  // Missing content is no error here. The node explains it when somebody reads the document.
+  // If the node lacks the document's content, show the document without name and size. Reading the document then reports
+  // why.
   const content = isParty ? await findContent(group, id) : undefined
   return {
     id,

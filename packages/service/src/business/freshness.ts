@@ -42,7 +42,7 @@ export class Freshness {
       fail('SERVICE_UNAVAILABLE', `in ${await this.#group.name()}, ${warning}`)
   }
 
-  /** Throws `SERVICE_UNAVAILABLE` unless the index reaches this block in a moment. */
+  /** Waits briefly for the node's index to reach this block. Throws `SERVICE_UNAVAILABLE` if it does not. */
   async assertIndexed(block: number): Promise<void> {
     const { index } = this.#group.client
     const indexed = await heightSoon(

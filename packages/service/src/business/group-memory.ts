@@ -24,13 +24,19 @@ export interface AssetRef {
   readonly isHidden: boolean
 }
 
-/** The transaction that has created a link contract between groups, and those of its terms that never change. */
+/**
+ * The origin of a link contract, with which an issuer connects an asset to another group for transfers: the transaction
+ * that created the contract, and the contract's immutable settings.
+ */
 export interface LinkOrigin {
   readonly creation: ChainPosition
   readonly terms: readonly string[]
 }
 
-/** The transfer orders whose end the issuer had not reported by the block with this number and hash. */
+/**
+ * The transfers between groups that the issuer had not yet reported as delivered or refunded, as of the block with this
+ * number and hash.
+ */
 interface Unreported {
   readonly block: number
   readonly hash: string
@@ -41,7 +47,10 @@ export type AssetContract = 'HiddenIssuer' | 'PublicAsset' | 'RedeemableAsset'
 /** The contracts of which a group has a single instance, which all members share. */
 export type SharedName = 'Receivables' | 'HiddenNftSale' | 'InvoiceBook'
 
-/** The state of an account's offers at the last listing: how many it had, and which received ones had not ended. */
+/**
+ * The offers (locked hidden payments) of an account at the last listing: their total number, and the ids of the
+ * received ones that had not ended.
+ */
 export interface SeenOffers {
   readonly count: number
   readonly ids: readonly string[]
@@ -49,9 +58,12 @@ export interface SeenOffers {
 
 export interface FoundReference {
   readonly opened?: OpenedReference
-  /** Whether the transaction's hash proves the decrypted reference, or proves that there is none. Only then can the result be cached. */
+  /**
+   * Whether the data that the payment's reference text was read from has been checked against the transaction's hash.
+   * Only then can the result be cached, including the result that there is no reference.
+   */
   readonly isProven?: boolean
-  /** Whether the transaction calls `transfer` of a hidden asset, and so settles no offer. */
+  /** Whether the transaction is a plain `transfer` call of a hidden asset, as opposed to the settlement of an offer. */
   readonly isTransfer?: boolean
   readonly problem?: Payment['referenceProblem']
 }
@@ -73,7 +85,10 @@ export interface OpenedTerms {
 /** An open receivable that this member owes or owns. Each event of the receivable replaces the object, so it can serve as a cache key. */
 export interface OpenClaim {
   readonly isConfirmed: boolean
-  /** The start of the hash of a block after the receivable's last event. It changes with each further event. */
+  /**
+   * A prefix of the hash of a block that follows the receivable's last event. It changes with each further event, so it
+   * serves as a version.
+   */
   readonly version: string
 }
 
@@ -97,7 +112,7 @@ export interface Debt {
   readonly assetId: string
   readonly dueDate: string
   readonly creditor: Party
-  /** The last owner, once the invoice has ended. */
+  /** The present owner of the receivable, or its last owner if the invoice has ended. */
   readonly owner: Party
   readonly isConfirmed: boolean
   readonly ending: 'repaid' | 'rejected' | 'cancelled' | undefined
@@ -110,14 +125,20 @@ export interface Debt {
 export interface Debts {
   readonly numbers: NumberStore
   namedIn(text: FreeText, payment: Pick<Terms, 'to' | 'amount'>): readonly Debt[]
-  /** Returns the receiver's invoices with this amount. The same member and amount give the same array object. */
+  /** Returns the open invoices with this amount that are owed to `receiver`. Equal arguments give the same array object. */
   withAmount(receiver: string, amount: string | undefined): readonly Debt[]
-  /** Returns the receiver's invoices whose number ends with the same digits, or has the same digits with other separators. */
+  /**
+   * Returns the open invoices owed to `receiver` whose number resembles `invoiceNumber`: it ends with the same digits,
+   * or has the same digits with other separators.
+   */
   withDigits(receiver: string, invoiceNumber: string): readonly Debt[]
   ofReceivable(receivable: number): Debt | undefined
 }
 
-/** The cached result of reading one receivable. It is empty unless this member owes the receivable and it has terms. */
+/**
+ * The cached result of reading one receivable. It is empty unless this member is the debtor and the invoice has terms
+ * (number, amount, due date).
+ */
 export interface DebtReading {
   readonly debt?: Debt
   readonly keys?: NumberKeys
@@ -128,10 +149,13 @@ export interface DebtReading {
 /** The assets that members have created before `nextBlock`. */
 export class NewAssets {
   nextBlock = 0
-  /** The name under which the first public asset is registered among the hidden ones. */
+  /**
+   * The name under which the group's first public asset is registered in the contract of hidden assets. An account can
+   * be opened there to publish its viewing key.
+   */
   publicEntry: string | undefined
   readonly byId: Map<string, AssetRef> = new Map()
-  /** How many assets count against the quota of each creator. */
+  /** How many assets of each creator have been adopted automatically. Each creator has a quota (see `new-assets.ts`). */
   readonly counts: Map<string, number> = new Map()
   /** The last refusal to open an account in an asset, and when to try again, by the id of the asset. */
   readonly refusals: Map<
@@ -140,32 +164,53 @@ export class NewAssets {
   > = new Map()
 }
 
-/** What is known about the contracts that the service of any member has deployed. */
+/** Caches of where the contracts that ship with this package are deployed in a group, by the service of any member. */
 export class ShippedContracts {
-  /** For each shared contract, its address, or else the block from which the search for it continues. */
+  /**
+   * For each contract of which all members share one instance: its address, or, if it has not been found, the block at
+   * which the search resumes.
+   */
   readonly shared: Map<SharedName, string | number> = new Map()
-  /** Which of our asset contracts is at an address. The name is `undefined` for any other code. */
+  /**
+   * Which of the asset contracts that ship with this package is deployed at an address. The name is `undefined` for any
+   * other code.
+   */
   readonly assets: LruMap<string, { readonly name: AssetContract | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
-  /** The creation and the terms of the link contract at an address. The origin is `undefined` for any other code. */
+  /**
+   * By address: the creation and settings of a link contract, which connects an asset to another group for transfers.
+   * `origin` is `undefined` if the address has any other code.
+   */
   readonly links: LruMap<string, { readonly origin: LinkOrigin | undefined }> = new LruMap(
     ASSET_CONTRACTS_MAX,
   )
-  /** The transfers that were in flight at the last statement, by the links and the addresses of that statement. */
+  /**
+   * The transfers between groups that were in flight when an account statement was last made. The key consists of the
+   * addresses of the statement's account and of the link contracts that carry its transfers.
+   */
   readonly unreported: LruMap<string, Unreported> = new LruMap(STATEMENTS_MAX)
 }
 
 export class ReferenceMemory {
-  /** Decrypted references. Web pages ask for the same payments every few seconds. */
+  /** The decrypted reference texts of payments. They are cached because web pages ask for the same payments every few seconds. */
   readonly opened: LruMap<string, FoundReference> = new LruMap(REFERENCES_MAX)
-  /** One key reader for each chain of hidden payments, so that its payments read each key only once. */
+  /**
+   * For each sequence of hidden payments that are sent together: a cache of the public keys for which their reference
+   * texts are encrypted, so that each key is read from the chain only once.
+   */
   readonly keysOfChains: WeakMap<object, ReaderKeys> = new WeakMap()
-  /** The key reader for public payments, which is renewed once a second. */
+  /**
+   * For public payments: a cache of the public keys for which their reference texts are encrypted. It is renewed once a
+   * second.
+   */
   readonly recentKeys: Cache<ReaderKeys>
-  /** The wait for each receiver's key to appear on the chain. It happens only once, because some accounts never sign. */
+  /**
+   * For each receiver: the wait for its public key, which is needed to encrypt a payment's reference text. The key
+   * appears on the chain when the account first signs. Some accounts never sign, so the service waits only once.
+   */
   readonly waits: Cache<void>
-  /** The running reads of each asset's auditor, which concurrent payments share. No finished answer is kept. */
+  /** The running reads of each hidden asset's auditor, which concurrent payments share. A finished read is not cached. */
   readonly auditors: Cache<AuditorCheck>
 
   constructor(clock: Clock) {
@@ -176,20 +221,35 @@ export class ReferenceMemory {
 }
 
 export class InvoiceMemory {
-  /** The confirmations that have passed the check for a duplicate invoice and may not be signed yet, by receivable number. */
+  /**
+   * The invoices that this member is about to confirm as debtor, by receivable number. They have passed the check for
+   * duplicates but may not be on the chain yet, so later checks must look here too.
+   */
   readonly plannedConfirmations: Map<number, InvoiceIdentity> = new Map()
-  /** Runs the checks for a duplicate invoice one at a time, so that each sees the confirmations that earlier ones have planned. */
+  /**
+   * Runs the checks for a duplicate invoice one at a time, so that each check sees the `plannedConfirmations` of the
+   * earlier ones.
+   */
   readonly confirmationChecks: SerialQueue = new SerialQueue()
   /** Runs the updates of the open receivables one at a time, because each continues from the result of the previous one. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
-  /** Lets concurrent repayments wait for a single comparison of open invoices with the payments of older releases. */
+  /**
+   * Before a repayment, open invoices are compared once with the payments of older releases, which may have paid them.
+   * This queue makes concurrent repayments wait for that one comparison.
+   */
   readonly legacyComparisons: SerialQueue = new SerialQueue()
   hasComparedLegacyPayments = false
   openClaims: OpenClaims | undefined
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
-  /** The index of open invoices. A stream of payments rebuilds it about once a second. */
+  /**
+   * The index of the invoices that this member still owes. It is cached for a second, so that many payments in a row
+   * share it.
+   */
   readonly debts: Cache<Debts>
-  /** Invoices that have ended. Caching them saves a read of the chain when a payment to another member has the same number. */
+  /**
+   * Invoices of this member that were repaid, rejected or cancelled. Different creditors can use the same invoice
+   * number, and the cache saves a read of the chain whenever a payment names such a number again.
+   */
   readonly endedDebts: LruMap<number, Debt> = new LruMap(TERMS_MAX)
   /** For each member, the receivables that it has sold or given away up to a block. */
   readonly sales: LruMap<string, { readonly block: number; readonly receivables: Set<number> }> =

@@ -69,7 +69,10 @@ export class Group {
   readonly hidden: NativeContract
   readonly newAssets: NewAssets = new NewAssets()
   readonly shipped: ShippedContracts = new ShippedContracts()
-  /** The offers that each account had received in each hidden asset at the last listing. */
+  /**
+   * A cache of the offers that each account had received in each hidden asset at the last listing, so that the next
+   * listing reads only what is new.
+   */
   readonly seenOffers: Map<string, SeenOffers> = new Map()
   readonly references: ReferenceMemory
   readonly invoices: InvoiceMemory
@@ -133,8 +136,8 @@ export class Group {
   }
 
   /**
-   * Returns the queue that runs an account's operations in order, because a proof needs the latest balance. Documents have a
-   * separate queue.
+   * Returns the queue that runs an account's operations in order, because the proof of a hidden payment needs the
+   * latest balance. Documents have a separate queue.
    */
   queueOf(name: string, lane: 'money' | 'documents' = 'money'): PaymentQueue {
     const key = `${lane} ${name}`
@@ -143,7 +146,10 @@ export class Group {
     return queue
   }
 
-  /** Runs a task that is not an operation in the queue of an account. */
+  /**
+   * Runs a task in an account's queue, so that it does not overlap with that account's operations. The task is not
+   * recorded in the journal.
+   */
   inTurn<T>(name: string, work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       void this.queueOf(name).add({ runAlone: () => work().then(resolve, reject) })
@@ -156,8 +162,8 @@ export class Group {
   }
 
   /**
-   * Returns an account's name as its key file spells it. `main` is always accepted, because it is created on first use. Throws
-   * `SERVICE_NOT_FOUND`.
+   * Returns an account's name as its key file spells it. Throws `SERVICE_NOT_FOUND` if there is no such key file.
+   * `main` is always accepted, because it is created on first use.
    */
   accountNamed(text: string = MAIN): string {
     if (text === MAIN) return MAIN
@@ -170,8 +176,8 @@ export class Group {
   }
 
   /**
-   * Returns the accounts that can sign, and adds to `gaps` why others cannot. Until `main` exists, the console's account takes its
-   * place.
+   * Returns the service's accounts that can sign, and appends to `gaps` why the others cannot. Until the account `main`
+   * has a key file, the account of the interactive console is returned under that name.
    */
   async accounts(
     gaps: string[] = [],
@@ -192,8 +198,8 @@ export class Group {
   }
 
   /**
-   * Finds the first key of the console that belongs to this member in this group. The service adopts it as `main`, so that both
-   * have the same money.
+   * Finds the first key file of the interactive console whose account belongs to this member in this group. The service
+   * adopts that key as its account `main`, so that the console and the service share one balance.
    */
   async consoleAccount(): Promise<readonly [address: string, file: string] | undefined> {
     const files = [...(await this.keys.consoleFiles(this.suite))]
@@ -226,8 +232,8 @@ export class Group {
   }
 
   /**
-   * Whether an account's key is new to this group and retired in another one. A stolen key must not become an account in a group
-   * that was created after its retirement.
+   * Whether an account's key is not yet registered in this group, and is retired in another one. A key may have been
+   * retired because it was stolen, so it must not become an account in a group that was created later.
    */
   async #isRetiredElsewhere(name: string): Promise<boolean> {
     const address = `0x${(await this.present(name)).address}`
@@ -238,7 +244,8 @@ export class Group {
     const found = await Promise.all(
       groups.map((number) =>
         ownershipOf(this.client.group(number), address).catch((error: unknown) => {
-          // The node does not run that group, so nothing shows that the key is safe. Treat it as retired.
+          // This node does not run the other group, so it cannot check whether the key is retired there. To be safe, assume
+          // that it is.
           if (isBcosError(error, 'SDK_RPC_ERROR')) return { isRetired: true }
           throw error
         }),
@@ -247,13 +254,17 @@ export class Group {
     return found.some((one) => one?.isRetired === true)
   }
 
-  /** Registers and labels an account. Resolves with the name of another member if that has registered the address first. */
+  /**
+   * Registers an account in this group, and publishes its name (label). If another member has registered the address
+   * first, resolves with that member's name instead.
+   */
   async #register(name: string): Promise<string | undefined> {
     const { host } = this.#around.init
     const account = await this.present(name)
     const address = `0x${account.address}`
     const request = { account: account.address, group: this.number }
-    // Register without the label first, because the label reveals the address to all members.
+    // Register the account before publishing its name. Publishing reveals the address to all members, and one of them could
+    // register it first.
     const { owner } = await host.register({ ...request, label: undefined })
     if (owner !== undefined) await acceptOwner({ client: this.client, account }, owner)
     if (!(await this.parties.hasLabel(address))) this.#around.refresh()
@@ -275,7 +286,8 @@ export class Group {
     this.#accounts.forget(name)
     if ((await this.present(name)).address !== address)
       fail('SERVICE_REFUSED', `${taken}; name another successor with "bcos-ts account replace"`)
-    // The agent may have created the substitute a moment ago.
+    // The agent may have created the substitute key a moment ago. If no other member has registered the current key's
+    // address, keep that key.
     if ((await this.parties.takerOf(`0x${address}`)) === undefined) return
     await this.#createStandInKey(name, taken)
   }
@@ -379,7 +391,8 @@ export class Group {
         write: async (call: NativeCall) => {
           if (call.value !== undefined)
             fail('SERVICE_REFUSED', 'only the console deposits the coin')
-          // A deposit first approves its vault. That step is safe to repeat, so it is sent at once.
+          // A deposit of tokens into a hidden asset first calls `approve` on the token. That call is safe to repeat, so it
+          // is sent at once.
           if (call.signature.startsWith('approve(')) await sender.write(call)
           return this.unsigned(address, call)
         },
@@ -389,13 +402,14 @@ export class Group {
   }
 
   /**
-   * Returns the key that signs for an account name now: its own, or that of its last successor. Throws `SERVICE_REFUSED` if the
-   * member lacks that key.
+   * Returns the key that now signs for an account name: the account's own key or, if that was retired, the key of its
+   * latest successor. Throws `SERVICE_REFUSED` if the member lacks that key.
    */
   present(name: string): Promise<SigningAccount> {
     return this.#accounts.get(name, async () => {
       const first = await this.keys.accountUnlessLost(this.#filesOf(name)[0], this.suite)
-      // If the HSM has lost the key, find its address by the label. It may have a successor.
+      // If the HSM has lost the key, find the account's address by its published name. The account may have a successor
+      // whose key we have.
       let address = first ? `0x${first.address}` : (await this.parties.namedAddresses(name)).at(-1)
       for (let step = 0; address !== undefined && step < SUCCESSORS_MAX; step++) {
         const found = await ownershipOf(this.client, address)

@@ -41,19 +41,28 @@ export async function moneyOf(
     : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
 }
 
-/** Returns the terms for some money: amount and asset in their normalised form, and the issuer. */
+/**
+ * Validates the amount and asset of a request, and returns them in normalised form with the asset's issuer, as fields
+ * of the operation.
+ */
 export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
   const { asset, units } = await moneyOf(scope, money)
   return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
 
-/** Returns the auditor who will read the amount of a payment or an offer. It becomes part of the terms, so that approvers see it. */
+/**
+ * Returns the auditor who will be able to read the amount of a hidden payment or offer. It is stored in the operation,
+ * so that approvers see it.
+ */
 export async function auditorOf({ group, names }: Scope, money: Money): Promise<AuditorCheck> {
   const { id, isHidden } = await names.asset(money.asset ?? '')
   return isHidden ? group.references.auditors.get(id, () => checkAuditor(group.hidden, id)) : {}
 }
 
-/** A wallet that can spend the amount, and shows it only to the auditor of the terms. */
+/**
+ * Returns a wallet for a hidden asset that is ready to spend `units`, and that accepts the auditor stored in the
+ * operation. Throws `SERVICE_REFUSED` if the balance is too low.
+ */
 export async function fundedWallet(
   { group, account, terms }: Step,
   asset: KnownAsset,
@@ -87,15 +96,22 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
   )
 }
 
-/** Throws `SERVICE_REFUSED` if the payment must not be made now. An invoice can have arrived while it was waiting. */
+/**
+ * Checks a payment again just before it is signed, because an invoice that it concerns can have arrived while it was
+ * waiting. Throws `SERVICE_REFUSED` if the payment must no longer be made.
+ */
 export async function assertStillDue(step: Step): Promise<void> {
   const { role, reason } = step.terms.transfer ?? {}
   if (role === 'delivery' && reason !== undefined) fail('SERVICE_REFUSED', REASONS[reason])
-  // Skip the invoice check for a delivery or a return, whose reference concerns the invoices of the original payer.
+  // Skip the invoice check when this member, as issuer, delivers or refunds a transfer between groups. The reference text of
+  // such a payment concerns the original payer's invoices, and not this member's.
   if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
 }
 
-/** Plans a payment. For the order of a transfer, pass the issuer's account as `receiver`. */
+/**
+ * Builds the unsigned transaction of a payment. If the payment starts a transfer between groups, pass the issuer's
+ * account as `receiver`.
+ */
 export async function planPayment(
   step: Step,
   receiver: string = step.terms.to ?? '',
@@ -109,7 +125,8 @@ export async function planPayment(
     const { wallet, viewingKey } = await fundedWallet(step, asset, units)
     return withReference(step, { ...(await wallet.pay(to, units)), viewingKey }, reference)
   }
-  // The token checks the balance itself. The extra request that explains a low balance is only worth making after a failure.
+  // The token contract rejects a payment above the balance anyway. So read the balance, for a helpful error, only after an
+  // attempt has failed.
   if (round > 0) await assertTokens(step, asset, units)
   const call = { signature: 'transfer(address,uint256)', values: [to, units] }
   return withReference(step, group.unsigned(asset.id, call), reference)

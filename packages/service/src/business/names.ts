@@ -33,7 +33,10 @@ import type { Group } from './group.ts'
 import { isAddress, memberOf, partyText } from './parties.ts'
 
 const VALID_MS = 5000
-/** Any member can send assets, so received ones are pinned only while the settings have fewer pins than this. */
+/**
+ * Pinning an asset's name stores in the settings which asset it means. Any member can send assets to this one, so the
+ * names of received assets are pinned only while the settings have fewer pins than this.
+ */
 const RECEIVED_PINS_MAX = 2000
 
 export interface KnownAsset extends Asset, AssetRef {
@@ -59,12 +62,16 @@ export class Names {
     this.#paid.clear()
   }
 
-  /** Resolves the name or id of an asset. Throws `SERVICE_NOT_FOUND`, also for a name with several meanings. */
+  /** Resolves the name or id of an asset. Throws `SERVICE_NOT_FOUND` if no asset has this name, or if the name is ambiguous. */
   asset(text: string): Promise<KnownAsset> {
     return this.#assets.get(`named ${text}`, async () => this.#describe(await this.#meaning(text)))
   }
 
-  /** Resolves the asset of a payment, and pins its name. Throws `SERVICE_REFUSED` if its decimals have changed since it was pinned. */
+  /**
+   * Resolves the asset of a payment, and pins its name, so that the name always means this asset from now on. Throws
+   * `SERVICE_REFUSED` if the name is pinned to another asset, or if the asset's decimals have changed since it was
+   * pinned.
+   */
   async pinnedAsset(text: string): Promise<KnownAsset> {
     const asset = await this.asset(text)
     const { name, decimals } = asset
@@ -78,7 +85,11 @@ export class Names {
     )
   }
 
-  /** Pins the name of an asset. Call this before the member is told that it has received the asset, or is offered it. */
+  /**
+   * Pins an asset's name, so that the name always means this asset from now on. Call this before telling the member
+   * that it has received the asset or is offered it, so that another asset cannot take over the name that the member
+   * has seen.
+   */
   pinReceived(asset: KnownAsset): void {
     const hasRoom = Object.keys(this.#settings.content.pins).length < RECEIVED_PINS_MAX
     if (hasRoom && asset.name !== assetIdOf(asset)) this.#pin('asset', asset.name, pinOf(asset))
@@ -98,7 +109,10 @@ export class Names {
     return ofMemberIn(text, await this.#allClaims(text))
   }
 
-  /** Resolves a contract, given by address, published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND`. */
+  /**
+   * Resolves a contract, given by address, published name or `MEMBER/NAME`. Throws `SERVICE_NOT_FOUND` unless exactly
+   * one contract matches.
+   */
   async contract(text: string, { isPinned }: { readonly isPinned: boolean }): Promise<string> {
     if (isAddress(text)) return text.toLowerCase()
     const name = foldedName(text)
@@ -112,12 +126,13 @@ export class Names {
   }
 
   /**
-   * Points a name to the contract that this service has just deployed. A scan reports old deployments again, in any order, so only
-   * a later one counts.
+   * Makes a name mean the contract that this service has deployed under it. Rebuilding the journal from the chain
+   * reports old deployments again, in any order, so a deployment counts only if it is later than the recorded one.
    */
   async noteDeployment(name: string, receipt: TransactionReceipt): Promise<void> {
     const { from, contractAddress: address, blockNumber, transactionIndex } = receipt
-    // Ignore deployments by the accounts of an earlier root key, which a thief may have used.
+    // Ignore deployments by the accounts that the member had under an earlier root key, because a thief may have used those
+    // accounts.
     if (name.includes('/') || this.#settings.content.former?.senders.includes(from)) return
     const member = memberOf(await this.#group.parties.ofAddress(from))
     const short = this.#keyOf('contract', foldedName(name))
@@ -152,8 +167,8 @@ export class Names {
     const first = await firstClaim(this.#group, claims, await this.#paidAs(text))
     // If the text is exactly the name of another asset, the user may mean that one, so it is ambiguous.
     const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
-    // Up to 0.2.0, `MEMBER/NAME` always meant the token. Refuse it if it can also mean a hidden asset, so that an old list is not
-    // paid again in that.
+    // Up to release 0.2.0, `MEMBER/NAME` always meant a public token. Refuse such a name if it matches both a token and a
+    // hidden asset. Otherwise a payment list that was paid in the token could be paid again in the hidden asset.
     const isMixed = text.includes('/') && claims.some((one) => one.isHidden !== first?.isHidden)
     return first === undefined || isOther || isMixed ? refuse('asset', text, all) : first
   }
@@ -174,7 +189,10 @@ export class Names {
     return { id, name, decimals, isHidden, token: id, issuer }
   }
 
-  /** Returns the name under which an asset is shown. A pinned name stays even if a shorter one becomes free. */
+  /**
+   * Returns the name under which an asset is shown. A name that is pinned to the asset in the settings is kept, even if
+   * a shorter one becomes free.
+   */
   async #nameOf(asset: AssetRef, issuer: Party): Promise<string> {
     const [pinned] =
       this.#assetPins().find(([name, one]) => !isAddress(name) && isSameAsset(one, asset)) ?? []
@@ -187,8 +205,8 @@ export class Names {
     }
     if ((await meaningOf(name)) !== undefined) return name
     const full = `${memberOf(issuer)}/${name}`
-    // A deployer can publish its token under another name at any time. So only an asset with a permanent entry among the hidden
-    // ones is shown as `ISSUER/NAME`.
+    // The deployer of a token can publish it under another name at any time. So show `ISSUER/NAME` only if the name is
+    // registered in the contract of hidden assets, where it cannot change. Otherwise show the asset's id.
     return (await meaningOf(full))?.entry === undefined ? assetIdOf(asset) : full
   }
 
@@ -237,7 +255,10 @@ const claimsText = (claims: readonly Claim[]): string =>
     .map((one) => `${assetIdOf(one)} of ${partyText(one.by)}`)
     .join(', ')
 
-/** Throws `SERVICE_NOT_FOUND` for a name with no meaning or several. `all` are the claims of all members to its short name. */
+/**
+ * Throws `SERVICE_NOT_FOUND` for a name that matches no asset or contract, or several. `all` are those that any member
+ * has published under the name without its `MEMBER/` prefix.
+ */
 function refuse(what: string, text: string, all: readonly Claim[]): never {
   const claims = ofMemberIn(text, all)
   if (claims.length === 0) {

@@ -16,16 +16,20 @@ import { firstSharedBlock } from './shipped.ts'
 import { textsIn } from './texts-in.ts'
 
 /**
- * How many assets of each creator are adopted automatically. A hidden asset costs every member a transaction, while a public one
- * costs only a line in a listing.
+ * How many assets of each creator this member adopts automatically. For a hidden asset, every member sends a
+ * transaction that opens its account. A public asset only adds a line to the listing of assets, so that quota is
+ * higher.
  */
 const SHARES = { hidden: 20, public: 200 }
-/** A refused opening can cost a transaction, so the pause after each refusal grows. */
+/**
+ * The pauses between attempts to open an account in a hidden asset. They grow, because each refused attempt can cost a
+ * transaction.
+ */
 const BACKOFF = { firstMs: 2000, maxMs: 600_000 }
 
 /**
- * Returns the assets that members have created, up to the quota of each. Any contract can log the event, so it counts only if its
- * signer is the asset's issuer.
+ * Returns the assets that members have created, up to a quota for each creator. Any contract can emit the event
+ * `AssetCreated`, so an event counts only if the asset's issuer has signed its transaction.
  */
 export async function createdAssets(group: Group): Promise<readonly AssetRef[]> {
   const seen = group.newAssets
@@ -42,14 +46,16 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
     : everyItem(index.events, filter)) {
     const [entry = ''] = data.length > 1000 ? [] : textsIn(fromHex(data), 1)
     if (claimedName(entry) === undefined) continue
-    // In a group without hidden assets, a public asset has no entry.
+    // A public asset is normally registered in the contract of hidden assets too. In a group without that contract, take the
+    // contract that has emitted the event as the asset.
     const { by, id, isHidden } = (await claimOfEntry(group, entry)) ?? {
       id: contract,
       isHidden: false,
       by: await group.parties.ofAddress(sender),
     }
     const kind = isHidden ? 'hidden' : 'public'
-    // The unnamed keys of a member share one quota, and cannot use up that of the member itself.
+    // All accounts that a member has registered without a name share one quota of assets. It is separate from the quota of
+    // the member's named accounts, so that they cannot use that one up.
     const share = `${kind} ${by.registeredBy === undefined ? memberOf(by) : `keys of ${by.registeredBy}`}`
     const count = seen.counts.get(share) ?? 0
     if (by.address !== sender || seen.byId.has(id) || count >= SHARES[kind]) continue
@@ -62,9 +68,10 @@ export async function createdAssets(group: Group): Promise<readonly AssetRef[]> 
 }
 
 /**
- * Creates the account `main`, and opens it in new hidden assets. `done` has the assets that earlier calls have handled. A member
- * that has labelled accounts, and keeps all their keys elsewhere, gets no account. Throws `SERVICE_NOT_READY` while an opening is
- * refused, or the alliance's log lacks the label.
+ * Creates the account `main`, and opens it in new hidden assets. `done` has the assets that earlier calls have handled.
+ * No account is created for a member that already has named accounts and keeps their keys outside the service. Throws
+ * `SERVICE_NOT_READY` while opening an account is refused, or while the alliance's log has not yet stored the account's
+ * name.
  */
 export async function prepareMember(
   group: Group,
@@ -77,7 +84,8 @@ export async function prepareMember(
     return
   if (!(await mayWrite()) || (await keepsKeysElsewhere(group))) return
   const account = await group.inTurn(MAIN, () => group.writer(MAIN))
-  // The empty text in `done` marks the account as labelled. The agent leaves the label out while group 1 has no quorum.
+  // The empty string in `done` records that the account's name (label) is published. The agent cannot publish it while group
+  // 1, which stores the names, has no quorum.
   if (await group.parties.hasLabel(`0x${account.address}`)) done.add('')
   await openIn(group, waiting, account, done)
   if (!done.has('')) fail('SERVICE_NOT_READY', `group 1 has not stored the label ${MAIN} yet`)
@@ -94,7 +102,8 @@ async function openIn(
     const { backoff = new Backoff(BACKOFF), dueMs = -Infinity } = refusals.get(id) ?? {}
     if (group.clock.nowMs() < dueMs) continue
     try {
-      // Leave an account alone that the console has opened. It can be paid, even if the service lacks its viewing key.
+      // Skip an account that is already open, for example by the interactive console. It can be paid even if the service
+      // lacks its viewing key.
       if ((await readAccount(group.hidden, id, account.address).catch(unlessRefused)) === undefined)
         await group.inTurn(MAIN, () => group.open(id, account))
       done.add(id)
@@ -113,8 +122,9 @@ async function openIn(
 }
 
 /**
- * Publishes a viewing key for each account in an HSM, which cannot decrypt references with its signing key. If the account has no
- * hidden asset, it is opened in the empty entry of a public one.
+ * Publishes a viewing key for each account whose signing key is in an HSM. An HSM key cannot decrypt the reference
+ * texts of payments, so payers need another key to encrypt them for. Opening an account in a hidden asset publishes
+ * such a key. An account without one is therefore opened in the empty hidden asset that reserves a public asset's name.
  */
 export async function publishViewingKeys(group: Group, done: Set<string>): Promise<void> {
   const { publicEntry } = group.newAssets
@@ -138,14 +148,15 @@ async function keepsKeysElsewhere(group: Group): Promise<boolean> {
   if (names.includes(MAIN)) return false
   const [ofConsole] = (await group.consoleAccount()) ?? []
   const hasKey = names.length > 0 || ofConsole !== undefined
-  // A second account with the label `main` would make the name of the member ambiguous.
+  // If the member already has an account named `main` whose key is elsewhere, creating a second one would make payments to
+  // the member ambiguous.
   const named = await group.parties.namedAddresses(hasKey ? MAIN : undefined)
   return named.length > 0 && !named.includes(ofConsole ?? '')
 }
 
 /**
- * Whether others may need this member's account even though no service has created an asset: the group has invoices, or the console
- * has an account in a hidden asset.
+ * Whether other members may need to pay this one although no member's service has created an asset. That is so if the
+ * group has invoices, or if this member's interactive console has an account in a hidden asset.
  */
 async function hasBusiness(group: Group): Promise<boolean> {
   if ((await firstSharedBlock(group)) !== undefined) return true

@@ -23,8 +23,8 @@ export class NodeLink {
   /** The transport that answers requests for every group. */
   readonly transport: Transport
   /**
-   * Set when a group whose receipts were pushed has moved to an additional node. Only a new `NodeLink` can then send its
-   * transactions.
+   * Set when a group that was reached over the WebSocket has moved to another node of the member. The WebSocket is not
+   * forwarded there, so sending to that group needs a new `NodeLink`.
    */
   hasLostGroup = false
   readonly #direct: Transport
@@ -84,7 +84,8 @@ export class NodeLink {
     if (!isMissing || this.#http === undefined) throw error
     const group = Number(params[0])
     const answer = await this.#http.request(method, params)
-    // Check again before giving the group up, because it may have started on the first node a moment ago.
+    // The request had to go over HTTP, so the group may have moved to another node. Check again before recording that,
+    // because the group may instead have started on the first node a moment ago.
     if (this.#pushed.has(group) && !(await groupsAt(this.#direct)).includes(group))
       this.hasLostGroup = true
     return answer

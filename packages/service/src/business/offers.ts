@@ -34,13 +34,17 @@ import { ensureShared } from './shipped.ts'
 
 const MINUTES_DEFAULT = 60
 
-/** Whether an offer only prepares a repayment that its payer completes. Its receiver then has nothing to decide. */
+/**
+ * Whether this offer is only the first step of an invoice's repayment, which the payer completes itself. The receiver
+ * need not accept it.
+ */
 export const isSettledByPayer = ({ isRepayment, delivery }: Offer): boolean =>
   isRepayment === true && delivery.includes('.repay(')
 
 export async function shownOffer({ group, names }: Scope, stored: StoredOffer): Promise<Offer> {
   const { id, expiresAt, contract, call } = stored.offer
-  // `Buffer` keeps a byte-order mark. Without it, the name would be that of another asset.
+  // Decode the asset's name with `Buffer`, which keeps a leading byte-order mark. Dropping the mark would give the name of
+  // another asset.
   const asset = await names.hiddenAsset(Buffer.from(stored.asset).toString())
   const [from, to] = [
     await group.parties.ofAddress(stored.offer.from),
@@ -102,8 +106,8 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
 async function checkOffer(request: Terms, scope: ActionScope): Promise<Terms> {
   const { receivable = 0, isRepayment, allowsOverpayment, minutes = MINUTES_DEFAULT } = request
   const claim = await claimOf(scope.group, receivable)
-  // The debtor ends the receivable by paying the amount in its terms, whatever its document says. So a buyer must be able to read
-  // the terms.
+  // If the invoice has encrypted terms, its debtor can settle it by paying the amount in those terms, whatever the invoice
+  // document says. So a buyer must be able to read the terms before it offers a price.
   if (claim.debt !== undefined)
     await (isRepayment === true ? assertRest(scope, claim, request) : checkTerms(scope, claim, {}))
   const terms = {
@@ -165,7 +169,10 @@ async function offersFor(
   )
 }
 
-/** Checks the acceptance of an offer. The resulting terms say whether the offer is a repayment, so that an approver reads that too. */
+/**
+ * Validates a request to accept an offer for a receivable. The result says whether the offer is a repayment or a
+ * purchase, so that an approver sees it.
+ */
 async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
   const terms = {
     ...(await checkPrice(scope, request)),
@@ -182,8 +189,9 @@ async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
 }
 
 /**
- * Whether an offer is of the agreed kind, sale or repayment. If the request does not say, a repayment is accepted only for an
- * invoice without terms, because that has no amount to fall short of.
+ * Whether an offer is of the kind that the accepting request asks for: a purchase or a repayment. If the request does
+ * not say, a repayment is accepted only for an invoice without a recorded amount. With a recorded amount, the owner
+ * could unknowingly settle for less than it is owed.
  */
 const isAgreed = ({ isRepayment = false }: Offer, terms: Terms, claim: Claim): boolean =>
   isRepayment === (terms.isRepayment ?? (isRepayment && claim.debt === undefined))
@@ -232,7 +240,8 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
         ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}${terms.allowsOverpayment === true ? ', even if that overpays it' : ''}`
         : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
   },
-  // A sale always needs approval. The danger is a low price, so no upper limit makes it safe.
+  // Selling a receivable always needs a second person. Approval limits catch high amounts, but the risk of a sale is a price
+  // that is too low.
   acceptOffer: {
     approval: 'always',
     check: checkAcceptance,

@@ -21,8 +21,9 @@ export async function madeOffers(
 }
 
 /**
- * Yields offer ids that include all open ones between two positions in an account's list of offers. The chain lists open offers
- * only by sender. So this asks each holder of the asset instead, if there are fewer holders than offers.
+ * Yields the ids of offers, among them all open ones between the positions `start` and `end` of an account's offer
+ * history. It either reads that range, or the open offers made by each holder of the asset, whichever takes fewer
+ * reads. The chain has no list of open offers by receiver.
  */
 async function* idsAmong(
   group: Group,
@@ -52,12 +53,14 @@ export async function receivedOffers(
 ): Promise<readonly StoredOffer[]> {
   const last = group.seenOffers.get(`${address} ${asset}`)
   const count = (await findSettlementAccount(group.hidden, asset, address))?.offers ?? 0
-  // Start again if the node has fewer offers than before, as after a restore.
+  // Discard the cached offers if the node now reports fewer offers than were cached, as happens after it was restored from a
+  // backup.
   const known = last !== undefined && last.count <= count ? last : { count: 0, ids: [] }
   const ids = new Set<string>(known.ids)
   for await (const id of idsAmong(group, [asset, address], known.count, count))
     if (!id.startsWith(`0x${address}`)) ids.add(id)
-  // Remember void offers too, because one is open again when the group accepts its auditor.
+  // Cache void offers too. An offer is void while the group does not accept its auditor, and becomes open again when the
+  // group does.
   const offers = (await readAll(group, ids)).filter(
     ({ offer }) => offer.to === `0x${address}` && ['open', 'void'].includes(offer.state),
   )
