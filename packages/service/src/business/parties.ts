@@ -1,6 +1,7 @@
 /**
- * The names of members and their accounts. Only fixed names count, because a member can change its display name.
- * A name stands only for a root key, and for the accounts that the member has labelled. Any other key is shown by its address.
+ * Resolves the names of members and their accounts. Only a member's fixed name is used, because its display name can
+ * change. A name stands only for the member's root key, and for the accounts to which the member has given a name (a
+ * *label*). Any other key is shown by its address.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
@@ -82,7 +83,10 @@ export class Parties {
     return this.#accountsOf(await this.self()).map(({ address }) => address)
   }
 
-  /** Returns this member's accounts in the group that have or had a label. With `label`, only those with that label. */
+  /**
+   * Returns this member's accounts in the group that have, or once had, a published name (label). With `label`, only
+   * those with that name.
+   */
   async namedAddresses(label?: string): Promise<readonly string[]> {
     return this.#accountsOf(await this.self())
       .filter((one) =>
@@ -98,11 +102,15 @@ export class Parties {
     return account !== undefined && presentLabel(account) !== undefined
   }
 
-  /** The other member that has registered or claimed an address first, so that this member cannot have it in this group. */
+  /**
+   * Returns the name of another member that has registered or claimed this address first, so that we cannot use it in
+   * this group. `undefined` if there is none.
+   */
   async takerOf(address: string): Promise<string | undefined> {
     const [owner] = (await this.#ownerOf(address)) ?? []
     if (owner !== undefined) return owner.isSelf ? undefined : owner.name
-    // A registration in one open group keeps other members from registering the address in any open group.
+    // In an open group, accounts have no owner on the chain. There, another member's registration of the address in any open
+    // group blocks ours.
     const other = (await this.#directory.members()).find(
       ({ isSelf, accounts }) => !isSelf && accounts.some((one) => one.address === address),
     )
@@ -112,8 +120,8 @@ export class Parties {
   }
 
   /**
-   * Returns the party behind an address. `timeOf` says when the account acted: what it did under a label keeps that name after the
-   * label is removed.
+   * Returns the party that an address belongs to. `timeOf` gives the time at which the account acted. If the account
+   * had a name then, that name is shown, even if the member has removed it since.
    */
   async ofAddress(
     address: string,
@@ -131,8 +139,9 @@ export class Parties {
   }
 
   /**
-   * Returns the removed label of an account if it applied at this time. It applies only while its owner let the key write, because
-   * another member can register a key that its owner has given up.
+   * For an account whose name (label) was removed: returns that name if it was valid at `atMs`. It counts as valid only
+   * while the member allowed the account to write, because another member can register a key that the first has given
+   * up.
    */
   async #labelAt(
     member: NamedMember,
@@ -151,21 +160,22 @@ export class Parties {
     return (last?.mayWrite ?? hasKnownEnd) ? removedLabel.label : undefined
   }
 
-  /** Lists each present member, and its accounts with another label than `main`. */
+  /** Lists the parties that can be paid by name: each present member, and each of its named accounts other than `main`. */
   async list(): Promise<readonly Party[]> {
     const members = await this.presentMembers()
     const addresses = members.flatMap((member) => {
       const accounts = this.#accountsOf(member)
       const main = accounts.findLast((one) => presentLabel(one) === MAIN)?.address ?? rootOf(member)
       const named = accounts.filter((one) => (presentLabel(one) ?? MAIN) !== MAIN)
-      // A replaced account and its successor have the same label. List only the successor, which a payment to that name reaches.
+      // A replaced account and its successor have the same name. List only the successor, because a payment to that name
+      // goes there.
       const latest = new Map(named.map((one) => [presentLabel(one), one.address]))
       return [main].concat(Array.from(latest.values()))
     })
     return Promise.all(addresses.map((address) => this.ofAddress(address)))
   }
 
-  /** Finds a present member by name. Throws `SERVICE_NOT_FOUND`. */
+  /** Finds a present member by name. Throws `SERVICE_NOT_FOUND` if no present member has that name. */
   async member(text: string): Promise<NamedMember> {
     const find = async () =>
       (await this.presentMembers()).find(({ name }) => foldedName(name) === foldedName(text))
@@ -175,7 +185,7 @@ export class Parties {
     return fail('SERVICE_NOT_FOUND', `"${text}" is no member; there are ${names.join(', ')}`)
   }
 
-  /** Finds a member by name, even one that has left. Throws `SERVICE_NOT_FOUND`. */
+  /** Finds a member by name, even one that has left. Throws `SERVICE_NOT_FOUND` if no member has ever had that name. */
   async presentOrFormer(text: string): Promise<NamedMember> {
     const named = (await this.#directory.members()).filter(
       ({ name }) => foldedName(name) === foldedName(text),
@@ -210,8 +220,8 @@ export class Parties {
   }
 
   /**
-   * Returns the address that receives money for a validated name. With `hiddenAsset`, the account must be open in that asset.
-   * Throws `SERVICE_NOT_READY`.
+   * Returns the address that receives money for a validated name. Throws `SERVICE_NOT_READY` if the name has no account
+   * in this group yet or, with `hiddenAsset`, none that is open in that asset.
    */
   address(text: string, hiddenAsset?: string): Promise<string> {
     return this.#resolved.get(`${text} ${hiddenAsset}`, async () => {
@@ -245,7 +255,8 @@ export class Parties {
     const all = await this.#candidates(text)
     if (isAddress(text)) return all
     const active: Account[] = []
-    // A successor gets the name a moment after the retirement, so a payment waits for that.
+    // A retired account's successor gets its name only a moment later. In between, return no account instead of refusing, so
+    // that the payment is tried again.
     let hasSuccessor = false
     for (const account of all) {
       const found = await ownershipOf(this.#hidden.client, account.address)
@@ -268,7 +279,10 @@ export class Parties {
     return accounts.filter(({ group }) => group === this.#hidden.client.groupId)
   }
 
-  /** Returns a function that gives the normalised name of the member that has registered an address, even if that is an unnamed key. */
+  /**
+   * Returns a function from an address to the normalised name of the member that has registered it, whether or not the
+   * account has a name.
+   */
   async holders(): Promise<(address: string) => string | undefined> {
     const owners = await this.#allOwners()
     return (address) => {

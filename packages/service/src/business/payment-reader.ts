@@ -1,5 +1,6 @@
 /**
- * Turns the transfers of the index into payments, with the amounts and references that the keys of this member read.
+ * Turns the token transfers that the node's index lists into payments, and decrypts the amounts and reference texts for
+ * which this member has a key.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -33,7 +34,10 @@ import { successionOf } from './successors.ts'
 
 /** The roles that can read a hidden payment, in the order of their keys in its event. */
 const READERS = ['sender', 'receiver', 'auditor'] as const
-/** The kinds of gap in the index that do not affect a list of payments with amounts, and so are not reported. */
+/**
+ * The node's index reports what its answers may lack (gaps). These kinds do not affect a listing of payments, and so
+ * are not passed on.
+ */
 const OTHER_GAPS: ReadonlySet<string> = new Set(['hidden-amounts', 'fees'])
 const AT_ONCE = 16
 
@@ -54,13 +58,13 @@ interface Content {
   readonly reference?: string | undefined
   readonly problem?: Payment['referenceProblem']
   /**
-   * Whether the transaction's hash proves its reference, and that it settles no offer. Otherwise each listing asks the node for
-   * both again.
+   * Whether the content can be cached as final: the transaction's data was checked against its hash, and the payment
+   * settles no offer. Otherwise each listing asks the node again for the reference text and the offer.
    */
   readonly isComplete?: boolean
 }
 
-/** The digits of the largest hidden amount. */
+/** The number of decimal digits of the largest possible hidden amount, 2^64 - 1. */
 const UNITS_DIGITS = 20
 
 export const gapsOf = ({ gaps = [] }: IndexPage<unknown>): readonly string[] =>
@@ -76,7 +80,8 @@ export async function receiptOf({ client }: Group, hash: string): Promise<Transa
 /** Returns the asset id of an indexed transfer, or `undefined` if it moves no money, as with an NFT. */
 export function assetIdIn({ standard, token, asset = '' }: IndexedTransfer): string | undefined {
   if (standard !== 'hidden') return standard === 'erc20' ? token : undefined
-  // The index gives an unusual name of a hidden asset as its bytes.
+  // The node's index returns a hidden asset's name as hexadecimal bytes if it has unusual characters. Decode it in that
+  // case.
   const id = asset.startsWith('0x') ? Buffer.from(asset.slice(2), 'hex').toString() : asset
   return assetIdOf({ id, isHidden: true })
 }
@@ -100,7 +105,10 @@ export class PaymentReader {
   readonly #store: ScopeWithOperations['store'] | undefined
   #readings: Readings | undefined
 
-  /** With `store`, the payer also sees the references that exist only in its own journal. */
+  /**
+   * With `store`, the reader also finds the reference texts of this member's payments that are only in its journal, and
+   * not on the chain.
+   */
   constructor(scope: Scope, store?: ScopeWithOperations['store']) {
     this.#store = store
     this.#scope = scope
@@ -144,7 +152,8 @@ export class PaymentReader {
     const { name = assetId, decimals = 0, issuer } = asset ?? {}
     const content = await this.#contentOf(transfer, asset)
     const { units, offer } = content
-    // A payment of zero is never a part of a transfer between groups, because it could not be returned.
+    // A payment of zero never counts as part of a transfer between groups, because the issuer could not refund it: a payment
+    // must be above zero.
     const mayBePart = asset !== undefined && BigInt(units ?? 1) > 0n
     const part =
       mayBePart && (await partOf(this.#scope, this.references, transfer, { from, to, asset }))
@@ -168,7 +177,10 @@ export class PaymentReader {
     }
   }
 
-  /** The role and the key with which this member reads a hidden payment. */
+  /**
+   * Finds out whether this member can decrypt a hidden payment as its sender, receiver or auditor, and with which
+   * viewing key.
+   */
   async readerOf({ payment: { asset, from, to }, keys }: Encrypted): Promise<Reader | undefined> {
     const { accounts } = await this.#scope.group.parties.self()
     for (const [at, reader] of READERS.entries()) {
@@ -232,8 +244,8 @@ export class PaymentReader {
   }
 
   /**
-   * Returns the secret for the viewing key that a payment names. An older payment does not name its keys, so the present one is
-   * tried.
+   * Returns the secret of the public viewing key for which a payment was encrypted (`named`). Older payments do not
+   * record that key, so the account's present key is tried for them.
    */
   async #secretOf(place: KeyPlace, named: Uint8Array | undefined): Promise<Uint8Array | undefined> {
     return this.keys.secretOf(
@@ -263,8 +275,9 @@ export class PaymentReader {
     const settlement = await this.#settlements.of(transfer, offer)
     if (settlement !== undefined) return settlement
     if (sender !== to || from === to) return { kind: 'payment' }
-    // Compare the last successors. A new root key gives all old accounts one successor, so the payer's chain of successors may no
-    // longer include the receiver.
+    // The receiver has signed this payment itself, so it may be a successor that collects a retired account's money. Test
+    // that by comparing the final successors of both accounts. After a change of the root key, all old accounts point
+    // directly to the newest successor, so the receiver need not be in the payer's chain of successors.
     const succession = await successionOf(this.#scope.group, from)
     const isInherited =
       succession.length > 1 &&

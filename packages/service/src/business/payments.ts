@@ -11,7 +11,10 @@ import { fail, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { gapsOf, PaymentReader, receiptOf, type ScopeWithOperations } from './payment-reader.ts'
 
-/** How long to wait for a later block, which evidence needs to be final. A busy group makes one in this time. */
+/**
+ * Evidence of a transaction needs a block after the transaction's own. This is how long to wait for one, which a busy
+ * group makes in time.
+ */
 const SUCCESSOR_WAIT_MS = 2000
 const READS_MAX = 20
 
@@ -34,7 +37,8 @@ export async function listPayments(
   const [reader, gaps] = [new PaymentReader(scope, scope.store), new Set<string>()]
   const items: Payment[] = []
   let next = filter.cursor
-  // The index also lists invoices and other NFTs, so one of its pages may not fill this one.
+  // The node's index also lists transfers of invoices and other NFTs, which are skipped here. So filling one page can take
+  // several reads.
   for (let reads = 0; reads < READS_MAX && items.length < limit; reads++) {
     const page = await group.client.index
       .transfers({
@@ -75,7 +79,8 @@ export async function getEvidence(
     names: displayName === undefined ? {} : { [receipt.from]: displayName },
     waitMs: SUCCESSOR_WAIT_MS,
   }
-  // An idle chain makes no later block, so let an own account make one. If it may not write, try again without it.
+  // The evidence needs a later block, and an idle chain makes none. So let one of this member's accounts send a transaction
+  // to cause one. If that fails, for example because the account may not write, try again without it.
   const evidence = await createEvidence(client, hash, { ...options, makeBlockWith: writer }).catch(
     (error: unknown) =>
       writer === undefined ? Promise.reject(error) : createEvidence(client, hash, options),

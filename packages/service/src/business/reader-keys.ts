@@ -1,6 +1,7 @@
 /**
- * The keys for which a reference is encrypted (protocol/service §5), and the secrets that this member has for them.
- * All members find the same keys on the chain, so a payer cannot leave a reader out unnoticed.
+ * Looks up the public keys for which a payment's reference text is encrypted (protocol/service §5), and the secrets
+ * that this member has for them. Every member derives the same keys from the chain, so a reader notices if the payer
+ * has left out the receiver or the auditor.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -94,8 +95,8 @@ export class ReaderKeys {
   }
 
   /**
-   * Returns the public key for which references to an account are encrypted: its viewing key in this asset, or else in its first
-   * asset, or else its signing key.
+   * Returns the public key for which payers encrypt the reference texts of payments to this account: its viewing key in
+   * `hiddenAsset` or, without that argument, in its first hidden asset. If it has none, returns its signing key.
    */
   async ofAccount(owner: string, hiddenAsset?: string): Promise<string | undefined> {
     const asset = hiddenAsset ?? (await this.firstAssetOf(owner))
@@ -114,7 +115,10 @@ export class ReaderKeys {
     })
   }
 
-  /** Whether an honest payer can have used this key of an account for a payment in this block. */
+  /**
+   * Whether `key` is one for which an honest payer could have encrypted a reference text to the account `owner` in this
+   * block: the account's present key, or one that it still had at about that time.
+   */
   async isOfAccount(
     key: string,
     block: number,
@@ -135,8 +139,8 @@ export class ReaderKeys {
   }
 
   /**
-   * Whether an honest payer can have used this auditor key for a payment in this block. A `key` of `undefined` means a reference
-   * without an auditor.
+   * Whether `key` is the auditor key for which an honest payer would have encrypted a reference text in this block.
+   * `undefined` means that the text was not encrypted for any auditor.
    */
   async isOfAuditor(key: string | undefined, block: number, asset?: string): Promise<boolean> {
     if (key === (await this.ofAuditor(asset))) return true
@@ -150,8 +154,8 @@ export class ReaderKeys {
   }
 
   /**
-   * Recovers the public signing key of an account from one of its transactions. An account of a service signs one when it joins a
-   * group.
+   * Recovers the public signing key of an account from one of its transactions. A service's account sends its first one
+   * when it joins a group.
    */
   signingKeyOf(sender: string): Promise<string | undefined> {
     const { client, suite } = this.#group
@@ -205,7 +209,10 @@ function callsOfHidden({ client, hidden }: KeySource, filter: { readonly method:
   })
 }
 
-/** Returns the history of the auditor that the group requires: at its start, and after each deciding vote. */
+/**
+ * Returns the auditor keys that the group has required over time: the one of its genesis, and one for each vote that
+ * has changed it.
+ */
 async function requirementsOf(
   group: KeySource,
 ): Promise<readonly { readonly block: number; readonly key: string | undefined }[]> {

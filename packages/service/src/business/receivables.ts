@@ -62,8 +62,9 @@ async function planCreation(step: Step): Promise<Plan> {
 }
 
 /**
- * Checks that a confirmation names the invoice's amount and asset. A program that does not know about terms reads only the
- * document, and must not confirm an amount that it has not seen.
+ * Checks that a debtor's request to confirm an invoice repeats the amount and asset that the chain has for it. A client
+ * that is unaware of these on-chain terms has seen only the invoice document, and must not confirm an amount that it
+ * has not seen.
  */
 async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): Promise<Terms> {
   const given = [request.amount, request.asset].filter((one) => one !== undefined)
@@ -94,7 +95,8 @@ async function planConfirmation(step: Step): Promise<Plan> {
   const signer = await actingFor(group, account, debtor.address, refusal)
   if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${number} is confirmed already`)
   const { sender } = await shownDocument(group, await findDocument(group, document))
-  // The creditor in the request must match too, because the invoice number is remembered under that name.
+  // The document's sender must also match the creditor that is stored in the operation, because the check for duplicates
+  // records the invoice number under that name.
   if (sender.name !== memberOf(creditor) || sender.name !== terms.to?.split('/')[0])
     fail('SERVICE_REFUSED', `${terms.to} claims an invoice that ${sender.name} has sent`)
   const result = { digest: await assertFirstConfirmation(step, claim) }
@@ -110,8 +112,9 @@ async function planConfirmation(step: Step): Promise<Plan> {
 }
 
 /**
- * Prepares an account to buy a receivable: opens it in the invoice's asset, and stores its own copy of the key to the terms, which
- * it needs if the creditor erases the document.
+ * Prepares an account to buy a receivable. Opens the account in the invoice's asset, and stores on the chain the
+ * buyer's own copy of the key that decrypts the invoice's terms. The buyer needs that copy if the creditor erases the
+ * invoice document.
  */
 export async function prepareToOwn({ group, account }: Step, claim: Claim): Promise<void> {
   if (claim.debt === undefined) return

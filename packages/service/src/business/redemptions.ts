@@ -20,8 +20,8 @@ import { NO_PARTY, withReference } from './references.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
 
 /**
- * Plans a redemption. Tokens of release 0.2.0 cannot be burnt, so they are paid to the token's own address, from where no account
- * can move them.
+ * Builds the transaction of a redemption. Public assets that release 0.2.0 created cannot burn tokens, so the tokens
+ * are paid to the token contract's own address instead, from where nobody can move them.
  */
 async function planRedemption(step: Step): Promise<Plan> {
   const { group, terms } = step
@@ -85,8 +85,9 @@ export async function redemptionAddresses({ group, names }: Scope): Promise<read
 }
 
 /**
- * Whether a payment is a redemption whose value this member owes as the issuer. For an asset that a token backs, the vault has paid
- * it already.
+ * Whether a payment is a redemption for which this member, as the issuer, owes the holder money outside the chain. That
+ * is not so for a hidden asset that is backed by a token, because its vault contract has already paid the holder in
+ * that token.
  */
 async function isOwed({ group, names }: Scope, payment: Payment) {
   const { from, to, issuer, smallestUnits, assetId = '' } = payment

@@ -1,5 +1,6 @@
 /**
- * Attaches a reference to a payment, and reads it as payer, receiver or regulator (protocol/service §5).
+ * Encrypts the reference of a payment, which is the payer's free text, and decrypts it as payer, receiver or regulator
+ * (protocol/service §5).
  * @module
  */
 import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common'
@@ -35,8 +36,8 @@ const KEY_TRIES = 20
 const KEY_PAUSE_MS = 250
 
 /**
- * Marks the reference of a new request as one that the receiver will read. A request that 0.2.0 has stored lacks this mark. Its
- * author was promised a private note, so that stays private.
+ * Flags the reference text of a new payment request as one to send to the receiver. Requests that release 0.2.0 stored
+ * lack this flag. In that release the reference was a private note of the payer, so for those requests it is not sent.
  */
 export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
   reference === undefined ? {} : { isReferenceShared: true }
@@ -45,14 +46,14 @@ export const sharedReferenceOf = (terms: Terms): string | undefined =>
   terms.isReferenceShared === true ? terms.reference : undefined
 
 /**
- * Whether a payment to `to` is a redemption. A public asset of 0.2.0 cannot burn, so its holders redeem it by paying the token's
- * own address.
+ * Whether a payment to `to` is a redemption. Public assets of release 0.2.0 cannot burn tokens, so holders redeem them
+ * by paying the token contract's own address.
  */
 export const isRedemption = (to: string, token: string): boolean => to === NO_PARTY || to === token
 
 /**
- * Returns the addresses that may read a reference as its receiver, and the hidden asset in which their key is registered. For a
- * redemption these are the issuer and its successors.
+ * Returns the addresses that count as the receiver of a payment's reference text, and the hidden asset in which their
+ * key is registered. For a redemption, these are the asset's issuer and its successors.
  */
 async function receiversOf(
   group: Group,
@@ -61,8 +62,8 @@ async function receiversOf(
 ): Promise<readonly [addresses: readonly string[], hiddenAsset: string | undefined]> {
   if (!isRedemption(to, asset.token ?? '')) return [[to], hiddenIdOf(asset)]
   const succession = await successionOf(group, asset.issuer.address)
-  // A take-over points all retired keys to the newest one, so the chain of successors can lack an earlier successor. Search the
-  // member's accounts for those.
+  // After a change of the root key, all retired accounts point directly to the newest successor, so the issuer's chain of
+  // successors can skip an account in between. Find those among the member's accounts by their final successor.
   const member =
     succession.length > 1
       ? await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
@@ -80,8 +81,8 @@ const recentKeysOf = (group: Group): Promise<ReaderKeys> =>
   group.references.recentKeys.get('', async () => new ReaderKeys(group))
 
 /**
- * Reads a receiver's key again, and waits a few seconds for it. In a new group, an account has its name a moment before its first
- * transaction reveals its key.
+ * Reads a receiver's public key again, and waits a few seconds for it to appear. In a new group, an account's name is
+ * published a moment before its first transaction reveals its key.
  */
 async function latestKeyOf(group: Group, address: string, hiddenAsset: string | undefined) {
   const find = () => new ReaderKeys(group).ofAccount(address, hiddenAsset)
@@ -97,13 +98,13 @@ interface NewReference {
   readonly asset: KnownAsset
   readonly to: string
   readonly text: string | undefined
-  /** A key reader to reuse, which the payments of one chain of hidden payments share. */
+  /** A cache of the readers' public keys, shared by hidden payments that are sent in one sequence. */
   readonly keys?: ReaderKeys
 }
 
 /**
- * Adds the encrypted reference to the plan of a payment to the address `to`. For a transfer between groups, it adds the transfer's
- * note too.
+ * Adds the encrypted reference text to the unsigned transaction of a payment to `to`. If the payment is part of a
+ * transfer between groups, it also adds the encrypted note with the transfer's details.
  */
 export async function withReference(
   { group, account, terms }: Step,
@@ -152,11 +153,14 @@ type Transfer = Pick<IndexedTransfer, 'from' | 'to' | 'sender' | 'transactionHas
 interface Readers {
   readonly receivers: readonly string[]
   readonly hiddenAsset: string | undefined
-  /** The readers' addresses that belong to this member. The zero address stands for the auditor. */
+  /**
+   * The addresses in whose name this member may read the reference text: its own among payer and receivers, and the
+   * zero address if it is the auditor.
+   */
   readonly roles: readonly string[]
 }
 
-/** Reads the references of one request. */
+/** Decrypts the reference texts of payments. It caches keys for ever, so create one instance for each request. */
 export class ReferenceReader {
   readonly #group: Group
   readonly #keys: ReaderKeys
@@ -169,8 +173,9 @@ export class ReferenceReader {
   }
 
   /**
-   * Decrypts the reference of a payment. Finds nothing if this member is not one of its readers. A reference counts only if the
-   * payer has signed the transaction, or for an issue.
+   * Decrypts the reference text of a payment. Finds nothing unless this member is its payer, receiver or auditor. The
+   * text is ignored if somebody other than the payer has signed the transaction, except for newly issued money, which
+   * has no payer.
    */
   async read(transfer: Transfer, asset: KnownAsset): Promise<FoundReference> {
     const { from, to, sender, transactionHash } = transfer
@@ -200,7 +205,10 @@ export class ReferenceReader {
     return found.opened === undefined ? found : { ...found, ...facts }
   }
 
-  /** Decrypts another text of a payment, such as the note of a transfer, which has the same readers as its reference. */
+  /**
+   * Decrypts a text that a payment carries besides its reference, such as the details of a transfer between groups.
+   * Both have the same readers.
+   */
   async readSealed(
     sealed: SealedReference,
     transfer: Transfer,
@@ -238,7 +246,10 @@ export class ReferenceReader {
     return isForAll ? found : { problem: 'invalid' }
   }
 
-  /** Returns those of the addresses that belong to this member, and the zero address if this member is the present auditor. */
+  /**
+   * Returns those of `addresses` that belong to this member, plus the zero address if this member is the asset's
+   * present auditor.
+   */
   async #rolesAmong(addresses: readonly string[], asset: KnownAsset): Promise<readonly string[]> {
     const { accounts } = await this.#group.parties.self()
     const auditor = await this.#keys.ofAuditor(hiddenIdOf(asset))
@@ -258,7 +269,8 @@ export class ReferenceReader {
         secret ??= await this.#secrets.get(`${key} ${owner} ${asset.id}`, () =>
           this.#secretOf(key, owner, asset),
         )
-      // A key that does not begin with `00` is on the curve SM2, on which a viewing key is never used.
+      // Skip a key whose secret we lack. Also skip a viewing key that is named with a prefix other than `00`: that prefix
+      // means the curve SM2, and viewing keys are never on that curve.
       if (secret === undefined || (this.#keys.owned.has(key.slice(2)) && !key.startsWith('00')))
         continue
       const opened = sealed.open(at, secret, parties)
@@ -268,8 +280,8 @@ export class ReferenceReader {
   }
 
   /**
-   * Finds the secret of a reader's key that is not among the present viewing keys: a viewing key that its owner has replaced, or
-   * its signing key.
+   * Finds the secret of a key for which a reference text was encrypted, when that is none of this member's present
+   * viewing keys. It can be an earlier viewing key of the account `owner`, or its signing key.
    */
   async #secretOf(key: string, owner: string, paid: KnownAsset): Promise<Uint8Array | undefined> {
     const group = this.#group

@@ -1,5 +1,5 @@
 /**
- * Recognises the contracts of `asset create` by the code that has created them.
+ * Recognises the asset contracts that the command `asset create` deploys, by their creation code.
  * @module
  */
 import type { AssetContract } from './group-memory.ts'
@@ -8,7 +8,10 @@ import { creationOf, inputOf } from './shipped.ts'
 
 const NAMES: readonly AssetContract[] = ['HiddenIssuer', 'PublicAsset', 'RedeemableAsset']
 
-/** Returns which of our asset contracts is at an address, or `undefined` for any other code. */
+/**
+ * Returns which of the asset contracts that ship with this package is deployed at an address, or `undefined` for any
+ * other code.
+ */
 export async function shippedAssetAt(
   group: Group,
   address: string,

@@ -64,7 +64,10 @@ export async function inputOf(
   )
 }
 
-/** The block of the first shared contract of a group, or of an earlier event that claims to be one. */
+/**
+ * Returns the first block with an event `SharedContractCreated`. No contract that all members share, such as
+ * `Receivables`, is older. Any contract can emit that event, so this is only a lower bound.
+ */
 export async function firstSharedBlock({ client }: Group): Promise<number | undefined> {
   const filter = { event: 'SharedContractCreated(address)', order: 'oldest', limit: 1 } as const
   for await (const { blockNumber } of everyItem(client.index.events, filter)) return blockNumber
@@ -72,11 +75,11 @@ export async function firstSharedBlock({ client }: Group): Promise<number | unde
 }
 
 /**
- * Finds the address of a contract that all members share, or `undefined` if the group had none in `block`, by default the latest.
- *
- * It is the first CNS entry of this name whose version is the address of a `SharedContractMaker` that had created it by then. That
- * proves its code and its constructor. No later transaction changes the answer, so all members find the same contract for ever, and
- * need not trust who has deployed it.
+ * Finds the address of a contract of which all members share one instance, or `undefined` if the group had none in
+ * `block` (by default the latest). The instance is the first one registered under this name in the name service (CNS)
+ * whose version field is the address of a `SharedContractMaker` that had already created it. That proves the contract's
+ * code and constructor arguments. No later transaction changes the answer, so all members always find the same
+ * contract, and need not trust its deployer.
  */
 export async function findShared(
   group: Group,
@@ -114,8 +117,8 @@ export async function findShared(
 }
 
 /**
- * Returns the creation code of the contract that deploys a shared contract. Existing groups find their contracts by this code, so
- * it must stay recognised.
+ * Returns the creation code of the `SharedContractMaker` that deploys a shared contract. Existing groups identify their
+ * shared contracts by comparing with exactly this code, so changing it would make them unfindable.
  */
 const makerOf = async (group: Group, name: SharedName): Promise<Uint8Array> =>
   creationOf(group, 'SharedContractMaker', [await sharedCode(group, name)])

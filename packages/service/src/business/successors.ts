@@ -3,7 +3,10 @@ import type { Group } from './group.ts'
 
 const SUCCESSORS_MAX = 256
 
-/** An account and its successors. The last one is active, unless it was retired without a successor. */
+/**
+ * Returns an account, followed by the accounts that have replaced it in turn. The last one is active, unless it was
+ * retired without a successor.
+ */
 export async function successionOf({ client }: Group, first: string): Promise<readonly string[]> {
   const succession = [first]
   for (const address of succession) {

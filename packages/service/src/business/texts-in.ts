@@ -4,8 +4,8 @@ import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { unlessOutage } from '../errors.ts'
 
 /**
- * Decodes the first `count` arguments of a call or an event as texts, or returns none if they are not texts. A byte-order mark is
- * kept, because it makes another name.
+ * Decodes the first `count` arguments of a call or an event as strings, or returns an empty array if they are not
+ * strings. A leading byte-order mark is kept, because a name with it differs from the name without it.
  */
 export function textsIn(data: Uint8Array, count: number): readonly string[] {
   try {

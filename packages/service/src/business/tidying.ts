@@ -1,5 +1,7 @@
 /**
- * Tidies hidden accounts: it releases their expired offers, collects their income, and declines the offers that they cannot accept any more.
+ * Background maintenance of this member's accounts in hidden assets. It frees the money of their expired offers, adds
+ * their received payments to the spendable balance (*collects* them), and declines received offers that can no longer
+ * be accepted.
  * @module
  */
 import { Backoff } from '@bcos-ts/common/internal'
@@ -20,9 +22,12 @@ import type { Group } from './group.ts'
 import { madeOffers, receivedOffers } from './open-offers.ts'
 
 const PERIOD_MS = 60_000
-/** A refusal can cost a transaction, so the pause after each refusal grows. */
+/** The pauses after tidying an account has failed. They grow, because each refused attempt can cost a transaction. */
 const BACKOFF = { firstMs: 2 * PERIOD_MS, maxMs: 86_400_000 }
-/** An offer counts as expired only after this margin, because the leader's clock can be behind this member's. */
+/**
+ * An offer is treated as expired only this long after its expiry, because the clock of the node that proposes the block
+ * can be behind ours.
+ */
 const CLOCK_MARGIN_MS = 30_000
 const DECLINED_AT_ONCE = 50
 
@@ -66,7 +71,10 @@ export class Tidying {
     if (errors.length > 0) throw errors[0]
   }
 
-  /** Tidies one account in one asset. It reads outside the account's queue, so it delays no payment unless there is something to do. */
+  /**
+   * Tidies one account in one hidden asset. It enters the account's queue only to send a transaction, so its reads
+   * delay no payment.
+   */
   async #tidy(held: HeldAsset, isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const { name, account, asset } = held
@@ -77,8 +85,8 @@ export class Tidying {
     const made = await madeOffers(group, asset, account.address)
     if (made.some(({ offer }) => offerStateAt(offer, endMs) !== 'open'))
       await group.inTurn(name, () => releaseEndedOffers(contract, asset, endMs))
-    // Collect only if no other process signs. Collecting changes the balance, which would invalidate the proof of a payment that
-    // such a process has sent.
+    // Add the received payments to the spendable balance, but only if no other process signs for this account. Changing the
+    // balance would invalidate the proof of a hidden payment that such a process has sent.
     if (found.payments >= PENDING_PAYMENTS_MAX && isOnlySigner())
       await group.inTurn(name, () => this.#collect(held))
     await this.#declinePointless(held)
@@ -86,7 +94,8 @@ export class Tidying {
 
   async #collect({ account, asset }: HeldAsset): Promise<void> {
     const group = this.#group
-    // Check again, because a payment that was ahead in the queue may have collected the income.
+    // Check the number of uncollected payments again, because a payment that was ahead in the account's queue may have
+    // collected them.
     const { payments } = await readAccount(group.hidden, asset, account.address)
     if (payments < PENDING_PAYMENTS_MAX) return
     const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
@@ -103,7 +112,7 @@ export class Tidying {
     const contract = group.contract(account, HIDDEN_ASSET_ADDRESS)
     const decline = (id: string) =>
       releaseHiddenOffer(contract, id).catch(async (error: unknown) => {
-        // The offer may have ended in another way since it was read.
+        // Ignore the error if the offer is no longer open, because it has then ended in another way since it was read.
         if ((await readOffer(group.hidden, id)).offer.state === 'open') throw error
       })
     for (let start = 0; start < ids.length; start += DECLINED_AT_ONCE) {

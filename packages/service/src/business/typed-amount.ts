@@ -28,7 +28,10 @@ const NUMBER_FORMS: Readonly<Record<DecimalMark, RegExp>> = {
   ',': /^(\d*|[1-9]\d{0,2}([. '])\d{3}(?:\2\d{3})*)(?:,(\d+))?$/,
 }
 
-/** Numbers in which the separator can be a decimal mark or a group separator. Chinese writers also put a comma before four digits. */
+/**
+ * Matches numbers such as 1.234, whose separator can be a decimal mark or a thousands separator. A comma before four
+ * digits is ambiguous too, because Chinese groups digits in fours.
+ */
 const AMBIGUOUS = /^(?:[1-9]\d{0,2}\.\d{3}|0*[1-9]\d*,\d{3,4})$/
 
 /** Converts full-width characters to narrow ones. Applying NFKC to the whole text would also turn ² into 2. */
@@ -63,7 +66,10 @@ export function readingsOf(number: string): readonly string[] {
   })
 }
 
-/** Parses a typed amount into the smallest unit of its asset. `place` names the argument or the line for an error. Throws `CLI_USAGE`. */
+/**
+ * Parses a typed amount into the smallest unit of its asset. Throws `CLI_USAGE` if it is malformed, ambiguous or out of
+ * range. `place` names the argument or the line for that error.
+ */
 export function typedUnits(typed: string, unit: Unit, place: string, mark?: DecimalMark): bigint {
   const refuse = (reason: string): never => {
     throw new UsageError(place, safe(`the amount "${typed.trim()}" ${reason}`))
@@ -89,8 +95,8 @@ export function typedUnits(typed: string, unit: Unit, place: string, mark?: Deci
 }
 
 /**
- * Returns the amount and the asset for a request. It uses the asset's id, because its name can change over time and between
- * folders, and a repeated request must stay the same.
+ * Returns the fields `amount` and `asset` for a request. The asset is given by its id, because its name can change over
+ * time and between folders, and a repeated request must be identical to match its idempotency key.
  */
 export const requestMoney = (
   units: bigint,

@@ -1,6 +1,6 @@
 /**
- * Stops a command before it reveals an amount to an auditor that the user may not expect. A mere warning beside a success would not
- * be read.
+ * Stops a command before it reveals a hidden amount to an auditor that the user may not expect. The command fails
+ * instead of warning, because users overlook a warning beside a success.
  * @module
  */
 import { existsSync } from 'node:fs'

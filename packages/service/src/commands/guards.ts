@@ -14,11 +14,14 @@ import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
 import { type MemberContext, show } from './member-context.ts'
 
-/** Writes to the log of actions. */
+/** Writes an entry to the member's audit log of user actions. */
 type Log = (action: string, details: Readonly<Record<string, unknown>>) => Promise<void>
 
 interface RuleReset {
-  /** The new people of the rule; by default it keeps its present ones. An empty list removes the rule. */
+  /**
+   * The people who may approve under the new approval rule. `undefined` keeps the present ones, and an empty list
+   * removes the rule.
+   */
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
   /**
@@ -29,7 +32,10 @@ interface RuleReset {
   readonly log: Log
 }
 
-/** Validates the people of a rule in advance, so that nobody gets a new password for a rule that would be refused. */
+/**
+ * Validates the people of a new approval rule before any password is renewed, so that nobody gets a new password for a
+ * rule that is then refused.
+ */
 function assertPeople(people: readonly string[], known: readonly Actor[]): void {
   const all = [...known, LOCAL_ACTOR]
   const found = [...new Set(people)].map(
@@ -49,7 +55,11 @@ function assertPeople(people: readonly string[], known: readonly Actor[]): void 
     )
 }
 
-/** Sets the approval rule again without a second person. It trusts no password or token that one user has set for another. */
+/**
+ * Lets the owner of the member's folder set the approval rule without a second person, for example when an approver has
+ * left. Passwords and API tokens that one user has set for another are renewed, because that user could otherwise act
+ * as both people.
+ */
 export async function resetRule(
   context: MemberContext,
   { people, knownActors = [], renew, log }: RuleReset,
@@ -81,7 +91,10 @@ export async function resetRule(
 
 interface Confirmation extends Pick<MemberContext, 'terminal'> {
   readonly gateway: ServiceGateway
-  /** The value of `--code`, which identifies the policy that the owner has seen in an earlier run. */
+  /**
+   * The value of `--code`: a digest of the access policy that an earlier run has shown. It confirms exactly that policy
+   * without a prompt.
+   */
   readonly code: string | undefined
   readonly log: Log
 }
@@ -105,8 +118,9 @@ function printReview(
 }
 
 /**
- * The command `confirm-guards`: shows an access policy that the service distrusts, and lets the owner confirm exactly that policy.
- * Throws `CLI_USAGE` without a confirmation.
+ * The command `confirm-guards`. If the service suspects that its access policy (users, API tokens and approval rules)
+ * is an old copy, this shows the policy and lets the folder's owner confirm it. Throws `CLI_USAGE` if the owner does
+ * not confirm.
  */
 export async function confirmGuards({
   gateway,

@@ -1,5 +1,5 @@
 /**
- * The commands for invoices, from their sending to their end.
+ * The commands that send, list, confirm, repay, reject, cancel and share invoices.
  * @module
  */
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
@@ -94,8 +94,8 @@ function today({ clock }: MemberContext): string {
 }
 
 /**
- * Returns the remark on payments that name an invoice only in their reference, which the open amount leaves out. Empty if there are
- * none.
+ * Returns a remark on how much was paid by payments that mention the invoice only in their reference text. The
+ * invoice's open amount does not count those. Empty if there are none.
  */
 export const mentionsText = ({ mentionedAmount = '', asset }: Receivable): string =>
   /[1-9]/.test(mentionedAmount)
@@ -157,7 +157,10 @@ export async function saveInvoice(
   return saveDocument(context, (await receivableOf(context, number)).document, target)
 }
 
-/** Whether to ask before acting. A person at a terminal is asked, because a mistyped number would mean another invoice. */
+/**
+ * Whether to ask for confirmation before acting on an invoice. A person at a terminal is asked unless `--yes` is given,
+ * because a mistyped number would select another invoice.
+ */
 const asks = ({ terminal }: MemberContext, { yes }: InvoiceFlags, invoice: Receivable): boolean =>
   yes !== true && isTty(terminal.input) && isOpen(invoice)
 
@@ -185,7 +188,10 @@ function typedLoss({ lostUpTo }: InvoiceFlags) {
   throw new UsageError('--lost-up-to', 'must be the number of an invoice')
 }
 
-/** The command `invoice confirm`. It confirms only an amount that the user has typed, or has read in the question. */
+/**
+ * The command `invoice confirm`. It confirms only an amount that the user has typed as an argument, or has seen in the
+ * confirmation prompt.
+ */
 export async function confirmInvoice(
   context: MemberContext,
   receivable: number,

@@ -26,7 +26,7 @@ export interface MemberContextInit {
   readonly account: string | undefined
   /** The idempotency key that the user has chosen. */
   readonly key: string | undefined
-  /** The public keys of `--accept-auditor`. */
+  /** The public keys of the auditors that the user has accepted with `--accept-auditor`. */
   readonly acceptedAuditors?: readonly string[] | undefined
   readonly waitSeconds: number
   readonly isJson: boolean
@@ -56,7 +56,10 @@ export async function openMemberContext(init: MemberContextInit): Promise<Member
   return { ...init, group: String(group.number), account: init.account && foldedName(init.account) }
 }
 
-/** Returns the field `account` for a request. It is left out for `main`, so that naming the default gives the same request. */
+/**
+ * Returns the field `account` for a request. It is left out for the default account `main`, so that a command gives the
+ * same request, and finds the same idempotency key, with and without `--account main`.
+ */
 export const signerOf = ({ account }: MemberContext): { readonly account: string | undefined } => ({
   account: account === MAIN ? undefined : account,
 })

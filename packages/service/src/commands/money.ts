@@ -34,8 +34,8 @@ interface Money {
 }
 
 /**
- * Resolves a typed amount and asset, so that every spelling of the same money gives the same request. Throws `CLI_USAGE` and
- * `SERVICE_NOT_FOUND`.
+ * Resolves a typed amount and asset, so that every spelling of the same money gives the same request. Throws
+ * `CLI_USAGE` for an invalid amount, and `SERVICE_NOT_FOUND` for an unknown asset.
  */
 export async function moneyOf({ client, group }: MemberContext, typed: TypedMoney): Promise<Money> {
   const asset = await client.call('getAsset', { group, asset: typed.asset.normalize('NFKC') })

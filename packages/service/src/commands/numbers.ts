@@ -1,12 +1,12 @@
 /**
- * The short numbers by which people name operations and batches.
+ * The short numbers that people type to identify an operation, or a stored payment list (a batch).
  * @module
  */
 import type { Operation } from '../api/types.ts'
 
 /**
- * Derives the nine-digit number of an operation or batch from its id. A position in a listing would not do, because it could mean
- * another operation by the time it is typed.
+ * Derives the nine-digit number of an operation or a stored payment list from its id. Its position in a listing would
+ * be unsafe, because that could mean another operation by the time the user types it.
  */
 export function numberOf({ id }: Pick<Operation, 'id'>): string {
   const digits = String(BigInt(`0x${id}`) % 10n ** 9n).padStart(9, '0')

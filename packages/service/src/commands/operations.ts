@@ -53,7 +53,7 @@ export async function printOperations(
   })
 }
 
-/** Finds an unfinished operation by its short number or id. Throws `SERVICE_NOT_FOUND`. */
+/** Finds an unfinished operation by its short number or id. Throws `SERVICE_NOT_FOUND` unless exactly one matches. */
 async function unfinishedNamed(context: MemberContext, number: string): Promise<Operation> {
   const [found, other] = (await read(context, true, Infinity)).items.filter(isNamed(number))
   if (other !== undefined)
@@ -74,7 +74,8 @@ export async function approveOperation(
 ): Promise<number> {
   const { client, group } = context
   const { id, state, approvalId } = await unfinishedNamed(context, number)
-  // A number or a plain id approves only the original request. A changed request needs its `approvalId`.
+  // The operation's short number and its id approve only the request as it was first made. If the request has changed since,
+  // the user must type its `approvalId`, which identifies the changed content.
   const named = number === approvalId ? approvalId : id
   const operation = await follow(
     context,

@@ -43,8 +43,8 @@ export async function pay(context: MemberContext, given: TypedPayment): Promise<
     } catch (error) {
       const invoice = await invoiceInstead(context, error)
       if (invoice === undefined) throw error
-      // The repayment gets the idempotency key of the payment. So the same command finds it after an interruption, and does not pay
-      // as well.
+      // Repay the invoice instead, under the idempotency key of the refused payment. If the command is interrupted and
+      // repeated, it finds the repayment under that key, and does not make the payment as well.
       const repayment = { receivable: invoice.number, ...owedIn(invoice), ...signerOf(context) }
       return repaidText(context, await step('repayReceivable', repayment))
     }
@@ -72,8 +72,9 @@ async function invoiceText(context: MemberContext, { terms }: Operation): Promis
 }
 
 /**
- * Returns the invoice to repay in place of a refused payment, if the user agrees now or did so in an interrupted run. This is never
- * offered with `--key`, because a script's key must have one meaning.
+ * If a payment was refused because its reference text names an open invoice, asks the user whether to repay that
+ * invoice instead. Returns the invoice if the user agrees, or agreed in an interrupted run. With `--key` it never asks,
+ * because a script's idempotency key must always mean the same request.
  */
 async function invoiceInstead(
   context: MemberContext,

@@ -23,13 +23,13 @@ export interface PendingKey {
 }
 
 /**
- * Returns the stored key of a command, or creates one. The key is durable when this returns. Throws `CLI_FILE_UNWRITABLE` and
- * `SERVICE_DAMAGED`.
+ * Returns the stored idempotency key of a command, or creates one and writes it to disk. Throws `CLI_FILE_UNWRITABLE`
+ * if it cannot be written, and `SERVICE_DAMAGED` if the stored key is malformed.
  */
 export function pendingKey(folder: string, request: unknown): PendingKey {
   const file = join(memberPath(folder, 'pendingCommands'), digestOf(request))
   const fresh = `command-${randomUUID()}`
-  // If two equal commands run at the same time, both use the key of the first.
+  // `createDurably` never overwrites a file, so two equal commands that run at the same time both use the key of the first.
   if (!existsSync(file)) createDurably(file, fresh)
   const key = readFileSync(file, 'utf8')
   if (!KEY.test(key))

@@ -29,8 +29,9 @@ interface StepOptions extends Pick<ServiceCall, 'upload'> {
   /** The number of the group for this operation, if it is not the command's group. */
   readonly group?: string
   /**
-   * Forces a retry of an operation that has ended. It is needed if the service chooses the idempotency key, so that the command
-   * cannot look it up.
+   * Asks the service to retry the operation if it has ended without effect. Normally the command decides that by
+   * looking up the earlier operation under its own idempotency key. Set this for operations whose key the service
+   * chooses, because that lookup cannot find them.
    */
   readonly isRetry?: true
 }
@@ -65,8 +66,8 @@ async function findOperation(context: MemberContext, key: string): Promise<Opera
 }
 
 /**
- * Repeats a request until its operation has an outcome or awaits approval, or the time of `--wait` is over. An outage is thrown
- * only for the first request.
+ * Repeats a request until its operation has an outcome or awaits approval, or the time of `--wait` is over. If the
+ * service is unavailable, the first request throws, while later ones are retried.
  */
 export async function follow(
   { clock, timers, waitSeconds }: MemberContext,
@@ -124,7 +125,10 @@ export function progressOf({ terminal }: MemberContext): (operation: Operation) 
   }
 }
 
-/** Reports an operation that has not succeeded. Throws its problem if it has had no effect. */
+/**
+ * Reports an operation that has not succeeded. Throws its error if it has certainly had no effect. If it may still take
+ * effect, prints that with `advice`, and returns the exit code for an unfinished command.
+ */
 export function reportUnsuccessful(
   context: MemberContext,
   operation: Operation,
@@ -149,9 +153,9 @@ export function reportUnsuccessful(
 const REPEAT = 'Type the same command again to learn the outcome; it takes effect only once.'
 
 /**
- * Runs a command of one or several operations, and resolves with the exit code. `request` identifies the command, and `steps`
- * returns the message for a success. The command's idempotency key stays on disk until the user has seen an outcome after which the
- * command can safely begin anew.
+ * Runs a command of one or several operations, and resolves with the exit code. `request` identifies the command, and
+ * `steps` sends the operations and returns the message for a success. The command's idempotency key stays on disk until
+ * the user has seen a final outcome. Until then, typing the same command again resumes it instead of doing it twice.
  */
 export async function perform(
   context: MemberContext,
@@ -168,7 +172,8 @@ export async function perform(
     const inGroup = { ...context, group }
     const key = operations.length === 0 ? pending.key : `${pending.key}/${operations.length + 1}`
     const known = pending.isNew ? undefined : await findOperation(inGroup, key)
-    // Do not retry a declined operation by default. The user must learn of the refusal before the approver is asked again.
+    // Retry an earlier run's operation, unless an approver has declined it: the user should learn of that before the
+    // approver is asked again. With `--key`, even a declined operation is retried.
     const isRetry = known !== undefined && (known.state !== 'declined' || context.key !== undefined)
     let auditor = known?.terms.auditor
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
@@ -190,7 +195,8 @@ export async function perform(
     const last = error instanceof Stopped ? operations.pop() : undefined
     const hasNoEffect =
       last === undefined ? pending.isNew && isRefusal(problemOf(error)) : last.outcome !== 'unknown'
-    // Nothing has taken effect, so the key can be dropped: a new one is as safe as the old one.
+    // No operation of this command has taken effect or still can, so delete its stored idempotency key. The next run safely
+    // gets a new one.
     if (hasNoEffect && operations.length === 0) pending.forget()
     for (const { text } of operations)
       context.terminal.say(safe(`${text}: done. The same command continues after this step.`))
@@ -232,8 +238,8 @@ function reportSuccess(
 }
 
 /**
- * Warns that an earlier command may still take effect. Call this for an error that occurs before a command has found its key, which
- * the user could mistake for the outcome of that earlier run.
+ * Warns that an earlier, interrupted command may still take effect. Call this for an outage that occurs before a
+ * command has looked up its idempotency key. The user could otherwise read the error as the outcome of the earlier run.
  */
 export function warnOfEarlierRuns(
   { folder, terminal }: Pick<MemberContext, 'folder' | 'terminal'>,

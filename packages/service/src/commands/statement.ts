@@ -1,5 +1,5 @@
 /**
- * The command that prints a statement, or writes it into a file.
+ * The command that prints an account statement, or writes it into a file.
  * @module
  */
 import { existsSync } from 'node:fs'

@@ -1,5 +1,6 @@
 /**
- * The commands that link an asset, pay a name in another group, and show what has become of such a transfer.
+ * The commands that link an asset to another group, pay a receiver in that group, and show the state of such a
+ * transfer.
  * @module
  */
 import { sleep } from '@bcos-ts/common'
@@ -50,7 +51,10 @@ async function groupsOf(context: MemberContext, other: string) {
   return { member: name, here, there: findGroup(groups, other) }
 }
 
-/** Links an asset between two groups, in both directions. Each group's approval rule decides on its own link. */
+/**
+ * The issuer's command that links an asset between two groups, so that holders can transfer it in both directions. That
+ * takes one operation in each group, and each group's approval rule applies to its own operation.
+ */
 export async function linkAsset(context: MemberContext, given: TypedLink): Promise<number> {
   const { member, here, there } = await groupsOf(context, given.toGroup)
   if (there === undefined || there === here)
@@ -84,7 +88,10 @@ async function isLinked(
   return items.some((one) => one.isOpen && one.asset === name && one.toGroup === toGroup)
 }
 
-/** Closes the link of an asset in this group, and also the opposite link if this member still writes in the other group. */
+/**
+ * The issuer's command that ends transfers of an asset to another group. It closes the link in this group, and also the
+ * link for the opposite direction if this member may still write in the other group.
+ */
 export async function unlinkAsset(
   context: MemberContext,
   typed: string,
@@ -126,7 +133,10 @@ export async function printLinks(context: MemberContext): Promise<void> {
   })
 }
 
-/** Follows a transfer until it has ended, or the time of `--wait` is over. An outage is thrown only for the first request. */
+/**
+ * Polls a transfer between groups until it is delivered or refunded, or the time of `--wait` is over. If the service is
+ * unavailable, the first request throws, while later ones are retried.
+ */
 async function awaitEnd(context: MemberContext, id: string): Promise<Transfer> {
   const { client, group, clock, timers, terminal, waitSeconds } = context
   const endMs = clock.nowMs() + 1000 * waitSeconds
@@ -232,7 +242,10 @@ export async function printTransfers(
   sayIssuers(context, page.items)
 }
 
-/** Ends a stuck transfer by hand. With `deliveredBy`, it reports that transaction as the delivery. Otherwise it returns the money. */
+/**
+ * The issuer's command that ends a stuck transfer between groups by hand. With `deliveredBy`, it reports that this
+ * transaction has paid the receiver. Otherwise it refunds the payer.
+ */
 export function endTransfer(
   context: MemberContext,
   typed: string,

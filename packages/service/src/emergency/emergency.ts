@@ -10,7 +10,7 @@ import { fail } from '../errors.ts'
 import type { NamedMember, ServiceInit } from '../host.ts'
 import { safe } from '../text.ts'
 
-/** The auditor's answer for one account in one asset. */
+/** An auditor's answer to a request to recover one account in one hidden asset, after the account's viewing key was lost. */
 export interface RecoveryAnswer {
   readonly group: number
   readonly account: string
@@ -36,15 +36,18 @@ export interface EmergencyParts {
 export interface FormerBackup {
   /** The address of the previous root key. */
   readonly rootKey: string
-  /** Whether the user has chosen another backup than the newest, or the folder's present access policy is distrusted. */
+  /**
+   * Whether this backup's access policy replaces the one that the new folder has. That is so if the user has chosen a
+   * backup other than the newest, or if the new folder's policy is suspected to be out of date.
+   */
   readonly isEarlier: boolean
-  /** The reasons why the access policy in this backup may not be the newest. */
+  /** The reasons why the access policy (users, API tokens and approval rules) in this backup may be out of date. */
   readonly doubts: readonly string[]
   readonly secret: string | undefined
   readonly settings: string | undefined
-  /** The texts of the service's keys, by the names of their files. */
+  /** The contents of the key files of the service's accounts, by file name. */
   readonly accounts: ReadonlyMap<string, string>
-  /** The addresses of the keys of the console. */
+  /** The addresses of the accounts whose keys the interactive console had. */
   readonly consoleAccounts: readonly string[]
   readonly viewingKeys: readonly string[]
   readonly restoreLogins: () => Promise<void>
@@ -57,7 +60,10 @@ export class Emergency {
   readonly left: string[] = []
   /** The numbers of the groups that are not ready. They are skipped, so that they delay no other group. */
   readonly skipped: Set<number> = new Set()
-  /** The new public viewing key for which a recovery was requested, and which waits for the answer of an auditor. */
+  /**
+   * Set if the command has asked on the chain to recover accounts whose viewing keys are lost: the new public viewing
+   * key for which the auditor must answer.
+   */
   announcedKey: string | undefined
 
   private constructor(parts: EmergencyParts) {

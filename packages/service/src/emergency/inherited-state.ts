@@ -30,12 +30,14 @@ export class InheritedState {
   }
 
   /**
-   * Throws `SERVICE_DAMAGED` if the member has had another folder before this new one. Clears `isNew` once it is certain that there
-   * was none.
+   * Checks whether this new folder replaces an earlier folder of the member, and throws `SERVICE_DAMAGED` if so,
+   * because it lacks that folder's idempotency keys and approval rules. Clears `isNew` in the settings once it is
+   * certain that there was no earlier folder.
    */
   async check({ parties, keys, suite }: Group): Promise<void> {
     const { accounts } = await parties.self()
-    // The log shows an earlier root key at once, even while the node still lacks the blocks with its accounts.
+    // More than one root key means that there was an earlier folder. The alliance's log shows that at once, even while the
+    // node still lacks the blocks with the earlier accounts.
     let hadFolder = accounts.filter(({ group }) => group === undefined).length > 1
     const labelled = accounts.filter(
       ({ label = '' }) => label === MAIN || keys.accountNames().includes(label),
@@ -48,13 +50,14 @@ export class InheritedState {
         'SERVICE_DAMAGED',
         'this folder lacks the idempotency keys and approval rules that the member has had before. Bring them over with "bcos-ts recover OLD_RECOVERY_FILE --take-over". If that file is lost, run "bcos-ts operations start-anew"',
       )
-    // Until the node shows an account of this folder, it may lack the blocks with the earlier ones.
+    // Clear `isNew` only once the node shows an account whose key this folder has. Before that, the node may be behind, and
+    // may simply not have the blocks with an earlier folder's accounts yet.
     if (held.some((one) => one !== undefined)) this.#settings.change({ isNew: undefined })
   }
 
   /**
-   * Merges the state of a previous folder into the settings, and resolves when the backup has the result. Repeating this with the
-   * newest backup undoes no later change.
+   * Merges the state of the member's previous folder into the settings, and resolves when the result is backed up.
+   * Repeating this with the newest backup does not undo changes that were made since.
    */
   async takeOver(guards: PreviousFolderState | undefined): Promise<void> {
     const settings = this.#settings
@@ -63,8 +66,8 @@ export class InheritedState {
     const { folder } = this.#connection.init
     const kept = readGuardDoubts(folder).ofBackup
     const { doubts = [], isEarlier = false } = guards ?? {}
-    // Store the reasons for distrust before the settings, and clear them only afterwards, so that a crash never leaves an old
-    // policy trusted.
+    // If the backup's access policy may be out of date, record why before writing the settings, and clear old reasons only
+    // afterwards. A crash in between then never leaves an old policy trusted.
     if (doubts.length > 0)
       changeGuardDoubts(folder, { ofBackup: union(kept, doubts), isOfTakeOver: true })
     settings.change({ ...next, isNew: guards?.isComplete === false ? content.isNew : undefined })
@@ -98,8 +101,9 @@ function merged(own: SettingsContent, guards: PreviousFolderState): SettingsCont
     heights: { ...heights, ...knownHeights(known) },
   }
   const senders = union(own.senders, former.senders)
-  // Keep this folder's rule for a group to which the backup gives none. Even a thief's rule is safer than none, but not safer than
-  // an inherited one.
+  // When the user switches to an earlier backup, this folder's approval rules may come from a backup that a thief has
+  // changed. Even so, keep such a rule for a group that would otherwise have none, because it at least requires a second
+  // person. Drop it if the earlier backup has a default rule (`inheritance`) that covers the group.
   const { from = 0, except = [] } = old.inheritance ?? {}
   const kept = Object.entries(own.approvalRules).filter(
     ([group]) => !(from in old.approvalRules) || except.includes(Number(group)),
@@ -119,8 +123,8 @@ function merged(own: SettingsContent, guards: PreviousFolderState): SettingsCont
     senders,
     former,
     inheritance: own.inheritance ?? old.inheritance,
-    // In a new folder the previous folder's names win. The new one has only read with its names, while the previous one has paid
-    // with them.
+    // If both folders have pinned an asset or contract name, the previous folder's meaning wins while this folder is new.
+    // The previous folder has made payments with its names, and this one has not.
     pins: own.isNew ? { ...own.pins, ...old.pins } : { ...old.pins, ...own.pins },
     approvalRules: { ...old.approvalRules, ...own.approvalRules },
   }

@@ -1,6 +1,7 @@
 /**
- * Gets hidden money out of retired accounts whose viewing keys are lost (protocol/hidden-settlement §4). The member asks on the chain,
- * and the auditor answers for all accounts and assets in one file. The file is no secret, and only the member can use it.
+ * Gets hidden money out of retired accounts whose viewing keys are lost (protocol/hidden-settlement §4). The member
+ * requests a recovery on the chain, and the asset's auditor answers for all accounts and assets in one file. That file
+ * need not be kept secret, because only the requesting member can use it.
  * @module
  */
 import { equalBytes, fromHex, isBcosError, messageOf, to0x, toHex } from '@bcos-ts/common'
@@ -43,7 +44,7 @@ const ANSWERS = z.object({
   ),
 })
 
-/** Parses the file with an auditor's answers. Throws `SERVICE_INVALID_REQUEST`. */
+/** Parses the file with an auditor's answers to recovery requests. Throws `SERVICE_INVALID_REQUEST` if it has another format. */
 export function answersIn(text: string, file: string): readonly RecoveryAnswer[] {
   try {
     return ANSWERS.parse(JSON.parse(text)).answers
@@ -53,9 +54,9 @@ export function answersIn(text: string, file: string): readonly RecoveryAnswer[]
 }
 
 /**
- * Returns the viewing key that is needed to move the money of a retired account. If the folder lacks it, this applies the auditor's
- * answer, or else requests one. `undefined` means that nothing can move now. `retired` sends transactions in the name of that
- * account.
+ * Returns the viewing key that is needed to move the hidden money of a retired account. If the folder lacks it, this
+ * recovers the account with the auditor's answer, or else requests such an answer on the chain. `undefined` means that
+ * no money can be moved now. `retired` sends transactions in the name of the retired account.
  */
 export async function viewingKeyOfRetired(
   emergency: Emergency,
@@ -68,7 +69,8 @@ export async function viewingKeyOfRetired(
   if (found === undefined) return undefined
   const known = group.keys.viewingKeys().get(toHex(found.viewingKey))
   if (known !== undefined) return known
-  // An all-zero account needs no recovery. A member opens its account in every asset, and most stay unused.
+  // An account whose encrypted balances are all zero bytes was never used, and needs no recovery. That is common, because a
+  // member opens its account in every hidden asset.
   if ([...found.balance, ...found.pending].every((byte) => byte === 0)) return undefined
   const block = found.payments > 0n ? undefined : await takenOverIn(group, asset, address)
   if (block !== undefined) {
@@ -100,8 +102,9 @@ export async function viewingKeyOfRetired(
 }
 
 /**
- * Returns the block in which an earlier replacement has moved the account's whole balance, or `undefined`. That shows as a last
- * record which a successor has sent to itself.
+ * Returns the block in which a successor has already taken over the whole hidden balance of the retired account
+ * `owner`, or `undefined`. Such a take-over shows as the account's last payment, which goes to a successor and is
+ * signed by that successor.
  */
 async function takenOverIn(
   group: Group,
@@ -132,7 +135,10 @@ export async function requestText(emergency: Emergency, key: string): Promise<st
   )
 }
 
-/** What an auditor has answered, and for which accounts it could not. */
+/**
+ * The result of an auditor's `account answer` command: the accounts whose recovery requests it has answered (`done`),
+ * and those it could not (`left`).
+ */
 export interface Answered {
   /** The content of the answer file. `undefined` if no request was answered. */
   readonly text: string | undefined
@@ -140,7 +146,10 @@ export interface Answered {
   readonly left: readonly string[]
 }
 
-/** As the auditor, answers for all retired accounts of a member that have announced this key. It sends nothing. Throws `SERVICE_NOT_FOUND`. */
+/**
+ * Run by an auditor: answers the recovery requests of all retired accounts of `member` that name `key` as their new
+ * viewing key. It sends no transaction. Throws `SERVICE_NOT_FOUND` if there is no such request.
+ */
 export async function answerRecoveries(
   init: ServiceInit,
   member: string,
@@ -196,8 +205,8 @@ async function* requestsOf(
   const named = await group.parties.member(member)
   const addresses = named.accounts.flatMap((one) => (one.group === group.number ? one.address : []))
   for (const account of new Set(addresses)) {
-    // Answer only for accounts that this member owns and has retired. A member can register any address, even one whose key it has
-    // stolen.
+    // Answer only if the chain shows the account as retired, and the requesting member as its owner. That the member has
+    // registered the address proves nothing: it can register any address, even one whose key it has stolen.
     const { owner, isRetired } = (await ownershipOf(group.client, account)) ?? {}
     if (isRetired !== true || owner !== rootOf(named)) continue
     for (const asset of await hiddenAssetsOf(group, account)) {

@@ -1,5 +1,6 @@
 /**
- * Moves all assets of retired accounts to their successors, and ends the allowances that their keys have given.
+ * Moves all assets of retired accounts to their successors, and revokes the token allowances that the retired keys have
+ * granted.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
@@ -36,8 +37,8 @@ export async function moveAssets(
       if (successor !== undefined) inherited.push([group, address, successor])
     }
   }
-  // Tokens move first, because a thief's allowances can reach them. Allowances are ended last, because anybody can invent them in
-  // bulk.
+  // Move public tokens first, because a thief may have granted itself an allowance to take them. Revoke the allowances last,
+  // because anybody can fake large numbers of them, which would delay the other steps.
   for (const move of [withIndex(takeOverTokens), moveHidden, withIndex(endAllowances)])
     for (const [group, retired, successor] of inherited)
       await emergency.attempt(group, `the assets of ${retired}`, () =>
@@ -62,7 +63,8 @@ async function successorOf(
     await emergency.leave(group, `the assets of ${address}: ${reason}`)
     return undefined
   }
-  // Register the successor and give it an owner first. Otherwise the assets would be lost if its key is lost.
+  // Before moving assets to the successor, register it and make this member its owner. Only an owner can replace an account,
+  // so the assets would otherwise be lost if the successor's key is lost too.
   const request = { account: account.address, group: group.number, label: undefined }
   const what = `the assets of ${address}, because its successor ${last} cannot write. Where gas has a price, send it coins first`
   const mayWrite = await emergency.attempt(group, what, async () => {
@@ -72,7 +74,10 @@ async function successorOf(
   return mayWrite ? account : undefined
 }
 
-/** Wraps a step that finds its work in the index: waits until the index is current, runs the step, and reports each move. */
+/**
+ * Wraps a step that looks up a retired account's tokens or allowances in the node's index. The wrapper waits until the
+ * index is current, runs the step, and reports each result to the user.
+ */
 const withIndex =
   (run: typeof takeOverTokens): typeof moveHidden =>
   async (emergency, group, retired, successor) => {
@@ -103,8 +108,8 @@ const withIndex =
   }
 
 /**
- * Whether a token is one of our own contracts: a public asset or an invoice contract. If that cannot be read, the answer is no, and
- * the user is asked.
+ * Whether a token is one of the contracts that ship with this package: a public asset or an invoice contract. If that
+ * cannot be read, the answer is false, so that the user is asked before the token is called.
  */
 async function isShipped(group: Group, token: string): Promise<boolean> {
   try {

@@ -15,8 +15,8 @@ import { moveAssets } from './move-assets.ts'
 const FIRST_GROUP = 1
 
 /**
- * Retires an account, given by address or name, and moves its assets. Without `by`, it creates the successor, unless an earlier run
- * has named one for this address. Resolves with what is left to do.
+ * Retires an account, given by address or name, and moves its assets to the successor `by`. Without `by`, it creates a
+ * successor, unless an earlier run has already named one. Resolves with the steps that remain for a person.
  */
 export function replaceAccount(
   parts: EmergencyParts,

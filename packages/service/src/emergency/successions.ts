@@ -1,6 +1,6 @@
 /**
- * Gives each account of an earlier root key its own successor, so that no account gets the money of another one, such as a
- * customer's.
+ * After a change of the root key, gives each old account its own successor. A shared successor would mix the money of
+ * different accounts, such as the member's own and a customer's.
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -20,7 +20,10 @@ import { successorFor } from './replace-account.ts'
 
 const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
 
-/** Maps each old address to the name of the service account that succeeds it. With `undefined`, a key of the console succeeds it. */
+/**
+ * Maps the address of each old account to the name of the service account that replaces it. `undefined` means that a
+ * key of the interactive console replaces it.
+ */
 type Successions = Map<string, string | undefined>
 
 /** Retires the accounts whose keys are in the backup, or all old accounts if there is no backup. Resolves with their addresses. */
@@ -58,8 +61,9 @@ export async function retireFormerAccounts(
 }
 
 /**
- * Adds the old accounts of one group to `successions`. Names come first from the key files, then from the labels, and last from the
- * chains of successors, which a thief may have changed.
+ * Adds the old accounts of one group to `successions`, each with the name of the account that replaces it. The name is
+ * taken from the most trustworthy source: the key files in the backup, then the account's published name, and last the
+ * name of an account that it has succeeded, which a thief may have arranged.
  */
 async function plan(
   successions: Successions,
@@ -97,7 +101,8 @@ async function plan(
     ...named,
     ...others.filter((one) => own.has(one)).map((one) => [one, undefined] as const),
   ]) {
-    // Replace all successors too, except those whose keys this folder has, because an earlier run has named them.
+    // Also replace every successor of the old account, because a thief may have named it. Skip a successor whose key this
+    // folder has, because an earlier run of this command has named that one.
     for (const address of await successionOf(group, first))
       if (address === first || (await keys.accountAt(address, suite)) === undefined)
         add(address, name)
@@ -105,8 +110,8 @@ async function plan(
 }
 
 /**
- * Returns the accounts that the thief or an earlier run has retired. An account whose successor the member trusts and keeps
- * elsewhere is left out.
+ * Returns this member's accounts that a thief, or an earlier run of this command, has already retired. An account is
+ * left out if it has a working successor whose key is not in this folder, because the member keeps that key elsewhere.
  */
 async function retiredAccounts(group: Group): Promise<readonly string[]> {
   const found: string[] = []
@@ -140,7 +145,10 @@ async function serviceKey(
   return `0x${(await group.present(name)).address}`
 }
 
-/** Gives the successor the label of an old account. The agent does that by itself only for labels that the present root key has set. */
+/**
+ * Gives the successor the published name (label) of an old account. The agent does that by itself only for names that
+ * the present root key has set.
+ */
 async function passLabel(
   emergency: Emergency,
   { number: group }: Group,

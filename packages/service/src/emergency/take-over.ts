@@ -1,6 +1,7 @@
 /**
- * The command to run after a new root key. It retires the accounts that a thief may have, takes over the idempotency keys and
- * approval rules, and moves the assets. The old keys never enter the new folder, except for the viewing keys, which can only read.
+ * The command `recover --take-over`, which a member runs after getting a new root key. It retires the accounts whose
+ * keys a thief may have, inherits the idempotency keys and approval rules of the previous folder, and moves the assets.
+ * The old private keys never enter the new folder, except for the viewing keys, which cannot sign.
  * @module
  */
 import { bareHex, messageOf } from '@bcos-ts/common'
@@ -35,8 +36,9 @@ const PERIOD_MS = 500
 const STANDSTILL_MS = 180_000
 
 /**
- * Takes over from an earlier root key, and resolves with what is left to do. It can be repeated. Without a backup, it replaces all
- * accounts of earlier root keys, but restores no idempotency keys or rules.
+ * Replaces the accounts of an earlier root key and inherits its service's state, and resolves with the steps that
+ * remain for a person. It is safe to repeat. Without a backup, it replaces all accounts of earlier root keys, but
+ * restores no idempotency keys or approval rules.
  */
 export function takeOver(
   parts: EmergencyParts,
@@ -64,7 +66,8 @@ export function takeOver(
     try {
       if (former !== undefined) await inheritState(emergency, former, roots)
     } catch (error) {
-      // A backup that a thief has spoilt must not keep the assets from moving.
+      // Report the error and continue, because a backup that a thief has corrupted must not prevent moving the assets to
+      // safety.
       emergency.left.push(safe(`the idempotency keys and approval rules: ${messageOf(error)}`))
     }
     await moveAssets(emergency, retired)
@@ -80,7 +83,7 @@ async function formerRootsOf(emergency: Emergency): Promise<readonly string[]> {
   return accounts.flatMap(({ address, group }) => (group === undefined ? address : [])).slice(0, -1)
 }
 
-/** Waits until the node has the blocks in which the sealers have passed the accounts to the new root key. */
+/** Waits until the node has the blocks in which the group has made the member's new root key the owner of its accounts. */
 async function untilPassed(
   emergency: Emergency,
   group: Group,
@@ -155,8 +158,8 @@ async function inheritState(
       'SERVICE_REFUSED',
       'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
     )
-  // Restore the logins only at the first take-over, or from a chosen backup. A repetition must not bring back a token that was
-  // removed since.
+  // Restore the users and API tokens only when taking over from this root key for the first time, or from a backup that the
+  // user has chosen. Repeating the command must not bring back a token that was removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
   const doubts = isTaken ? await distrustReasonsOfBackup(init, former, settings, later) : undefined
   if (isTaken) await former.restoreLogins()
@@ -216,8 +219,9 @@ async function distrustReasonsOfBackup(
 }
 
 /**
- * Reads from the chain what no thief can have changed: the height of each group, and the old labelled accounts. Every account that
- * has signed for a service has had a label.
+ * Reads two facts from the chain instead of from the backup, which a thief may have changed: the height of each group,
+ * and the member's old named accounts. Those include every account that the previous service signed with, because a
+ * service names each of its accounts.
  */
 async function chainFacts(
   emergency: Emergency,

@@ -1,7 +1,7 @@
 /**
- * Keeps an old copy of the *access policy* (users, API tokens and approval rules) from passing for the newest (ADR 0055). Each
- * change gets a version, which is backed up and then recorded in the alliance's log. A folder that lacks the log's version pays
- * nothing.
+ * Detects when a member's folder has an old copy of the *access policy* (users, API tokens and approval rules), for
+ * example after a restore (ADR 0055). Each change of the policy gets a version, which is backed up and then recorded in
+ * the alliance's log. While the folder lacks the log's latest version, the service pays nothing.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -28,18 +28,21 @@ import { judge, type Verdict } from './version.ts'
 const POLL_MS = 500
 const RETRY_MS = 5000
 const LOG_VALID_MS = 2000
-/** How often the log is polled until it is current. A node that has just started needs a moment to find its peers. */
+/**
+ * How many times to poll for the node's copy of the alliance's log to be up to date. A node that has just started needs
+ * a moment to find its peers.
+ */
 const LOG_POLLS_MAX = 30
 /**
- * How long a new version waits for its backup. The log gets the version even if the backups hang, because they are then the old
- * copy that it must expose.
+ * How long to wait for the backup of a new policy version before recording that version in the alliance's log anyway.
+ * If backups hang, they hold an old policy, and the log entry is what reveals that after a restore.
  */
 const BACKUP_MS = 10_000
 const NOTE_MS = 5000
 const CODE_DIGITS = 10
 /**
- * After a burst of changes, at most one version is written to the log in this time. Any user can change a password without end, and
- * all members keep the log for ever.
+ * A rate limit: after an initial burst, at most one policy version is written to the alliance's log in this time.
+ * Without it, a user who keeps changing a password could bloat the log, which all members store for ever.
  */
 const NOTE_PERIOD_MS = 60_000
 const BURST_MS = 60 * NOTE_PERIOD_MS
@@ -52,15 +55,21 @@ export class AccessPolicyWatch {
   readonly #logins: LoginFiles
   readonly #log: Cache<GuardsInLog | undefined>
   readonly #cancel: () => void
-  /** The cached result of the last comparison with the log, and the inputs that it depends on. */
+  /** The cached result of the last comparison of the access policy with the alliance's log, and the inputs that it depends on. */
   #last: { readonly inputs: readonly unknown[]; readonly verdict: Verdict } | undefined
-  /** The local inputs at the last time when the log needed no new version. Polling does nothing while they are unchanged. */
+  /**
+   * The local policy files as they were when no new version had to be recorded in the alliance's log. Polling does
+   * nothing while they are unchanged.
+   */
   #settled: readonly unknown[] = []
   #waiting: Promise<GuardsInLog | undefined> | undefined
   #noting: Promise<void> | undefined
   #retryMs = -Infinity
   #backedUpTag = ''
-  /** The state of the rate limit: when the versions sent so far would have ended, at one in each period. */
+  /**
+   * The state of the rate limit on writing policy versions to the alliance's log. Each write moves this time forward by
+   * `NOTE_PERIOD_MS`, and writes pause while it is more than `BURST_MS` in the future.
+   */
   #spentUntilMs = -Infinity
   #isStopped = false
 
@@ -83,15 +92,17 @@ export class AccessPolicyWatch {
   }
 
   /**
-   * Throws `SERVICE_DAMAGED` if the access policy may be out of date, and `SERVICE_UNAVAILABLE` while the log cannot tell. `caller`
-   * is omitted when the service continues a request that has already passed this check.
+   * Throws `SERVICE_DAMAGED` if the access policy may be out of date, and `SERVICE_UNAVAILABLE` while the node's copy
+   * of the alliance's log is too old to tell. `caller` is omitted when the service continues a request that has already
+   * passed this check.
    */
   async assertNewest(caller: Actor = LOCAL_ACTOR): Promise<void> {
     let log = await this.#readLog()
     if (log?.isCurrent === false) {
       const { stored, doubts } = this.#compare(log)
-      // Wait for a current log, unless the caller owns a folder without logins and rules. Any other caller may use a company login,
-      // whose users are in no file.
+      // Wait until the node has caught up with the alliance's log. Only a local command skips that, in a folder that has
+      // never had users or approval rules. Any other caller may have used the company's single sign-on, so a folder without
+      // user files can still have lost a rule for that caller.
       const isOwner = caller.credential === LOCAL_ACTOR.credential
       if (!isOwner || stored !== undefined || doubts.length > 0) log = await this.#currentLog()
     }
@@ -103,7 +114,10 @@ export class AccessPolicyWatch {
       )
   }
 
-  /** Records a change of the policy in the log, and waits a few seconds for that. If it takes longer, it continues in the background. */
+  /**
+   * Records a change of the access policy in the alliance's log, and waits a few seconds for that. If it takes longer,
+   * it continues in the background.
+   */
   async noteChange(): Promise<void> {
     const noting = async (): Promise<void> => {
       await this.#noting
@@ -112,7 +126,10 @@ export class AccessPolicyWatch {
     await this.#within(NOTE_MS, noting())
   }
 
-  /** Returns the policy for its owner to review. If `code` is that of exactly this policy, the policy is confirmed as the newest. */
+  /**
+   * Returns the access policy for the folder's owner to review, with a code that identifies it. If the caller passes
+   * that `code` back, the policy is confirmed as the newest, and the service pays again.
+   */
   async review(code: string | undefined): Promise<GuardsReview> {
     const groups = await this.#connection.hostedGroups()
     const log = await this.#currentLog()
@@ -145,7 +162,7 @@ export class AccessPolicyWatch {
     return this.#log.get('', async () => this.#connection.init.host.guardsInLog?.())
   }
 
-  /** Waits until the node has the current log. Concurrent callers share one wait. */
+  /** Waits until the node's copy of the alliance's log is up to date. Concurrent callers share one wait. */
   #currentLog(): Promise<GuardsInLog | undefined> {
     this.#waiting ??= this.#awaitCurrentLog().finally(() => (this.#waiting = undefined))
     return this.#waiting
@@ -170,14 +187,15 @@ export class AccessPolicyWatch {
   }
 
   /**
-   * Compares the access policy with the log. Stores a change as the next version, or else stores the reasons to distrust the
-   * policy. While nothing changes, it only checks file times.
+   * Compares the folder's access policy with the latest version in the alliance's log. If the policy has changed
+   * legitimately, stores it as the next version. If it may be an old copy, stores the reasons instead. While nothing
+   * changes, this only checks file times.
    */
   #compare(log: GuardsInLog | undefined): Verdict {
     const inputsNow = () => [...this.#localInputs(), log?.own?.tag, log?.isCurrent]
     if (this.#last !== undefined && areSame(this.#last.inputs, inputsNow()))
       return this.#last.verdict
-    // A recovery or another service may have written the files since they were read.
+    // A recovery or another service may have rewritten the settings since they were read. Fail instead of overwriting them.
     if (this.#isStopped || !this.#settings.isInPlace)
       fail('SERVICE_UNAVAILABLE', 'the settings of the service have just changed; try again')
     const { ofBackup, found: foundBefore } = readGuardDoubts(this.#folder)
@@ -191,19 +209,24 @@ export class AccessPolicyWatch {
       wasDistrusted: foundBefore.length > 0,
       tagOf,
     })
-    // Keep the earlier reasons for distrust while the log may be old. Only a current log can clear them.
+    // While the node's copy of the alliance's log may be old, keep the earlier reasons to distrust the access policy. Only
+    // an up-to-date log can show that they no longer apply.
     const found = log?.isCurrent === false && foundBefore.length > 0 ? foundBefore : judged.doubts
     const verdict = { ...judged, doubts: [...ofBackup, ...found] }
     const mayStore = verdict.doubts.length === 0 && log !== undefined
     if (mayStore && JSON.stringify(verdict.stored) !== JSON.stringify(settings.version))
       this.#settings.change({ version: verdict.stored })
     changeGuardDoubts(this.#folder, { found, returned: judged.returned })
-    // Cache the result under the logins that were compared, so that logins which have changed meanwhile get their own comparison.
+    // Cache the result under the users and API tokens that were actually compared. If their files have changed meanwhile,
+    // the cache then misses, and the next call compares again.
     this.#last = { inputs: inputsNow().with(1, logins), verdict }
     return verdict
   }
 
-  /** Records a new version in the log, and never rejects. If the comparison fails, the next write request reports why. */
+  /**
+   * Records a new version of the access policy in the alliance's log, if there is one. Never rejects: after a failure
+   * it tries again later, and the next write request reports the cause.
+   */
   #noteInBackground(isUrgent = false): Promise<void> {
     this.#noting ??= this.#note(isUrgent)
       .catch(() => void (this.#retryMs = this.#connection.clock.nowMs() + RETRY_MS))
@@ -223,7 +246,10 @@ export class AccessPolicyWatch {
     else if (maySend || isUrgent) await this.#send(unnoted)
   }
 
-  /** Backs a version up, and then records it in the log. In this order, a recovery from the newest backup never looks out of date. */
+  /**
+   * Backs up a new version of the access policy, and only then records it in the alliance's log. In this order, the
+   * newest backup is never behind the log, so a folder that is restored from it is not mistaken for an old copy.
+   */
   async #send(version: GuardsVersion): Promise<void> {
     const { keys, init, clock } = this.#connection
     if (this.#backedUpTag !== version.tag) {

@@ -1,5 +1,6 @@
 /**
- * Reads the users and API tokens of all web consoles of a member, as far as the versions of its access policy need them.
+ * Reads the logins (users and API tokens) of all web consoles of a member, and reduces each to a fingerprint, so that a
+ * change or an old copy of them can be detected.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -26,7 +27,7 @@ export interface Login {
   readonly fingerprint: string
 }
 
-/** The logins of one file or folder. */
+/** The logins that are stored in one place: a file of users, or a folder of API tokens. */
 export interface Place {
   readonly logins: readonly Login[]
   /** The revision number of a file of users, or 0 if there is none. */
@@ -34,12 +35,15 @@ export interface Place {
 }
 
 /**
- * The logins by the path of their file of users or folder of tokens. A missing or damaged one is left out, so that its logins do
- * not count as removed.
+ * The logins, by the path of their file of users or folder of API tokens. A missing or damaged file has no entry,
+ * rather than an empty one, so that its logins do not count as removed.
  */
 export type Logins = ReadonlyMap<string, Place>
 
-/** Returns the part of a fingerprint that stays the same when people change their own password, or get another role. */
+/**
+ * Returns the part of a login's fingerprint that stays the same when the user changes their own password, or gets
+ * another role.
+ */
 export const credentialIn = (fingerprint: string): string => fingerprint.slice(0, DIGITS)
 
 function loginOf(name: string, role: string, credential: string, secret: string): Login {

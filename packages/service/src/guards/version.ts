@@ -11,8 +11,9 @@ import type { SettingsContent, StoredVersion } from '../store/settings.ts'
 import { credentialIn, type Logins } from './logins.ts'
 
 /**
- * How many removed logins, and how many changed ones, are remembered. They reveal an old copy of a single file of users, while the
- * log reveals only an old copy of the whole folder.
+ * How many removed logins, and how many changed ones, are remembered. If one of them reappears, somebody has restored
+ * an old copy of a file of users. The alliance's log cannot reveal that, because it detects only an old copy of the
+ * whole folder.
  */
 const ENDED_MAX = 2000
 const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, revisions: {}, ended: [] }
@@ -20,9 +21,9 @@ const NO_VERSION: StoredVersion = { number: 0, tags: [], logins: {}, revisions: 
 export interface Situation {
   readonly settings: SettingsContent
   readonly logins: Logins
-  /** The latest version in the alliance's log. */
+  /** The latest version of this member's access policy that the alliance's log has recorded. */
   readonly noted: GuardsVersion | undefined
-  /** Whether the previous comparison has found a reason to distrust the policy. */
+  /** Whether the previous check has found a reason to suspect that the access policy is an old copy. */
   readonly wasDistrusted: boolean
   readonly tagOf: (text: string) => string
 }
@@ -33,19 +34,22 @@ export interface Verdict {
   /** The names of the logins that were removed or changed, and are back in their old form. */
   readonly returned: readonly string[]
   /**
-   * The version to store if the policy is trusted, or once its owner has confirmed it. `undefined` if the folder has never had
-   * logins or rules.
+   * The version of the access policy to store in the settings, if the policy is trusted or once the folder's owner has
+   * confirmed it. `undefined` if the folder has never had logins or approval rules.
    */
   readonly stored: StoredVersion | undefined
-  /** The version that must then be recorded in the log, unless the log has it already. */
+  /**
+   * The version of the access policy that must still be recorded in the alliance's log. `undefined` if the log has it
+   * already.
+   */
   readonly unnoted: GuardsVersion | undefined
-  /** The whole policy as one canonical text. */
+  /** The whole access policy as one canonical text. */
   readonly text: string
 }
 
 /**
- * Whether the folder is at least as new as the log. The log can be behind while a version is in flight, or after a restore of its
- * chain.
+ * Whether the folder's version of the access policy is at least as new as `noted`, the one in the alliance's log. The
+ * log can be behind while a new version is being recorded, or after its chain was restored from a backup.
  */
 export function follows(
   { number, tags }: StoredVersion = NO_VERSION,
@@ -56,8 +60,8 @@ export function follows(
 }
 
 /**
- * Returns the fingerprints of the logins by file or folder. One that cannot be read keeps its earlier logins, unless they have
- * moved to another one.
+ * Returns the fingerprints of the logins, by the file or folder that stores them. A file that cannot be read keeps the
+ * logins that it had in the previous version, except those that now appear in another file.
  */
 function fingerprintsOf(logins: Logins, before: StoredVersion): StoredVersion['logins'] {
   const read = Array.from(
@@ -75,9 +79,10 @@ const allOf = (logins: StoredVersion['logins']): ReadonlySet<string> =>
   new Set(Object.values(logins).flat().toSorted())
 
 /**
- * Returns the names of the logins that an old copy has brought back. A credential is random, so only an old copy can restore it. An
- * earlier role or password counts only if the file lacks a new revision, because people do return to those. Files of older consoles
- * have no revision, so only their credentials are checked.
+ * Returns the names of removed or changed logins that have reappeared, which indicates an old copy of their file. A
+ * removed credential is random, so only an old copy can bring it back. An earlier role or password can also be set
+ * again on purpose, so it counts only if the file's revision number has not risen. Files of older web consoles have no
+ * revision number, so only their credentials are checked.
  */
 function returnedLogins(logins: Logins, before: StoredVersion): readonly string[] {
   const returned = [...logins].flatMap(([path, place]) => {
@@ -117,8 +122,8 @@ function textOf(
 }
 
 /**
- * Returns the fingerprints of removed and changed logins to remember. Each kind has its own limit, so that password changes cannot
- * push the removed logins out.
+ * Returns the fingerprints of removed and of changed logins, which are remembered in order to detect an old copy. Each
+ * kind has its own limit, so that many password changes cannot push out the removed logins.
  */
 function endedOf(before: StoredVersion, present: ReadonlySet<string>): readonly string[] {
   const credentials = new Set(Array.from(present, credentialIn))

@@ -1,5 +1,5 @@
 /**
- * Tells without a running service whether a vote of the member can need a second person.
+ * Finds out, without a running service, whether this member's vote in the alliance may need a second person's approval.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -10,8 +10,8 @@ import { Settings } from '../store/settings.ts'
 import { follows } from './version.ts'
 
 /**
- * Whether the member may have an approval rule. That includes a distrusted or outdated folder, because an old copy of the settings
- * may lack the rule.
+ * Whether the member may have an approval rule. This is also true if the settings have no rule but may be an old copy,
+ * because the newest settings could have one.
  */
 export async function mayHaveRule({ folder, host }: ServiceInit): Promise<boolean> {
   await unlockMember(folder)

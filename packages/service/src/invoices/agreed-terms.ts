@@ -19,8 +19,9 @@ import { findTerms } from './sealed-terms.ts'
 const DELIVERY_MS = 20_000
 
 /**
- * Reads the terms of an invoice, and waits for its document if that has not arrived. Throws `SERVICE_REFUSED` and
- * `SERVICE_NOT_READY`.
+ * Reads the terms of an invoice (number, amount, asset and due date), and waits for the invoice document if it is
+ * needed to decrypt them. Throws `SERVICE_NOT_READY` if the document does not arrive in time, and `SERVICE_REFUSED` if
+ * this member cannot decrypt the terms.
  */
 export async function readTerms(
   group: Group,

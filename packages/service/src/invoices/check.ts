@@ -19,8 +19,9 @@ import { stop } from './stops.ts'
 const REFERENCE_MAX = 200
 
 /**
- * The terms of a payment to check. With `owner`, the payment must go to that member. `remarks` are the unread columns of its row in
- * a list.
+ * A payment to check against this member's invoices. If `owner` is set, the invoice must belong to that member. For a
+ * row of a payment list, `remarks` is the text of the columns that are not part of the payment, which may mention an
+ * invoice.
  */
 export type CheckedPayment = Terms & {
   readonly owner?: string | undefined
@@ -28,8 +29,9 @@ export type CheckedPayment = Terms & {
 }
 
 /**
- * Checks a payment against the member's invoices. Resolves with the terms that tie it to its invoice, such as the real receiver.
- * Throws `SERVICE_REFUSED`.
+ * Checks a payment against the invoices that this member owes. Resolves with the fields that tie the payment to its
+ * invoice, such as the invoice's present owner as receiver. Throws `SERVICE_REFUSED` if the payment could pay an
+ * invoice twice, or pay the wrong member.
  */
 export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
   const { to = '', creditor = to, keepsInvoiceOpen, allowsOverpayment } = payment
@@ -49,7 +51,8 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
 
 /** Repeats the invoice check just before signing, because the payment must still do what was approved. Throws `SERVICE_REFUSED`. */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
-  // A repayment follows the invoice to its next owner, so only other payments must still go to the approved receiver.
+  // A full repayment goes to whoever owns the invoice when it executes. Any other payment for an invoice has a fixed
+  // receiver, so check that this receiver still owns the invoice.
   const owner = terms.endsInvoice === true ? undefined : terms.to
   const now = await checkPayment(scope, { ...terms, owner })
   if (now.endsInvoice !== true || terms.endsInvoice === true) return
@@ -64,8 +67,9 @@ const insists = ({ keepsInvoiceOpen, allowsOverpayment }: Terms): boolean =>
   keepsInvoiceOpen === true || allowsOverpayment === true
 
 /**
- * Whether another payment has the same amount. At signing, one that was sent with an override does not count: its caller wants both
- * payments, and the first may be signed later.
+ * Whether another payment for the same invoice has the same amount, which suggests a duplicate. In the check just
+ * before signing, ignore one whose sender has overridden that warning: the sender wants both payments, and the original
+ * may happen to be signed last.
  */
 const repeats = (scope: ActionScope, payment: Terms, { terms }: InvoicePayment): boolean =>
   terms.amount === payment.amount && !(scope.operation !== undefined && insists(terms))
@@ -105,8 +109,8 @@ function referenceWith(invoiceNumber: string, { reference: text = '' }: Terms): 
 }
 
 /**
- * Returns the amount of a payment for an open invoice, or 0 in another asset. Refuses another asset and an overpayment, unless
- * `allowsOverpayment` is set.
+ * Returns how many of the invoice's smallest units a payment pays, which is 0 if it is in another asset. Throws for
+ * another asset and for an overpayment, unless `allowsOverpayment` is set.
  */
 async function payableUnits(
   scope: ActionScope,
@@ -126,8 +130,8 @@ async function payableUnits(
 }
 
 /**
- * Whether a payment would overpay an invoice. Any earlier payment rules out paying the whole amount, because nobody can tell how
- * much one in another asset has paid.
+ * Whether paying `units` would overpay an invoice. After any earlier payment, paying the whole amount counts as too
+ * much, even if that payment was in another asset and so adds nothing to the sum.
  */
 function exceeds({ payments, mentions }: InvoiceRecord, invoice: Debt, units: bigint): boolean {
   const earlier = [...payments, ...mentions]
@@ -136,8 +140,9 @@ function exceeds({ payments, mentions }: InvoiceRecord, invoice: Debt, units: bi
 }
 
 /**
- * Checks a payment for an invoice that has not arrived. Its amount is unknown, so only an equal earlier payment or a similar open
- * invoice can stop the payment.
+ * Checks a payment for an invoice that the creditor has not yet put on the chain. The invoice's amount is unknown, so
+ * the payment is refused only if an equal one was made before, or if an open invoice has a similar number or the same
+ * amount.
  */
 async function checkPrepayment(
   scope: ActionScope,
@@ -157,8 +162,8 @@ async function checkPrepayment(
 }
 
 /**
- * Refuses a payment whose free texts name an invoice of its receiver, in any state, unless the caller has overridden that. Resolves
- * with the overridden invoices in `keptInvoices`.
+ * Refuses a payment whose free text, such as its reference, mentions an invoice of its receiver, whether open or ended.
+ * If the caller has overridden that refusal, resolves with those invoices in `keptInvoices`.
  */
 async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
   const { to = '', amount, remarks, keepsInvoiceOpen, allowsOverpayment } = payment
@@ -169,8 +174,9 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
   const memberOf = await membersOf(scope)
   for (const invoice of allowsOverpayment === true ? [] : named) {
     const isSold = invoice.isConfirmed && memberOf(invoice.owner.address) !== memberOf(to)
-    // A payment to the seller of an invoice, or a second one of an ended invoice's amount, cannot be an instalment. So it needs the
-    // stronger override, `allowsOverpayment`.
+    // The override `keepsInvoiceOpen` is meant for instalments. A payment cannot be one if its receiver has sold the
+    // invoice, or if it has the full amount of an invoice that has ended. Those cases need the stronger override,
+    // `allowsOverpayment`.
     const isSecond = invoice.ending === undefined ? isSold : invoice.amount === amount
     if (isSecond || keepsInvoiceOpen !== true)
       stop(
@@ -185,8 +191,8 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
 }
 
 /**
- * Refuses a payment whose text names an invoice that has not arrived, if a payment of the same amount has already named it in
- * `invoiceNumber`.
+ * Refuses a likely duplicate of a prepayment: the payment's free text mentions an invoice that is not on the chain yet,
+ * and an earlier payment of the same amount has named that invoice in `invoiceNumber`.
  */
 async function assertNotPrepaid(
   scope: ActionScope,
@@ -209,14 +215,18 @@ async function assertNotPrepaid(
   }
 }
 
-/** Throws `SERVICE_REFUSED` if a repayment, or an offer of the remaining amount, is more than the other payments have left open. */
+/**
+ * Throws `SERVICE_REFUSED` if the repayment of an invoice, or an offer to pay its remainder, is more than earlier
+ * payments have left open.
+ */
 export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms): Promise<void> {
   const isRest = ending.isRepayment === true
   if (ending.paysInFull === true || ending.allowsOverpayment === true) return
   const invoice = await findDebt(scope, ending.receivable ?? 0)
   if (invoice === undefined || invoice.ending !== undefined) return
   const record = await recordOf(scope, invoice)
-  // An open offer of the remaining amount blocks a full repayment, because the owner may still accept it.
+  // If this member has an open offer to pay the invoice's remainder, refuse a full repayment, because the invoice's owner
+  // may still accept that offer.
   const offers = isRest ? [] : record.endings.filter(({ kind }) => kind === 'makeOffer')
   const units = isRest ? unitsFor(invoice, ending) : invoice.units
   if (offers.length === 0 && !exceeds(record, invoice, units)) return
@@ -225,15 +235,17 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
 }
 
 /**
- * Refuses to confirm an invoice that is already paid in full. The creditor could sell it, and the member would then owe the buyer.
- * A partial payment does not stop the confirmation.
+ * Refuses to confirm an invoice that this member has already paid in full. The creditor could sell the confirmed
+ * invoice, and this member would then owe its amount again, to the buyer. A partial payment does not stop the
+ * confirmation.
  */
 export async function assertNotFullyPaid(scope: ActionScope, confirmation: Terms): Promise<void> {
   if (confirmation.paysInFull === true) return
   const invoice = await findDebt(scope, confirmation.receivable ?? 0)
   if (invoice === undefined || invoice.isConfirmed) return
   const record = await recordOf(scope, invoice)
-  // Leave out payments that await approval, which their own check will stop, and rows of older releases that match only by amount.
+  // Do not count payments that still await approval, because they are checked again before they are signed. Nor count rows
+  // of payment lists from older releases that match the invoice only by their amount.
   const made = [...record.payments, ...record.mentions].filter(
     ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
   )

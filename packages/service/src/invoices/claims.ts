@@ -1,6 +1,7 @@
 /**
- * Reads the public part of a receivable, which the code calls a *claim*. The contract `Receivables` has those without terms.
- * `InvoiceBook` has the others, and records how each has ended.
+ * Reads the public part of a receivable, which the code calls a *claim*. An invoice can have encrypted *terms* (number,
+ * amount, asset and due date). Receivables without terms are in the contract `Receivables`. Those with terms are in
+ * `InvoiceBook`, which also records how each receivable has ended.
  * @module
  */
 import type { SigningAccount } from '@bcos-ts/sdk'
@@ -15,7 +16,7 @@ const FIELDS = ['address', 'address', 'bytes32', 'bool']
 /** The public state of a receivable. `creditor`, `debtor` and `owner` are addresses. */
 export interface Claim {
   readonly number: number
-  /** The address of the contract in which the receivable is a token. */
+  /** The address of the NFT contract that represents the receivable as a token. */
   readonly contract: string
   readonly creditor: string
   readonly debtor: string
@@ -24,11 +25,17 @@ export interface Claim {
   readonly document: string
   readonly isConfirmed: boolean
   readonly ending: (typeof ENDINGS)[number]
-  /** The commitment to asset and amount; `undefined` without terms. */
+  /**
+   * A hash that commits to the invoice's asset and amount without revealing them. `undefined` if the invoice has no
+   * such terms on the chain.
+   */
   readonly debt: string | undefined
 }
 
-/** Returns the addresses of `Receivables` and then `InvoiceBook`, as far as the group has them. */
+/**
+ * Returns the addresses of the group's invoice contracts, `Receivables` and then `InvoiceBook`. One that is not
+ * deployed is left out.
+ */
 export async function invoiceContracts(group: Group, block?: number): Promise<readonly string[]> {
   const found = [
     await findShared(group, 'Receivables', block),
@@ -46,7 +53,7 @@ export async function claimCount(group: Group): Promise<number> {
 export const isOpenFor = ({ ending, debtor, owner }: Claim, accounts: readonly string[]): boolean =>
   ending === undefined && (accounts.includes(debtor) || accounts.includes(owner))
 
-/** Reads a receivable by its number. Throws `SERVICE_NOT_FOUND`. */
+/** Reads a receivable by its number. Throws `SERVICE_NOT_FOUND` if the group has none with that number. */
 export async function claimOf(group: Group, number: number): Promise<Claim> {
   return (
     (await findClaim(group, number)) ??
@@ -55,8 +62,8 @@ export async function claimOf(group: Group, number: number): Promise<Claim> {
 }
 
 /**
- * Reads a receivable, or returns `undefined` if there is none. Even a number below the highest one has none if its `issue` call was
- * cut short.
+ * Reads a receivable, or returns `undefined` if there is none. Numbers can have gaps: a call of `issue` that was cut
+ * short uses up a number without creating a receivable.
  */
 export async function findClaim(group: Group, number: number): Promise<Claim | undefined> {
   const [register, book] = await invoiceContracts(group)
@@ -85,7 +92,10 @@ export async function findClaim(group: Group, number: number): Promise<Claim | u
   }
 }
 
-/** Reads a receivable that has not ended. Throws `SERVICE_NOT_FOUND`, and `SERVICE_REFUSED` for one that has ended. */
+/**
+ * Reads an open receivable. Throws `SERVICE_NOT_FOUND` if there is none with this number, and `SERVICE_REFUSED` if it
+ * has ended.
+ */
 export async function openClaim(group: Group, number: number): Promise<Claim> {
   const claim = await claimOf(group, number)
   return claim.ending === undefined
@@ -93,7 +103,10 @@ export async function openClaim(group: Group, number: number): Promise<Claim> {
     : fail('SERVICE_REFUSED', `receivable ${number} is ${claim.ending} already`)
 }
 
-/** Allows a shared contract to move the receivable's token. Each of those contracts does that only in a transaction of the owner. */
+/**
+ * Allows `mover`, one of the contracts that all members share, to transfer the receivable's NFT. That is safe, because
+ * those contracts transfer it only in a transaction that its owner sends.
+ */
 export async function approveClaim(
   group: Group,
   owner: SigningAccount,

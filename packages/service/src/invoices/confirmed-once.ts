@@ -17,8 +17,8 @@ import { foldedNumber } from './numbers.ts'
 import { findTerms } from './sealed-terms.ts'
 
 /**
- * Returns the journal keys that identify an invoice by its document, content and number. Each has the words that describe a
- * duplicate of that kind.
+ * Returns the journal keys under which a confirmed invoice is recorded: one each for its document id, its content and
+ * its number. Each key maps to the phrase for the error message about a duplicate of that kind.
  */
 function entriesOf({
   document,
@@ -50,8 +50,9 @@ async function digestOf(group: Group, document: string): Promise<string | undefi
 }
 
 /**
- * Throws `SERVICE_REFUSED` if the member has already confirmed this invoice, and `SERVICE_NOT_READY` while that cannot be decided.
- * Resolves with the digest of the document's content, which the operation must keep as its result.
+ * Throws `SERVICE_REFUSED` if this member has already confirmed the same invoice under another receivable, and
+ * `SERVICE_NOT_READY` while that cannot be decided. Resolves with the digest of the invoice document, which the caller
+ * must store in the operation's result for later checks.
  */
 export async function assertFirstConfirmation(step: Step, claim: Claim): Promise<string> {
   const { group, store, terms } = step
@@ -62,8 +63,8 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
   const identity = { ...terms, document, digest }
   const { confirmationChecks, plannedConfirmations } = group.invoices
   await confirmationChecks.run(async () => {
-    // Check the running operations before reading the chain. In this order, another account's confirmation cannot slip between the
-    // two.
+    // Look at the running confirmations first, and at the chain afterwards. In the other order, a confirmation by another of
+    // this member's accounts could finish between the two reads, and be missed by both.
     assertNoneInFlight(step, identity, plannedConfirmations)
     await followChain(step)
     await readMissing(step, terms.to?.split('/')[0] ?? '')
@@ -123,8 +124,9 @@ function add({ store }: Step, number: number, identity: InvoiceIdentity): void {
 }
 
 /**
- * Adds a confirmation found on the chain to the journal's list. Its operation has the content's digest even after the creditor has
- * erased the document. Without such an operation, the document is read.
+ * Adds a confirmation that was found on the chain to the journal's list of confirmed invoices. The digest of the
+ * invoice document is taken from the confirming operation if the journal has that, because the creditor may have erased
+ * the document. Otherwise the document is read.
  */
 async function addConfirmation(step: Step, number: number, block: number): Promise<void> {
   const { group, store } = step
@@ -136,7 +138,8 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
     if (identity !== undefined) return add(step, number, identity)
   }
   const claim = await claimOf(group, number)
-  // Ignore another debtor: a contract can name itself as debtor, and confirm within any transaction of this member.
+  // Ignore the confirmation if the debtor is not one of our accounts. A foreign contract can name itself as debtor, and
+  // confirm the invoice during any transaction in which this member calls it.
   if (!(await group.parties.namedAddresses()).includes(claim.debtor)) return undefined
   const creditor = await addFromDocument(step, claim)
   if (creditor === undefined) return undefined
@@ -146,8 +149,8 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
 }
 
 /**
- * Adds a confirmed invoice to the journal's list by reading its document. Resolves with the creditor's name if the content is
- * missing: erased, or not yet fetched after a recovery.
+ * Adds an invoice to the journal's list of confirmed invoices by reading its document. If the document's content is
+ * missing, because it is erased or not yet fetched after a recovery, resolves with the creditor's name.
  */
 async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
   const { group, store } = step
@@ -164,8 +167,9 @@ async function addFromDocument(step: Step, claim: Claim): Promise<string | undef
 }
 
 /**
- * Tries again to read a creditor's confirmed invoices whose content was missing, and throws while one still is. Only a person can
- * give one up, with `lostUpTo`. If it comes back, its content counts again.
+ * Tries again to read those confirmed invoices of a creditor whose documents were missing. Throws while one is still
+ * missing, because the invoice that is being confirmed could be a copy of it. A user can accept that risk with
+ * `lostUpTo`. If such a document turns up later, it is compared again.
  */
 async function readMissing(step: Step, creditor: string): Promise<void> {
   const { group, store, terms } = step

@@ -1,6 +1,6 @@
 /**
- * The invoices with terms that this member owes or has owed. The open ones are indexed in memory. An ended one is read from the
- * chain when the journal's index of invoice numbers points to it.
+ * The invoices that this member owes or has owed, and whose number and amount (terms) are on the chain. The open ones
+ * are indexed in memory. An ended one is read from the chain when the journal's index of invoice numbers points to it.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -28,7 +28,7 @@ import { knownTerms } from './sealed-terms.ts'
 
 const AT_ONCE = 32
 const NO_DEBTS: readonly Debt[] = []
-/** The pause before the next attempt to read missing terms doubles up to this time. */
+/** If an invoice's terms cannot be decrypted yet, the pause before the next attempt doubles up to this time. */
 const PAUSE_MS_MAX = 300_000
 
 /** Maps a receiver to the normalised name of its member. An address without a member maps to itself. */
@@ -48,8 +48,9 @@ interface ClaimNote {
 }
 
 /**
- * Returns the index of the invoices that this member still owes and can read. It is at most about a second old, and has every
- * invoice that the service has shown to a caller. Throws `SERVICE_UNAVAILABLE` while the index is behind.
+ * Returns a lookup table of the invoices that this member still owes and can decrypt. It is at most about a second old,
+ * and has every invoice that the service has shown to a caller. Throws `SERVICE_UNAVAILABLE` while the node's index is
+ * behind.
  */
 export function ownDebts(scope: ScopeWithStore): Promise<Debts> {
   return scope.group.invoices.debts.get('', async () => {
@@ -81,8 +82,9 @@ export async function membersOf({ group }: Scope): Promise<MemberOf> {
 }
 
 /**
- * Returns the members to whom an invoice is owed. The owner counts only once the invoice is confirmed: any member can make up an
- * invoice and give it away, and that must not stop payments to its new owner.
+ * Returns the members whose payments are checked against this invoice: its creditor and, once we have confirmed the
+ * invoice, its owner. Any member can make up an invoice and give it to another, and that must not block our payments to
+ * the new owner.
  */
 const membersOwed = ({ creditor, owner, isConfirmed }: Debt, memberOf: MemberOf): string[] =>
   (isConfirmed ? [creditor, owner] : [creditor]).map(({ address }) => memberOf(address))
@@ -93,7 +95,7 @@ export async function findDebt(scope: Scope, receivable: number): Promise<Debt |
   return claim && debtIn(scope, claim)
 }
 
-/** {@link findDebt} for a claim that has just been read. */
+/** Like {@link findDebt}, for a receivable that the caller has just read from the chain. */
 export async function debtIn(scope: Scope, claim: Claim): Promise<Debt | undefined> {
   const { owed } = await readClaim(scope.group, claim)
   const debt = owed && (await debtOf(scope, claim.number, owed))
@@ -101,7 +103,7 @@ export async function debtIn(scope: Scope, claim: Claim): Promise<Debt | undefin
   return debt
 }
 
-/** The invoices with this number whose creditor or owner is the receiver, in any state. */
+/** Returns the invoices of this member, open or ended, that have this number and whose creditor or owner is `receiver`. */
 export async function debtsWithNumber(
   scope: ScopeWithStore,
   receiver: string,
@@ -111,8 +113,9 @@ export async function debtsWithNumber(
 }
 
 /**
- * Returns the receiver's invoices, in any state, that the texts of a payment name. A text can only stop a payment, so invoices that
- * the receiver has sold count too.
+ * Returns the invoices, open or ended, that a payment's free texts mention and that were owed to its receiver. Invoices
+ * that the receiver has since sold are included. That is safe, because a mention can only block a payment, and never
+ * redirects it.
  */
 export function debtsNamedIn(
   scope: ScopeWithStore,
@@ -125,8 +128,8 @@ export function debtsNamedIn(
 }
 
 /**
- * Returns the receiver's invoices among those that `search` finds. The caches only preselect: each match is read from the chain
- * again, because it can have changed within the last second.
+ * Returns those of the invoices found by `search` that are owed to `receiver`. The caches only select candidates. Each
+ * match is read from the chain again, because the caches can be a second old.
  */
 async function debtsOwedTo(
   scope: ScopeWithStore,
@@ -244,7 +247,8 @@ async function readDebt(
   }
   if (owed === undefined || owed.ending !== undefined) return {}
   const [debt, keys] = [await debtOf(scope, number, owed), keysOf(owed.invoiceNumber)]
-  // Store the invoice number here too, because a confirmation in the console leaves no operation that would store it.
+  // Add the confirmed invoice to the journal's index of invoice numbers. Confirming through the service does that too, but
+  // an invoice that was confirmed in the interactive console would otherwise be missing.
   if (debt.isConfirmed) addNumber(scope.store.invoices, keys, [number, debt.amount])
   return { debt, keys }
 }

@@ -1,5 +1,6 @@
 /**
- * The contract calls that a hidden offer can pay for: the sale of a receivable, and the two forms of its repayment.
+ * The contract calls that an offer (a locked hidden payment) can pay for: the sale of a receivable, and the two forms
+ * of its repayment.
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
@@ -14,7 +15,10 @@ import { type Claim, claimOf } from './claims.ts'
 const PURPOSES = ['sell', 'repay', 'acceptRepayment'] as const
 type Purpose = (typeof PURPOSES)[number]
 
-/** Builds the call that an offer for this purpose pays for. Throws `SERVICE_NOT_READY` if the group lacks the contract. */
+/**
+ * Builds the contract call that releases an offer's money when a receivable is sold or repaid. Throws
+ * `SERVICE_NOT_READY` if the group lacks the contract.
+ */
 export async function deliveryOf(
   group: Group,
   purpose: Purpose,
@@ -33,8 +37,8 @@ export async function deliveryOf(
 }
 
 /**
- * Works out which receivable an offer is for, and for which purpose. `undefined` unless its call is exactly one of the three in the
- * group's shared contracts.
+ * Works out which receivable an offer is for, and whether it buys or repays that. Returns `undefined` unless the call
+ * that the offer pays for is exactly `sell`, `repay` or `acceptRepayment` of the group's own invoice contracts.
  */
 export async function subjectOf(
   group: Group,

@@ -21,7 +21,10 @@ import { checkOwner, type EarlierOffer, lockedText } from './moving-owner.ts'
 import { blindingOf } from './sealed-terms.ts'
 import { owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
 
-/** How long the offer of a repayment lasts. If a sale overtakes the repayment, its money is locked for that time. */
+/**
+ * A repayment in a hidden asset first locks its amount in an offer to the invoice's owner, which lasts this long. If
+ * the invoice is sold before the repayment completes, the money stays locked until then.
+ */
 const OFFER_MINUTES = 5
 
 /** Throws `SERVICE_REFUSED` unless this member owes the receivable, has confirmed it, and does not own it itself. */
@@ -112,8 +115,8 @@ async function offerToOwner(
   await group.client
     .send(account, { to: HIDDEN_ASSET_ADDRESS, data: result.data })
     .catch(async (error: unknown) => {
-      // The agent can collect income between the proof and its block, which invalidates the proof. Retry then, with the new
-      // balance.
+      // If the account's balance has changed, the agent has probably added received payments to it after the proof was made,
+      // which invalidates the proof. Report a temporary error, so that the operation tries again with the new balance.
       if ((await changes()) !== before)
         fail('SERVICE_NOT_READY', 'the balance has changed meanwhile')
       throw error
@@ -121,7 +124,10 @@ async function offerToOwner(
   return id
 }
 
-/** Throws `SERVICE_REFUSED` unless the offered remainder is less than the invoice's amount, and in its hidden asset. */
+/**
+ * Validates an offer to settle an invoice by paying only its remainder. Throws `SERVICE_REFUSED` unless the invoice is
+ * in a hidden asset, and the offer is in that asset and below the invoice's amount.
+ */
 export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Promise<void> {
   const { number } = claim
   const terms = await checkTerms(scope, claim, {})
@@ -205,7 +211,7 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
     plan: (step) => planEnding(step, 'reject'),
     text: ({ receivable, to }) => `Reject receivable ${receivable} of ${to}`,
   },
-  // A cancellation always needs approval, because it gives a receivable away like a sale for nothing.
+  // Cancelling a receivable always needs a second person, because the owner gives up the whole claim and gets nothing.
   cancelReceivable: {
     approval: 'always',
     check: async ({ receivable }, scope) => owedTerms(await getReceivable(scope, receivable)),

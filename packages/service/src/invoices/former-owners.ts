@@ -7,8 +7,9 @@ import { findShared } from '../business/shipped.ts'
 const TRANSFER = 'Transfer(address,address,uint256)'
 
 /**
- * Returns the receivables that a member has owned and passed on. A clerk may still have that member as their payee. `member` is a
- * normalised name, or an address without a member. Later calls read only the new events.
+ * Returns the receivables that a member once owned and has passed on. The debtor's staff may still try to pay that
+ * member for them. `member` is a normalised name, or an address that belongs to no member. Later calls read only the
+ * new events.
  */
 export function receivablesSoldBy(group: Group, member: string): Promise<ReadonlySet<number>> {
   const { sales, salesUpdates } = group.invoices

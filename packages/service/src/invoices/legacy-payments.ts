@@ -1,7 +1,8 @@
 /**
- * Finds payments for invoices that releases up to 0.3.0 have made. Those releases indexed no reference, and did not store a list's
- * invoice column. Such a release can have run before any start. So the first check of an invoice after a start indexes the payments
- * since the last comparison.
+ * Finds payments that releases up to 0.3.0 may have made for invoices. Those releases did not index the reference texts
+ * of payments, and did not store the invoice column of a payment list. Such a release may have used the journal since
+ * this one last ran. So after each start, the first check of an invoice indexes all payments since the previous such
+ * pass.
  * @module
  */
 import type { ScopeWithStore, StoredPayment } from '../business/action.ts'
@@ -10,8 +11,8 @@ import { isListRow } from '../lists/keys.ts'
 import { ownDebts } from './debts.ts'
 
 /**
- * Returns a list row of an older release that may have paid this invoice: it has the invoice's amount, and names no invoice. Only
- * invoices that were open at the upgrade can have one.
+ * Returns a row of a payment list, paid by an older release, that may have paid this invoice: it has the invoice's
+ * amount, and names no invoice. Only invoices that were open at the upgrade can have one.
  */
 export async function legacyPaymentOf(
   scope: ScopeWithStore,
@@ -29,13 +30,14 @@ export async function legacyPaymentOf(
 }
 
 /**
- * Compares the payments since the last comparison with the open invoices. Returns the rows that may have paid one, by receivable
- * number.
+ * Indexes the payments that older releases may have made since the last pass, and compares them with the open invoices.
+ * Returns, by receivable number, the rows of payment lists that may have paid an invoice.
  */
 async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, StoredPayment>> {
   scope.group.invoices.debts.forget('')
   const debts = await ownDebts(scope)
-  // Equal rows find the same array, so that many rows and many invoices of one amount are not multiplied.
+  // Key the payments by the array of invoices that they match. Payments with the same receiver and amount get the same array
+  // object, so the work grows with payments plus invoices, and not with their product.
   const payments = new Map<readonly Debt[], StoredPayment>()
   const { lists, invoices } = scope.store
   for await (const payment of lists.unbatchedSince(invoices.comparedUntilMs())) {
@@ -50,7 +52,10 @@ async function compare(scope: ScopeWithStore): Promise<ReadonlyMap<number, Store
   return found
 }
 
-/** Stores a payment under a key. An unfinished payment replaces no other, because it can still end without effect. */
+/**
+ * Stores a payment in the map. Only a successful payment replaces an existing entry, because an unfinished one can
+ * still end without effect.
+ */
 function keepCertain<TKey>(kept: Map<TKey, StoredPayment>, key: TKey, payment: StoredPayment) {
   if (payment.state === 'succeeded' || !kept.has(key)) kept.set(key, payment)
 }

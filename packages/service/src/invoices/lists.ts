@@ -18,7 +18,7 @@ import { knownTerms } from './sealed-terms.ts'
 /** A page ends after this many receivables have been read, even if it is not full. */
 const READS_MAX = 500
 
-/** Describes the receivable with this number. Throws `SERVICE_NOT_FOUND`. */
+/** Describes the receivable with this number. Throws `SERVICE_NOT_FOUND` if the group has none. */
 export async function getReceivable(scope: Scope, number: number): Promise<Receivable> {
   return shownClaim(scope, await claimOf(scope.group, number))
 }
@@ -38,7 +38,8 @@ export async function shownClaim(scope: Scope, claim: Claim): Promise<Receivable
   const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)
   const debtor = await group.parties.ofAddress(claim.debtor, () => confirmedAt(group, claim))
-  // A confirmation by an unnamed key does not count, because such a key cannot bind the member that has registered it.
+  // Show the invoice as unconfirmed if its debtor is an account without a name. Such an account cannot make a debt binding
+  // for the member that has registered it.
   const isConfirmed = claim.isConfirmed && debtor.registeredBy === undefined
   const terms = await shownTerms(scope, claim).catch(unlessOutage)
   if (debtor.isOwn && terms !== undefined) noteDebt(group, claim)

@@ -1,6 +1,7 @@
 /**
- * Protects a debtor from an owner that keeps moving its invoice during a repayment. Each offer to a previous owner locks the
- * debtor's money until it expires.
+ * Protects a debtor from an invoice's owner who keeps passing the invoice on during its repayment. Each attempt to
+ * repay in a hidden asset locks the amount in an offer to the owner of that moment, and the money stays locked until
+ * that offer expires.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
@@ -12,7 +13,10 @@ import { fail } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
 
-/** The most open offers for one repayment. The second one lets a repayment follow one sale at once. */
+/**
+ * The most offers that may lock money for the repayment of one invoice at a time. With two, a repayment can be retried
+ * at once after the invoice was sold one time.
+ */
 const OFFERS_MAX = 2
 
 export type EarlierOffer = Pick<HiddenOffer, 'id' | 'to' | 'expiresAt'>
@@ -25,8 +29,8 @@ export function lockedText(offers: readonly EarlierOffer[]): string {
 }
 
 /**
- * Throws if the invoice's owner cannot be paid, or if another offer to it would be too many. Resolves with the open offers of
- * earlier attempts.
+ * Checks an invoice's owner before a repayment. Throws if the owner cannot be paid, or if earlier attempts have already
+ * locked the amount in `OFFERS_MAX` offers to other owners. Resolves with the open offers of those earlier attempts.
  */
 export async function checkOwner(
   step: Step,

@@ -1,5 +1,6 @@
 /**
- * Tells a debtor of each sale of a debt that it has confirmed, and the parties of an invoice of its end.
+ * Creates the messages about invoices for a member's feed. A debtor is told when an invoice that it has confirmed is
+ * sold. The creditor, debtor and owner are told when an invoice is repaid, rejected or cancelled.
  * @module
  */
 import type { IndexedEvent } from '@bcos-ts/protocol/ports'
@@ -17,8 +18,8 @@ const EVENTS = { sale: 'Transfer(address,address,uint256)', end: 'Ended(uint256,
 type News = Omit<Message, 'id' | 'kind'> | undefined
 
 /**
- * Builds the debtor's message for a change of an invoice's owner. The token logs every such change, even one that no offer has paid
- * for.
+ * Builds the message that tells a debtor that its invoice has a new owner. It is based on the `Transfer` event of the
+ * receivable's NFT, so it also covers a change of owner without a payment.
  */
 async function saleIn(
   scope: Scope,
@@ -35,7 +36,8 @@ async function saleIn(
   const buyer = await group.parties.ofAddress(to, () => time)
   if (memberOf(seller) === memberOf(buyer)) return undefined
   const receivable = await shownClaim(scope, claim)
-  // Report only confirmed debts, because any writer can name this member as the debtor of a receivable, and then move it.
+  // Report only confirmed invoices. Any account can create a receivable with this member as debtor and pass it around, which
+  // would flood the feed.
   if (!receivable.isConfirmed) return undefined
   const text = `${partyText(seller)} has sold receivable ${claim.number}${termsText(receivable)} to ${partyText(buyer)}. Only a repayment of the invoice ends this debt, and no other payment`
   return { text, receivable, buyer }

@@ -23,8 +23,9 @@ export interface NumberStore {
 }
 
 /**
- * A free text of a payment. `isWeak` marks the unread columns of a list, in which numbers count less, because such columns have all
- * kinds of numbers.
+ * A free text that may mention an invoice number, such as a payment's reference. `isWeak` is set for text from the
+ * extra columns of a payment list. Those hold all kinds of numbers, so a match there needs a distinctive invoice number
+ * or the invoice's exact amount.
  */
 export interface FreeText {
   readonly text: string
@@ -33,10 +34,13 @@ export interface FreeText {
 
 const digitsKey = (digits: string | undefined, amount: string): string => `${digits} ${amount}`
 
-/** The forms in which texts are compared with the number of an invoice. */
+/** The forms of an invoice number under which it is indexed, so that a payment's free text can be matched with it. */
 export interface NumberKeys {
   readonly folded: string
-  /** The last run of digits in the number, unless that can be a day, a month or a year. */
+  /**
+   * The last run of digits in the invoice number, such as 101 in INV-101. `undefined` if it could be a day, a month or
+   * a year.
+   */
   readonly lastDigits: string | undefined
   readonly allDigits: string
 }
@@ -60,9 +64,9 @@ export const receivablesWith = (store: NumberStore, invoiceNumber: string): numb
   store.entriesAt(foldedNumber(invoiceNumber)).map(([receivable]) => receivable)
 
 /**
- * Returns the receivables that a text names, whatever their creditor. A number that can be ordinary text, such as a year, counts
- * only if the payment has the amount of its invoice. The same holds for the last digits of a number, because people write "Invoice
- * 101" for INV-101.
+ * Returns the receivables whose invoice numbers a payment's free text mentions, whatever their creditor. A number that
+ * could be ordinary text, such as a year, counts only if the payment also has that invoice's amount. The same holds for
+ * a match of only the last digits, as when people write "Invoice 101" for INV-101.
  */
 export function receivablesNamedIn(
   store: NumberStore,

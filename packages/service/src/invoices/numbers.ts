@@ -1,5 +1,6 @@
 /**
- * Decides when two invoice numbers are the same, and finds the invoice numbers that a reference contains.
+ * Decides when two invoice numbers are the same, and finds the invoice numbers that a payment's reference text
+ * contains.
  * @module
  */
 import type { Terms } from '../api/types.ts'
@@ -9,9 +10,9 @@ const PAIRS = 'АAВBЕEЗ3КKМMНHОOРPСCТTУYХXЅSІIЈJԚQԜWҺHҮYӀIԀ
 const LOOKS_LIKE = new Map(Array.from(PAIRS.matchAll(/(.)(.)/g), ([, a = '', b = '']) => [a, b]))
 
 /**
- * Normalises an invoice number. It ignores case, width, accents, lookalikes, leading zeros and punctuation. A separator counts only
- * between two digits, as in 1-11 and 11-1. The rule for members' names would not fit: it drops Cyrillic letters, and takes S1 for
- * 51.
+ * Normalises an invoice number, so that different spellings compare equal. It ignores case, width, accents, lookalike
+ * letters, leading zeros and punctuation. A separator is kept only between two digits, so that 1-11 differs from 11-1.
+ * The normalisation of members' names is not reused, because it drops Cyrillic letters and treats S1 as 51.
  */
 export const foldedNumber = (text: string): string =>
   text
@@ -27,8 +28,8 @@ export const foldedNumber = (text: string): string =>
     .replaceAll(/(?<!\d)-|-(?!\d)/g, '')
 
 /**
- * Splits a reference into words. A date is one word, and so is each Chinese character. Any other word is a run of letters and
- * digits, but "INV7731" is two.
+ * Splits a payment's reference text into words. A date is one word, and so is each Chinese character. Any other word is
+ * a run of letters and digits, except that a prefix such as "INV" in "INV7731" is a word of its own.
  */
 const WORD =
   /(?:(?:19|20)\d\d([./-])[01]?\d\1[0-3]?\d|[0-3]?\d([./-])[0-3]?\d\2(?:19|20)\d\d)(?!\d)|(?:[Ii][Nn][Vv](?:oice|OICE)?|N[or]|NR)(?=\d)|[#\p{sc=Han}]|(?:(?!\p{sc=Han})[\p{L}\p{N}\p{M}\p{Default_Ignorable_Code_Point}])+/gu
@@ -67,24 +68,30 @@ export const longDigitsIn = (text: string): readonly string[] =>
 export const hasLostDigits = (text: string): boolean =>
   /^(?:\d(?:[.,]\d+)?E\+\d+|\d[.,]\d+E\d\d|[1-9]\d{14}0{4,}(?:[.,]0+)?)$/i.test(text)
 
-/** Whether a normalised invoice number is unlikely to be some other number in a list, such as a quantity or a year. */
+/**
+ * Whether a normalised invoice number is unlikely to be confused with other numbers in a spreadsheet, such as a
+ * quantity or a year.
+ */
 export const isDistinctive = (folded: string): boolean =>
   folded.length >= 4 && !ORDINARY.test(folded)
 
-/** Returns the invoice number that a payment names in its field. A row that release 0.4.0 has stored has it only in `list.invoice`. */
+/**
+ * Returns the invoice number that a payment names explicitly. For a row of a payment list that release 0.4.0 stored, it
+ * is only in `list.invoice`.
+ */
 export const namedNumberOf = ({ invoiceNumber, list }: Terms): string | undefined =>
   invoiceNumber ?? list?.invoice
 
 /**
- * Returns the texts of a payment that can name an invoice: its reference, and its invoice field, because a cell can have several
- * numbers.
+ * Returns the texts of a payment that can mention invoices: its reference, and its invoice field. The field is searched
+ * like free text too, because a spreadsheet cell can list several invoice numbers.
  */
 export const namingTextsOf = (terms: Terms): readonly string[] =>
   [terms.reference ?? '', namedNumberOf(terms) ?? ''].filter(Boolean)
 
 /**
- * Returns the terms under which a reference is indexed. If the reference names an invoice, they include the {@link searchTermOf} of
- * its number.
+ * Returns the search terms under which a payment's reference text is indexed. If the text mentions an invoice, they
+ * include the {@link searchTermOf} of that invoice's number.
  */
 export function searchTermsIn(reference: string): readonly string[] {
   const folded = [foldedNumber(reference), ...wordsOf(reference).map((word) => word.folded)]
@@ -92,8 +99,8 @@ export function searchTermsIn(reference: string): readonly string[] {
 }
 
 /**
- * Returns the term by which references to an invoice are searched: those digits of its number that the fewest other references are
- * likely to have. Empty for a number without digits.
+ * Returns the search term for finding the payments whose reference text mentions an invoice: the run of digits in its
+ * number that is least likely to occur in unrelated texts. Empty for a number without digits.
  */
 export function searchTermOf(invoiceNumber: string): string {
   const digits = digitsIn(foldedNumber(invoiceNumber))
@@ -104,7 +111,10 @@ export function searchTermOf(invoiceNumber: string): string {
 interface Word {
   readonly text: string
   readonly folded: string
-  /** Whether the word follows one such as "invoice", with only numbers between them, or the whole reference has only numbers. */
+  /**
+   * Whether the context marks this word as an invoice number: it follows a word such as "invoice" with only numbers in
+   * between, or the whole text consists of numbers.
+   */
   readonly isIntroduced: boolean
 }
 
@@ -122,8 +132,9 @@ function wordsOf(reference: string): readonly Word[] {
 }
 
 /**
- * Yields each run of words in a reference as a normalised invoice number of at most `lengthMax` characters. `isClear` is false
- * where the run can also be ordinary text, such as the year in "rent for 2027".
+ * Yields each run of consecutive words in a payment's reference text as a candidate invoice number, normalised and at
+ * most `lengthMax` characters long. `isClear` is false if the run can also be ordinary text, such as the year in "rent
+ * for 2027".
  */
 export function* numbersIn(
   reference: string,

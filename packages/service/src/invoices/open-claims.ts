@@ -15,7 +15,7 @@ import { claimCount, findClaim, invoiceContracts, isOpenFor } from './claims.ts'
 const NOTE = 'open-claims-v1'
 const AT_ONCE = 200
 const INDEX_WAIT_MS = 10_000
-/** The progress is saved after each change, and otherwise once in this many blocks. */
+/** The set of open receivables is saved to the journal after each change, and otherwise once in this many blocks. */
 const BLOCKS_PER_NOTE = 1000
 
 /** The form of {@link OpenClaims} in the journal. */
@@ -23,7 +23,10 @@ interface Note extends Omit<OpenClaims, 'open'> {
   readonly open: readonly (readonly [number: number, isConfirmed: boolean, version?: string])[]
 }
 
-/** Returns the open receivables that this member owes or owns, by number. Throws `SERVICE_UNAVAILABLE` while the index is behind. */
+/**
+ * Returns the open receivables that this member owes or owns, by number. Throws `SERVICE_UNAVAILABLE` while the node's
+ * index is behind.
+ */
 export function ownOpenClaims(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   return scope.group.invoices.openClaimUpdates.run(() => follow(scope))
 }
@@ -44,7 +47,8 @@ async function follow(scope: ScopeWithNotes): Promise<OpenClaims['open']> {
   const block = await indexedHeight(group)
   const hash = await group.client.getBlockHashByNumber(block)
   const known = group.invoices.openClaims ?? noted(scope)
-  // Start again if the member has a new account, which can have old receivables, or if a restored node has other blocks.
+  // The saved set of open receivables is unusable if the member has gained an account, which can have older receivables, or
+  // if the node was restored and now has other blocks. In those cases, read all receivables again.
   const isUsable =
     known !== undefined &&
     accounts.every((one) => known.accounts.includes(one)) &&
@@ -87,7 +91,7 @@ function unlessAbsent(error: unknown): undefined {
   throw error
 }
 
-/** Returns the number of the latest block, after waiting until the index has it. */
+/** Returns the number of the latest block, after waiting until the node's index has reached it. */
 async function indexedHeight({ client }: Group): Promise<number> {
   const block = await client.getBlockNumber()
   const error = () =>

@@ -1,6 +1,7 @@
 /**
- * The debtor's single record for each creditor and invoice number (ADR 0059). It joins the receivable on the chain with the
- * payments in the journal, so it exists before the invoice arrives and after it has ended.
+ * Gathers all that a debtor knows about one invoice, identified by creditor and invoice number (ADR 0059). The record
+ * joins the receivable on the chain with the payments in the journal, so it also exists before the invoice arrives and
+ * after it has ended.
  * @module
  */
 import { offerStateAt, readOffer } from '@bcos-ts/privacy/internal'
@@ -20,19 +21,28 @@ export interface InvoiceRecord {
   /** The creditor: the name of a member, or an address without a member. */
   readonly creditor: string
   readonly invoiceNumber: string
-  /** The invoice on the chain. `undefined` before it has arrived. */
+  /** The invoice as the chain has it. `undefined` until the creditor has put it there. */
   readonly invoice: Debt | undefined
   /** A second open invoice that fits the same receiver and number equally well. */
   readonly rival?: Debt | undefined
-  /** The payments that name the invoice in their invoice field, but do not end it. */
+  /** The payments that name the invoice in their field `invoiceNumber` but leave it open, such as instalments and prepayments. */
   readonly payments: readonly InvoicePayment[]
-  /** The repayments, and the offers of the remaining amount. Each would end the invoice, and the chain lets only one of them happen. */
+  /**
+   * The full repayments of the invoice, and the offers to pay its remainder. Each would close the invoice, so at most
+   * one of them can take effect.
+   */
   readonly endings: readonly InvoicePayment[]
-  /** The payments that name the invoice only in a free text. They may have paid it. */
+  /**
+   * The payments that mention the invoice only in free text, such as their reference. They may or may not have been
+   * meant to pay it.
+   */
   readonly mentions: readonly InvoicePayment[]
 }
 
-/** Builds the record for an invoice number. `receiver` is the creditor, or the owner of a confirmed invoice. */
+/**
+ * Collects the invoice with this number and all payments for it. `receiver` is the creditor, or the owner of a
+ * confirmed invoice.
+ */
 export async function findRecord(
   scope: ActionScope,
   receiver: string,
@@ -40,8 +50,9 @@ export async function findRecord(
 ): Promise<InvoiceRecord> {
   const debts = await debtsWithNumber(scope, receiver, invoiceNumber)
   const memberOf = await membersOf(scope)
-  // Rank confirmed invoices first, because a member confirms each number of a creditor only once. Then rank open ones, and then the
-  // receiver's own invoices before those that another creditor has given to it.
+  // Several invoices can have this number, so rank them. Confirmed ones come first, because this member confirms each number
+  // of a creditor only once. Next come open ones. Last, invoices that the receiver has issued rank before those that it got
+  // from another creditor.
   const rankOf = ({ isConfirmed, ending, creditor }: Debt): number =>
     4 * Number(!isConfirmed) +
     2 * Number(ending !== undefined) +
@@ -87,8 +98,9 @@ async function collect(
 }
 
 /**
- * Whether a payment counts as earlier than the operation that is being checked. Of two unsigned operations, the later one is
- * refused, because its check counts the earlier one.
+ * Whether another payment for an invoice counts as earlier than the operation that is being checked: it is already
+ * sent, or was requested no later. So of two unsigned payments that together overpay the invoice, only the later one is
+ * refused.
  */
 const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope): boolean =>
   state === 'sent' || state === 'succeeded' || timeMs <= (operation?.timeMs ?? Infinity)
@@ -96,8 +108,9 @@ const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope):
 type Subject = Pick<InvoiceRecord, 'creditor' | 'invoiceNumber' | 'invoice'>
 
 /**
- * Returns the members whose payments can be for this invoice. The owner counts only for a confirmed one, because any member can
- * make up an invoice and give it away.
+ * Returns the members to whom a payment for this invoice can have gone: its creditor and, once we have confirmed the
+ * invoice, its owner. The owner of an unconfirmed one is ignored, because any member can make up an invoice and give it
+ * away.
  */
 const receiversOf = ({ creditor, invoice }: Subject, memberOf: MemberOf): readonly string[] =>
   invoice?.isConfirmed === true ? [creditor, memberOf(invoice.owner.address)] : [creditor]
@@ -110,7 +123,8 @@ async function* candidatesOf(
   const { invoices } = scope.store
   const { creditor, invoiceNumber, invoice } = subject
   if (invoice !== undefined) {
-    // This call also indexes the references of payments by older releases, which the searches below need.
+    // Called for its side effect: it indexes the reference texts of payments by older releases, which the searches below
+    // need.
     await legacyPaymentOf(scope, invoice)
     yield* invoices.paymentsFor(invoice.number)
   }
@@ -120,7 +134,10 @@ async function* candidatesOf(
   yield* invoices.paymentsMentioning([...receivers, party], invoiceNumber, invoice !== undefined)
 }
 
-/** Yields the transfers that this member has ordered in other groups to pay the creditor in this group. */
+/**
+ * Yields the transfers between groups that may have paid this invoice: this member ordered them in another group, for
+ * the creditor in this one.
+ */
 async function* ordersInto(
   scope: ActionScope,
   subject: Subject,
@@ -146,7 +163,10 @@ async function* ordersInto(
   }
 }
 
-/** Returns a function that tells which role a payment has for one invoice, or `undefined` if it has nothing to do with it. */
+/**
+ * Returns a function that classifies a payment for one invoice as a partial payment (`payments`), a repayment
+ * (`endings`), or a mere mention in free text (`mentions`). It returns `undefined` for an unrelated payment.
+ */
 function rolesIn(
   subject: Subject,
   memberOf: MemberOf,
@@ -160,7 +180,7 @@ function rolesIn(
     terms.creditor === undefined
       ? isToReceiver(terms)
       : memberOf(terms.creditor) === subject.creditor
-  // The texts of a payment do not count if its invoice field has already matched an invoice.
+  // Search a payment's free texts only if its field `invoiceNumber` has not already tied it to a receivable.
   const isInText = (terms: Terms): boolean =>
     terms.receivable === undefined &&
     isToReceiver(terms) &&
@@ -184,8 +204,9 @@ const isReturned = async (scope: ActionScope, { result }: StoredPayment): Promis
   result?.transfer !== undefined && scope.isReturned(result.transfer)
 
 /**
- * Returns a payment with its present state, or `undefined` if it has paid nothing in the end. A successful transfer can have been
- * returned, and an offer pays only when the invoice's owner accepts it.
+ * Returns a payment with its present state, or `undefined` if it has paid nothing in the end. A successful operation is
+ * not always a payment: the issuer can refund a transfer between groups, and an offer pays only when the invoice's
+ * owner accepts it.
  */
 async function presentStateOf(
   scope: ActionScope,
@@ -202,8 +223,8 @@ async function presentStateOf(
 }
 
 /**
- * Returns the amount of a payment in the smallest unit of the invoice, or 0 in another asset. Assets are compared by short name,
- * which a linked asset in another group shares.
+ * Returns the amount of a payment in the smallest unit of the invoice's asset, or 0 if it is in another asset. Assets
+ * are compared by name without the issuer, so that a transfer from another group's asset of the same name counts too.
  */
 export function unitsFor({ asset, decimals }: Debt, terms: Terms): bigint {
   const isSame = shortNameIn(terms.asset ?? '') === shortNameIn(asset)

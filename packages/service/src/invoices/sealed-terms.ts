@@ -1,5 +1,6 @@
 /**
- * The terms of an invoice as the chain stores them: encrypted, and with a commitment that a repayment must meet (ADR 0047).
+ * The terms of an invoice (number, amount, asset and due date) as the chain stores them: encrypted, and with a hash
+ * commitment to asset and amount that a repayment must match (ADR 0047).
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -95,8 +96,9 @@ export function openTerms(
 }
 
 /**
- * Decrypts the terms of an invoice, with a key stored on the chain or with the document. `isKept` says that this member has stored
- * the key itself, so that no other member can take it away.
+ * Decrypts the terms of an invoice. The key comes from a copy on the chain that is encrypted for this member, or else
+ * from the invoice document. `isKept` is true if this member has stored that copy itself, so that no other member can
+ * take it away.
  */
 export async function findTerms(
   group: Group,
@@ -122,10 +124,11 @@ export async function findTerms(
   return terms && { ...terms, isKept: false }
 }
 
-/** A cached {@link findTerms}, for callers that only show the terms. */
+/** Like {@link findTerms}, but cached and without `isKept`. It is for callers that only show the invoice's terms. */
 export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerms | undefined> {
   const opened = group.invoices.terms
-  // The cache key includes the commitment, because on a restored chain the same number can have other terms.
+  // The cache key includes the hash of the invoice's terms, because after the chain is restored from a backup, the same
+  // receivable number can belong to another invoice.
   const name = `${claim.number} ${claim.debt}`
   const terms = opened.get(name) ?? (await findTerms(group, claim))
   if (terms !== undefined) opened.set(name, terms)

@@ -15,7 +15,10 @@ import { type Claim, findClaim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
 import { knownTerms } from './sealed-terms.ts'
 
-/** What a payment has settled. A sale has no `invoice` if its offer has paid for something else. */
+/**
+ * The sale or the repayment that a payment belongs to. `invoice` is missing if the payment has bought something other
+ * than an invoice.
+ */
 interface Settlement {
   readonly kind: 'sale' | 'repayment'
   readonly invoice: PaidInvoice | undefined
@@ -32,8 +35,9 @@ export class Settlements {
   }
 
   /**
-   * Classifies a payment, or returns `undefined` for an ordinary one. `InvoiceBook` moves money only for a repayment. `offer` is
-   * the one that a hidden payment has settled.
+   * Tells whether a payment is a sale or an invoice's repayment, or returns `undefined` for an ordinary payment. A
+   * payment through the contract `InvoiceBook` is always a repayment. For a hidden payment, `offer` is the id of the
+   * offer that it has settled, if any.
    */
   async of(transfer: IndexedTransfer, offer: string | undefined): Promise<Settlement | undefined> {
     const group = this.#group
@@ -48,7 +52,8 @@ export class Settlements {
     // The receivable's number is the first argument of `repayInToken`.
     const number = Number(bytesToBigInt((await inputOf(group, transfer)).subarray(4, 36)))
     const claim = await findClaim(group, number).catch(unlessOutage)
-    // Check the receiver, because a third-party token can make other payments within that call.
+    // Link the payment to the invoice only if it went to the invoice's owner. A third-party token contract can make
+    // unrelated payments during the same call.
     const isPaid = claim?.ending === 'repaid' && claim.owner === transfer.to
     return { kind: 'repayment', invoice: await this.#shown(isPaid ? claim : undefined) }
   }

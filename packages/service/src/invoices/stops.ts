@@ -66,7 +66,7 @@ function nameOf(invoice: Debt): string {
   return `invoice ${number} of ${creditor.name}${termsText(invoice)}${isSold ? `, which ${owner.name} owns now` : ''}`
 }
 
-/** Names an invoice at the start of a sentence, where a comma must end the clause on its owner. */
+/** Names an invoice as the subject of a sentence. If the name ends with "which X owns now", this adds the closing comma. */
 const subjectOf = (invoice: Debt): string => nameOf(invoice).replace(/ owns now$/, '$&,')
 
 function paymentText(payment: InvoicePayment): string {
@@ -96,7 +96,10 @@ const repayText = ({ number, isConfirmed }: Debt): string =>
 
 type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
 
-/** The message for each reason. If the caller can override the refusal, the text ends with the condition under which that is right. */
+/**
+ * The error message for each reason to refuse a payment because of an invoice. If the caller can override the refusal,
+ * the text ends with a clause such as "To pay it all the same", and `stop` appends the option to use.
+ */
 const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> = {
   reference: (invoice, _, { openAmount }) =>
     invoice.ending === undefined

@@ -12,7 +12,10 @@ export function termsText({
   return ` (no. ${JSON.stringify(invoiceNumber)}, ${moneyText(amount, asset)}, due on ${dueDate})`
 }
 
-/** Returns the terms that describe an invoice in an operation that does not pay its amount: an offer, a sale or a cancellation. */
+/**
+ * Returns the fields that describe an invoice in an operation whose own amount is not the invoice's: an offer, a sale
+ * or a cancellation.
+ */
 export const owedTerms = (invoice: Receivable): Terms => ({
   receivable: invoice.number,
   name: invoice.documentName,
@@ -23,7 +26,7 @@ export const owedTerms = (invoice: Receivable): Terms => ({
   owedAsset: invoice.asset,
 })
 
-/** Formats the invoice that {@link owedTerms} has put into the terms of an operation. */
+/** Formats the number, amount and due date of the invoice that {@link owedTerms} has stored in an operation. */
 export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
 

@@ -1,6 +1,6 @@
 /**
- * Stores the batches of one group in the journal (protocol/service §8). A *batch* is one stored order to pay the rows of a file.
- * All changes within one turn of the event loop become durable together.
+ * Stores the batches of one group in the journal (protocol/service §8). A *batch* is a stored order to pay the rows of
+ * a payment list. All changes within one turn of the event loop become durable together.
  * @module
  */
 import type { ListBatch, ListPlace, ListRow } from '../api/list-types.ts'
@@ -8,7 +8,7 @@ import type { Requests } from '../api/types.ts'
 import type { OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, type KeyRange, padded } from '../store/journal.ts'
 
-/** The request from which the service creates the operation of a row, when the row begins. */
+/** The payment request of one row of a payment list. The service turns it into an operation when the row's turn comes. */
 export interface RowOrder extends Pick<OperationRecord, 'counted'> {
   readonly kind: 'pay' | 'repayReceivable'
   readonly request: Requests['pay' | 'repayReceivable']
@@ -16,24 +16,30 @@ export interface RowOrder extends Pick<OperationRecord, 'counted'> {
   readonly list: ListPlace
 }
 
-/** A row of a batch as the journal stores it. `order` is removed when the row begins or is cancelled. */
+/**
+ * A row of a payment list as the journal stores it. Its payment request, `order`, is removed when the payment begins or
+ * is cancelled.
+ */
 export interface StoredRow extends ListRow {
   readonly order?: RowOrder | undefined
 }
 
 export interface BatchRecord extends Omit<ListBatch, 'time' | 'outcome' | 'approvalId'> {
-  /** The normalised list name (`--batch`) that is part of the rows' idempotency keys. Empty for a list without a name. */
+  /**
+   * The normalised name of the payment list (`--batch`), which is part of its rows' idempotency keys. Empty for a list
+   * without a name.
+   */
   readonly listName: string
-  /** The digest of all rows of the file. */
+  /** The digest of all rows of the uploaded file. It identifies this version of the payment list. */
   readonly edition: string
   readonly rows: number
   readonly timeMs: number
   /**
-   * The id of the journal that stored the batch. A copy of that journal stops the batch, because the original may have continued or
-   * cancelled it.
+   * The id of the journal that stored this batch of payments. A service that runs on a restored copy of the journal
+   * stops the batch, because the original may have paid or cancelled more of its rows since the copy was made.
    */
   readonly journal: string
-  /** Whether the requester has been told how the batch ended. */
+  /** Whether the user who uploaded the payment list has been told how paying it ended. */
   readonly isReported: boolean
 }
 
@@ -59,7 +65,10 @@ export class BatchStore {
     return text === undefined ? undefined : JSON.parse(text)
   }
 
-  /** Stores a new batch with its rows. `renumbered` are rows that were paid earlier under another serial number than they have now. */
+  /**
+   * Stores a new batch with the rows of its payment list. `renumbered` are rows that were paid earlier, under another
+   * serial number than they have in this file.
+   */
   add(
     record: BatchRecord,
     rows: readonly StoredRow[],
@@ -77,7 +86,7 @@ export class BatchStore {
     this.save(record, rows.entries())
   }
 
-  /** Saves a batch, and those of its rows that have changed, each with its index. */
+  /** Saves a batch, and those rows of its payment list that have changed. Each row is given with its position in the batch. */
   save(record: BatchRecord, rows: Iterable<readonly [number, StoredRow]> = []): void {
     const { id } = record
     void this.#journal.write([
@@ -103,7 +112,7 @@ export class BatchStore {
     return this.#list(below(this.#key('unfinishedBatch', '')))
   }
 
-  /** Returns the batches of a list, the oldest first. */
+  /** Returns the batches of one payment list, the oldest first. Each upload of a version of the list is one batch. */
   ofList(list: string): Promise<readonly BatchRecord[]> {
     return this.#list(below(this.#key('batchOfList', `${list}/`)))
   }
@@ -120,16 +129,16 @@ export class BatchStore {
   }
 
   /**
-   * Returns the idempotency key of the payment whose row got this new serial number in a later export, which the user accepted with
-   * `--continue`.
+   * Returns the idempotency key of a paid row that has this new serial number in a later version of its payment list.
+   * The user has confirmed with `--continue` that both are the same row.
    */
   renumbered(account: string, serial: string): string | undefined {
     return this.#journal.get(this.#key('batchSerial', `${account}/${serial}`))
   }
 
   /**
-   * Returns the batch that answered an earlier request with the same idempotency key, and the digest of that request. `keyId` is
-   * the operation id derived from the key.
+   * Returns the id of the batch that an earlier `payList` request with the same idempotency key resulted in, and the
+   * digest of that request. `keyId` is the operation id derived from the key.
    */
   answerTo(keyId: string): readonly [id: string, digest: string] | undefined {
     return JSON.parse(this.#journal.get(this.#key('batchKey', keyId)) ?? 'null') ?? undefined

@@ -1,11 +1,9 @@
 /**
- * Runs one unfinished batch: waits for its approval, and turns its rows into operations, a limited number at a time.
- *
- * Invariants:
- *
- * - A row begins in the same write that stores its operation, and never while a file of its account is being compared with earlier
- *   payments.
- * - A row counts towards the approval rule's daily limit from the moment its batch is stored, unless it ends without effect.
+ * Runs one unfinished *batch*, a stored order to pay a payment list. It waits for the batch's approval, and then turns
+ * the list's rows into operations, a limited number at a time. Two invariants hold. A row is marked as begun in the
+ * same write that stores its operation, and never while another file of the same account is being compared with earlier
+ * payments. A row counts towards the approval rule's daily limit from the moment its batch is stored, unless it ends
+ * without effect.
  * @module
  */
 import { assert, sleep, type Timers } from '@bcos-ts/common'
@@ -28,18 +26,19 @@ import {
 import { resultOf } from './plan.ts'
 
 /**
- * How many rows of a batch run at once: enough to send one chain of hidden payments while the next is being proved. Cancelling the
- * batch does not recall these rows.
+ * How many rows of a payment list are paid at once. That is enough to send one sequence of hidden payments while the
+ * next is being proved. Cancelling the list does not stop the rows that have begun.
  */
 const IN_FLIGHT = 200
 const PAUSE_MS = 2000
 /**
- * The most waiting rows that are returned for an invoice number without digits. A word such as "none" can fill that column in every
- * row, and each row is checked again when it begins.
+ * The most rows that `waitingRows` returns for an invoice number without digits. A word such as "none" can fill the
+ * invoice column of every row of a payment list. The limit is safe, because each row is checked against the invoices
+ * again when its payment begins.
  */
 const WORD_ROWS_MAX = 100
 
-/** Why a batch ends before all its rows have begun. */
+/** Why paying a payment list ends before all its rows have begun. */
 export interface BatchEnding extends Pick<ListBatch, 'endedBy' | 'problem'> {
   readonly state: Exclude<BatchState, 'awaitingApproval' | 'running' | 'finished'>
 }
@@ -49,9 +48,15 @@ export interface BatchParts {
   readonly operations: Operations
   readonly batches: BatchStore
   readonly timers: Timers
-  /** Runs the task under the account's lock, so that no file of this account is compared with earlier payments meanwhile. */
+  /**
+   * Runs the task under the account's lock, so that no uploaded payment list of this account is compared with earlier
+   * payments meanwhile.
+   */
   readonly exclusively: (account: string, task: () => Promise<void> | void) => Promise<void>
-  /** Checks the batch before its first row begins, and again after each restart. The check can end the batch, or refuse single rows. */
+  /**
+   * Checks the stored payment list before its first row is paid, and again after each restart. The check can stop the
+   * whole list, or refuse single rows.
+   */
   readonly inspect: (batch: Batch) => Promise<void>
   readonly onFinished: (batch: Batch) => void
 }
@@ -63,7 +68,7 @@ export class Batch {
   readonly #parts: BatchParts
   readonly #waiters = new Set<() => void>()
   #record: BatchRecord
-  /** The temporary failure that keeps rows from beginning, if there is one. */
+  /** The temporary failure, such as an unreachable node, that keeps further rows of the payment list from being paid. */
   #outage: Problem | undefined
   #isStopped = false
   #indexesByInvoice: ReadonlyMap<string, readonly number[]> | undefined
@@ -78,7 +83,7 @@ export class Batch {
     return this.#record
   }
 
-  /** The current operations of the rows that have begun and have no outcome yet, by row index. */
+  /** The operations of those rows of the payment list that have begun and have no outcome yet, by row index. */
   get begun(): ReadonlyMap<number, OperationRecord | undefined> {
     return new Map(this.#indexesOf('unknown').map((index) => [index, this.#operationOf(index)]))
   }
@@ -87,7 +92,10 @@ export class Batch {
     return this.#outage
   }
 
-  /** Returns the rows that have not begun and name this invoice. `folded` is the normalised invoice number. */
+  /**
+   * Returns the rows of this payment list that still wait to be paid and name this invoice. `folded` is the normalised
+   * invoice number.
+   */
   waitingRows(folded: string): readonly InvoicePayment[] {
     const { rows, record } = this
     this.#indexesByInvoice ??= groupBy([...rows.keys()], (at) =>
@@ -114,7 +122,10 @@ export class Batch {
     return () => void this.#waiters.delete(listener)
   }
 
-  /** Cancels the rows that have not begun. */
+  /**
+   * Cancels the rows of the payment list whose payments have not begun, and withdraws a pending request for the list's
+   * approval.
+   */
   end(ending: BatchEnding): void {
     if (this.#isStopped || this.#record.counts.notStarted === 0) return
     const { id } = this.#record
@@ -123,15 +134,15 @@ export class Batch {
     this.#parts.operations.withdraw(id, reason).catch(() => {})
   }
 
-  /** Marks a row as unpaid because of `problem`. Does nothing if the row has already begun. */
+  /** Marks a row of the payment list as unpaid because of `problem`. Does nothing if its payment has already begun. */
   refuse(index: number, problem: Problem): void {
     if (this.rows[index]?.order !== undefined)
       this.#change({}, [index], { status: 'noEffect', problem })
   }
 
   /**
-   * Runs the batch in the background. An unexpected error is shown as the batch's problem, and the next start of the service tries
-   * again.
+   * Starts paying the list in the background. An unexpected error is shown as the batch's `problem`, and the next start
+   * of the service tries again.
    */
   start(): void {
     this.#run().catch((error: unknown) => (this.#outage = problemOf(error)))
@@ -143,7 +154,8 @@ export class Batch {
       ended: this.#follow(index),
     }))
     if (this.#record.state === 'awaitingApproval') await this.#awaitConsent()
-    // Wait for the rows that began before the restart, because their outcomes decide whether the balance covers the others.
+    // Wait for the payments that began before the service restarted, because their outcomes decide whether the balance
+    // covers the remaining rows.
     for (const { operation, ended } of begun)
       if (operation?.state !== 'awaitingApproval') await ended
     await this.#duringOutages(
@@ -170,7 +182,10 @@ export class Batch {
     else this.end({ state: 'declined', problem })
   }
 
-  /** Runs the task, and retries it after each temporary failure while rows remain to begin. Any other error goes to `onRefusal`. */
+  /**
+   * Runs the task, and retries it after each temporary failure as long as the payment list has rows that have not
+   * begun. Any other error goes to `onRefusal`.
+   */
   async #duringOutages(
     task: () => Promise<void>,
     onRefusal: (problem: Problem) => void,
@@ -197,13 +212,14 @@ export class Batch {
     const store = await operations
       .checkRow({ ...order, key }, { ...this.#record, counted: order.counted })
       .catch((error: unknown) => {
-        // The check can fail because this very row is already paid, by a journal that was lost since. That is no error.
+        // Ignore a failed check if this row's own payment already exists. That happens when it was ordered from a journal
+        // that was lost since, and has been found on the chain again.
         if (!isOrdered()) throw error
       })
     await exclusively(this.#record.account, () => {
       if (this.#isStopped || this.rows[index]?.order === undefined) return
       assert(this.#record.state === 'running', 'a row begins only in an approved batch')
-      // The error of a failed write can be ignored here, because it closes the service.
+      // Store the row's operation unless it exists. A failed write can be ignored here, because it closes the whole service.
       if (!isOrdered()) store?.().catch(() => {})
       this.#change({}, [index], { status: 'unknown' })
     })
@@ -236,8 +252,8 @@ export class Batch {
   }
 
   /**
-   * Stores a change of the batch and of some rows. Each changed row loses its `order`, and releases the amount that it had reserved
-   * in the daily limit.
+   * Stores a change of the batch, and of the rows at `indexes`. Each of those rows loses its payment request (`order`),
+   * and releases the amount that it had reserved in the approval rule's daily limit.
    */
   #change(
     change: Partial<BatchRecord>,

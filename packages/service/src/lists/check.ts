@@ -1,5 +1,5 @@
 /**
- * The dry run of a list: works out what paying a file would do, and changes nothing.
+ * The dry run of a payment list: works out what paying an uploaded file would do, and changes nothing.
  * @module
  */
 import type { ListCheck, ListRequest, ListTotal } from '../api/list-types.ts'
@@ -23,14 +23,14 @@ export interface CheckParts
   extends
     Omit<ActionScope, 'store'>,
     Pick<HistoryParts, 'store' | 'operations' | 'batches' | 'nowMs'> {
-  /** The id that a new batch would get. */
+  /** The id that the batch (the stored order to pay this file) would get. */
   readonly batchId: string
-  /** The unfinished batches of all accounts. */
+  /** The payment lists that are still being paid or await approval, for all accounts of the service. */
   readonly unfinished: readonly Batch[]
 }
 
 export interface Checked extends Pick<CheckParts, 'batchId' | 'nowMs'> {
-  /** The result of the dry run. Its rows are those that a new batch would store, each with its order. */
+  /** The result of the dry run. Its rows are those that would be stored for paying the file, each with its payment request. */
   readonly check: Omit<ListCheck, 'rows'> & { readonly rows: readonly StoredRow[] }
   readonly file: ListedFile
   readonly decision: Decision
@@ -41,8 +41,9 @@ const waitingIn = ({ rows, record }: Batch): readonly Entry[] =>
   rows.filter(({ order }) => order !== undefined).map((row) => waitingEntryOf(row, record.timeMs))
 
 /**
- * Compares a file with earlier payments, invoices, the balance and the approval rule. `reading` is the parsed file. Throws
- * `SERVICE_INVALID_REQUEST`, `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`.
+ * Checks an uploaded payment list against earlier payments, invoices, the balance and the approval rule. `reading` is
+ * the parsed file. Problems with single rows are part of the result. An unusable request, such as one for an unknown
+ * account, throws a `ServiceError`.
  */
 export async function checkList(
   parts: CheckParts,
@@ -69,7 +70,8 @@ export async function checkList(
   const assets = await assetsOf(parts, file)
   const isEarlier = ({ record }: Batch): boolean =>
     list.earlierBatches.some(({ id }) => id === record.id)
-  // The file replaces the waiting rows of its own earlier batches, so only the other batches count against its invoices.
+  // When checking rows against invoices, count the waiting rows of other payment lists only. The waiting rows of earlier
+  // versions of this file are about to be replaced by it.
   const foreign = parts.unfinished.filter((batch) => !isEarlier(batch))
   const waitingRows = (folded: string) => foreign.flatMap((batch) => batch.waitingRows(folded))
   const insists = request.keepsInvoiceOpen === true
@@ -103,8 +105,8 @@ export async function checkList(
     list: list.id,
     resumes: resumed?.id,
     rows: allowed ?? plan.rows,
-    // A rejection of the whole file hides the refusals of rows. A row that an earlier list has paid would otherwise be reported
-    // only as naming a repaid invoice.
+    // If the whole file is rejected as a possible duplicate, leave out the errors of single rows. They would mislead: a row
+    // that an earlier payment list has paid would only be reported as naming a repaid invoice.
     refusals: stop === undefined ? plan.refusals : [],
     stop,
     totals,
@@ -150,7 +152,8 @@ async function fundedTotal(
   )
   if (balance >= due)
     await scope.operations.assertUnreserved({ account, asset: id, amount: amountText(due, asset) })
-  // Payments in flight may or may not have left the balance yet, so a balance that covers only the new rows is `uncertain`.
+  // Rows that are being paid may or may not have been deducted from the balance yet. So the funding is `uncertain` if the
+  // balance covers the new rows, but not those as well.
   const shortfall = balance < due ? 'short' : 'uncertain'
   const funding =
     balance >= due + unitsIn(rows, asset, 'unknown', 'awaitingApproval') ? 'enough' : shortfall
@@ -158,8 +161,8 @@ async function fundedTotal(
 }
 
 /**
- * Returns the rows, each with the amount that it adds to the approval rule's daily total. Returns `undefined` if the total of any
- * asset needs a second person.
+ * Applies the approval rule's limits to a payment list. Returns its rows, each with the amount that it adds to the
+ * rule's daily total, or `undefined` if the list's total in any asset needs a second person.
  */
 function countedRows(
   { store, operations, nowMs }: CheckParts,

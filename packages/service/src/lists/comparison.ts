@@ -1,6 +1,6 @@
 /**
- * Compares a file with one earlier list: which rows are paid, which payments the file lacks, and which waiting rows it would
- * replace.
+ * Compares an uploaded file with one earlier payment list: which of the file's rows that list has paid, which of its
+ * payments the file lacks, and which of its waiting rows the file would replace.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -11,48 +11,63 @@ import type { EarlierList } from './history.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import { type Pairing, pairingOf } from './pairs.ts'
 
-/** One reason to reject a file: an earlier payment or waiting row (`entry`), and the row of the file that may repeat it. */
+/**
+ * One reason to reject an uploaded payment list: an earlier payment or a row that waits to be paid (`entry`), and the
+ * row of the new file that may repeat it.
+ */
 export interface Conflict {
   readonly kind: ListDoubt['kind']
   readonly entry: Entry
   readonly row?: Row
 }
 
-/** One request to pay a version of a file. It comes from a stored batch, or from a payment whose batch the journal does not have. */
+/**
+ * One earlier request to pay a version of a payment list. It is read from a stored batch or, if the journal lacks the
+ * batch, from one of its payments.
+ */
 interface Order {
   readonly file: string
-  /** The digest of all rows of the file. */
+  /** The digest of all rows of the file, which identifies that version of the payment list. */
   readonly edition: string
   readonly rows: number
   readonly timeMs: number
   readonly isOfBatch: boolean
 }
 
-/** A file compared with one earlier list. `pairs` and `rewritten` match the rows of the file with the payments of that list. */
+/**
+ * An uploaded file, compared with one earlier payment list. `pairs` and `rewritten` match the rows of the file with the
+ * payments of that list.
+ */
 export interface Comparison extends EarlierList, Pairing {
-  /** The rows of the file that the list has not paid. */
+  /** The rows of the uploaded file that the earlier payment list has not paid. */
   readonly open: readonly Row[]
-  /** Matches the unpaid rows with the rows that wait in an unfinished batch of the list. */
+  /** Matches the file's unpaid rows with the rows of the earlier payment list that still wait to be paid. */
   readonly kept: Pairing
-  /** How many rows of the file the list has paid or has waiting. */
+  /** How many rows of the uploaded file the earlier payment list has paid, or is still going to pay. */
   readonly sharedCount: number
-  /** The unmatched rows that have the receiver of an unmatched payment or waiting row, and also its amount or its reference. */
+  /**
+   * The rows of the file that match nothing in the earlier payment list, but resemble one of its unmatched payments or
+   * waiting rows: they have the same receiver, and the same amount or reference.
+   */
   readonly similar: readonly Conflict[]
   /** The payments from earlier versions of this file that match none of its present rows. */
   readonly missing: readonly Entry[]
-  /** The unfinished batches of earlier versions of this file. */
+  /** The unfinished batches (stored orders to pay) of earlier versions of this file. */
   readonly earlierBatches: readonly BatchRecord[]
   /**
-   * The latest order for a file of this name, if it had exactly these rows. The user has then already answered every question about
-   * them.
+   * The latest request to pay a file of this name, if that file had exactly the same rows. The user has then already
+   * resolved every conflict about those rows, and is not asked again.
    */
   readonly accepted: Order | undefined
   readonly last: Order | undefined
-  /** When the latest row of the list was ordered. */
+  /** The time at which the latest payment of the earlier payment list was requested. */
   readonly lastMs: number
-  /** Whether the list is unfinished, or has ended with unpaid rows. */
+  /** Whether the earlier payment list is still being paid, or has ended with unpaid rows. */
   readonly isIncomplete: boolean
-  /** Whether the requester has not been told how the list's last batch ended, and so may believe that it stopped early. */
+  /**
+   * Whether the user has not been told how the last run of the earlier payment list ended. The user may then believe
+   * that it stopped early, and upload it again.
+   */
   readonly isUnreported: boolean
 }
 
@@ -104,7 +119,7 @@ function similarOf(rows: readonly Row[], entries: readonly Entry[]): readonly Co
   })
 }
 
-/** Returns all orders of a list, the oldest first. */
+/** Returns all requests to pay a version of this payment list, the oldest first. */
 function ordersOf({ id, payments, batches }: EarlierList): readonly Order[] {
   const stored = new Set<unknown>(batches.map((batch) => batch.id))
   const unstored = payments.flatMap(({ terms: { list }, timeMs }) =>
@@ -126,6 +141,9 @@ function isIncomplete({ payments, batches }: EarlierList): boolean {
   )
 }
 
-/** Picks the list that a file most likely belongs to: the one with most rows in common, and among those the latest. */
+/**
+ * Picks the earlier payment list of which an uploaded file is most likely a version: the one with most rows in common,
+ * and among those the latest.
+ */
 export const likeliest = (lists: readonly Comparison[]): Comparison | undefined =>
   lists.toSorted((a, b) => b.sharedCount - a.sharedCount || b.lastMs - a.lastMs)[0]

@@ -1,5 +1,5 @@
 /**
- * The commands that list, show and cancel the batches of lists.
+ * The commands that list, show and cancel batches. A batch is a stored order to pay the rows of a payment list.
  * @module
  */
 import { parse } from 'node:path'
@@ -51,8 +51,8 @@ export async function rowsOf(
 }
 
 /**
- * Tells the user about unfinished batches of this file. After "nothing was paid", the user must not believe that an earlier run has
- * stopped too.
+ * Tells the user if the service is still paying an earlier upload of this payment list. Otherwise the message "nothing
+ * was paid" could suggest that the earlier run has stopped too.
  */
 export async function sayUnfinished(
   context: MemberContext,
@@ -71,7 +71,10 @@ export async function sayUnfinished(
 
 const leftOf = ({ counts }: ListBatch): number => counts.notStarted + counts.unknown
 
-/** Shows the progress of a batch until it has finished or awaits approval, or until no row has finished for the time of `--wait`. */
+/**
+ * Shows the progress of paying a payment list until all its rows have finished, it awaits approval, or no row has
+ * finished for the time of `--wait`.
+ */
 export async function followBatch(context: MemberContext, first: ListBatch): Promise<ListBatch> {
   const { client, group, clock, timers, terminal, waitSeconds } = context
   const wait = Math.min(POLL_SECONDS[isTty(terminal.errors) ? 'terminal' : 'log'], waitSeconds)
@@ -106,7 +109,7 @@ export async function followBatch(context: MemberContext, first: ListBatch): Pro
   return batch
 }
 
-/** Follows the batch that has just been approved by this operation. Resolves with the exit code. */
+/** After `operation` has approved a payment list, shows the progress of paying that list. Resolves with the exit code. */
 export async function followAllowed(context: MemberContext, operation: Operation): Promise<number> {
   const allowed = await context.client.call('getBatch', { group: context.group, id: operation.id })
   const batch = await followBatch(context, allowed)
@@ -137,7 +140,7 @@ export async function printBatches(
   })
 }
 
-/** Finds a batch by its short number or id. Throws `SERVICE_NOT_FOUND`. */
+/** Finds a stored payment list (a batch) by its short number or id. Throws `SERVICE_NOT_FOUND` unless exactly one matches. */
 async function batchNamed(context: MemberContext, number: string): Promise<ListBatch> {
   for (const unfinished of [true, false]) {
     const [found, other] = (await read(context, unfinished, Infinity)).items.filter(isNamed(number))

@@ -1,5 +1,6 @@
 /**
- * The command `pay --list`: shows what the service has read, asks the user, stores the batch, and follows it.
+ * The command `pay --list`: shows how the service has read a file of payments, asks the user, has the service pay it,
+ * and shows the progress.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -24,15 +25,15 @@ export interface ListOptions extends Omit<
   'name' | 'account' | 'continue' | 'skipLines'
 > {
   readonly file: string
-  /** The id of the list that the file continues. */
+  /** The value of `--continue`: the id of the earlier payment list of which this file is a new version. */
   readonly continued?: string | undefined
   readonly skippedLines?: string | undefined
   readonly isAgreed: boolean
 }
 
 /**
- * Pays a list, and resolves with the exit code. Throws `CLI_USAGE` for an invalid row or an ambiguous file, and `SERVICE_REFUSED`
- * if the balance is too low.
+ * Pays a file of payments, and resolves with the exit code. Throws `CLI_USAGE` for an invalid row or an ambiguous file,
+ * and `SERVICE_REFUSED` if the balance is too low.
  */
 export async function payList(context: MemberContext, options: ListOptions): Promise<number> {
   const { client, group, terminal } = context
@@ -75,7 +76,8 @@ export async function payList(context: MemberContext, options: ListOptions): Pro
       )
       return EXIT_UNFINISHED
     }
-    // Check the file again to explain the refusal, because another list may have been stored since the first check.
+    // The service has refused the file although the first check passed, perhaps because another payment list was stored in
+    // between. Check the file again to get a detailed reason.
     const present = await checkFile()
     if (present.digest === undefined) return refuse(context, file, present)
     throw error
@@ -94,11 +96,14 @@ function during<T>({ terminal }: MemberContext, status: string, work: Promise<T>
   return work.finally(() => terminal.clearStatus())
 }
 
-/** Reads a file. The package is imported here, because no other command needs the rest of it. */
+/** Reads a file. `@bcos-ts/shell` is imported only here, so that other commands start without loading all of it. */
 const bytesOf = async (file: string): Promise<Uint8Array> =>
   (await import('@bcos-ts/shell')).readBytes(file)
 
-/** Returns the result of each row in the order of the file. They are matched by key, because a resumed batch can have another order. */
+/**
+ * Returns the result of each row of the payment list, in the order of the file. Results are matched to rows by
+ * idempotency key, because the service may have resumed an earlier upload with the same rows in another order.
+ */
 async function resultsOf(
   context: MemberContext,
   batch: ListBatch,
@@ -131,7 +136,10 @@ async function refuse(context: MemberContext, file: string, check: ListCheck): P
   return fail('SERVICE_REFUSED', safe(summary))
 }
 
-/** Asks the user whether to pay. It asks only if the file would order or cancel a row, and `--yes` is not given. */
+/**
+ * Asks the user whether to pay the payment list. It asks only if that would start or cancel at least one payment, and
+ * `--yes` is not given.
+ */
 async function agree(
   context: MemberContext,
   { totals, replacedRows, resumes }: ListCheck,

@@ -1,5 +1,5 @@
 /**
- * What the user reads about the rows of a list, before and after they are paid.
+ * Prints the rows of a payment list for the user, before and after they are paid.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -111,7 +111,7 @@ function totalText(
   return `${all} To pay: ${dueRows.toLocaleString('en')} of ${moneyText(dueAmount, asset)}. The balance of ${moneyText(balance, asset)} ${FUNDING_TEXTS[funding]}.`
 }
 
-/** Shows the rows as they were read, and what paying them would do. */
+/** Prints the dry run of a payment list: its rows as the service has read them, and what paying them would do. */
 export function showCheck(
   context: MemberContext,
   { rows, notes, totals, replacedRows, needsApproval }: ListCheck,
@@ -133,7 +133,7 @@ export function showCheck(
   if (needsApproval) tell(context, 'A second person approves the whole list.')
 }
 
-/** Prints the result of a list, and returns the exit code, which is 0 only if every row is paid. */
+/** Prints the result of paying a payment list, and returns the exit code, which is 0 only if every row is paid. */
 export function report(
   context: MemberContext,
   batch: ListBatch,
