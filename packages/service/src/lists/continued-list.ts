@@ -1,6 +1,6 @@
 /**
- * The reasons to reject a file that continues a list. Each reason has a row in protocol/service §8.
- * The examples show the rows of a file as `receiver,amount,reference`.
+ * The reasons to reject an uploaded file that is a new version of (*continues*) an earlier payment list. Each reason is
+ * listed in protocol/service §8. The examples show the rows of a file as `receiver,amount,reference`.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -19,11 +19,14 @@ import {
   unpaired,
 } from './repetitions.ts'
 
-/** Rules that lead to the same kind of rejection. */
+/** Checks of an uploaded payment list that all lead to the same kind of rejection. */
 interface RuleGroup {
-  /** Each rule returns its conflicts, and none if it does not apply. */
+  /** Each check returns the rows of the file that conflict with earlier payments, or an empty array if there are none. */
   readonly rules: readonly ((history: History, list: Comparison) => readonly Conflict[])[]
-  /** Builds the rejection from the conflicts of all rules, or returns `undefined` if the user has already accepted them. */
+  /**
+   * Builds the rejection of the file from the conflicts of all checks. Returns `undefined` if the user has already
+   * accepted those conflicts.
+   */
   readonly reject: (
     conflicts: readonly Conflict[],
     history: History,
@@ -31,7 +34,10 @@ interface RuleGroup {
   ) => Promise<ListStop> | ListStop | undefined
 }
 
-/** The groups are tried in this order. The first one that rejects the file gives the answer. */
+/**
+ * The checks for a new version of a payment list, in the order in which they run. The first group that rejects the file
+ * gives the answer.
+ */
 const RULE_GROUPS: readonly RuleGroup[] = [
   { rules: [matchesLoosely, lacksPayment, replacesUnrelatedBatch], reject: askSameOrNew },
   {
@@ -46,8 +52,8 @@ const RULE_GROUPS: readonly RuleGroup[] = [
 ]
 
 /**
- * Returns why a file that continues `list` is rejected, or `undefined` if it can be paid. Sorting rows, adding rows, and changing
- * or removing rows that have not begun are no reasons by themselves.
+ * Returns why a new version of the payment list `list` is rejected, or `undefined` if it can be paid. Sorting rows,
+ * adding rows, and changing or removing rows whose payments have not begun are allowed in themselves.
  */
 export async function rejectionOfContinued(
   history: History,
@@ -61,7 +67,10 @@ export async function rejectionOfContinued(
   return undefined
 }
 
-/** Asks whether the file is this list or a new one, unless `--continue` or an earlier order of the same file has answered that. */
+/**
+ * Rejects the file with the question whether it is a version of this payment list or a new list. Returns `undefined` if
+ * the user has already answered that, with `--continue` or in an earlier request for the same file.
+ */
 function askSameOrNew(
   conflicts: readonly Conflict[],
   history: History,
@@ -72,8 +81,9 @@ function askSameOrNew(
 }
 
 /**
- * Offers a longer value of `--continue`, by which the user confirms that the rows are new debts. The value depends on the rows of
- * the file and on the repeated payments, so it covers neither a later change of the file nor a later payment.
+ * Rejects a file whose rows repeat payments of other lists, and offers a longer value of `--continue` by which the user
+ * confirms that those rows are new debts. That value is derived from the file's rows and the repeated payments, so it
+ * stops working if the file changes or another such payment is made.
  */
 function askForConfirmation(
   conflicts: readonly Conflict[],
@@ -87,10 +97,10 @@ function askForConfirmation(
 }
 
 /**
- * A row matches a payment only in its rewritten form. Or it matches a row from another file of the list, and has no stable serial
- * number: equal rows in two files can be two debts.
- *
- * Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as `shop,10,Mar-27`.
+ * Finds rows whose match with a payment of the list is uncertain. Either the row differs in a way that a spreadsheet
+ * can cause, or it equals a row from another file of the same list and has no unique serial number, so the two may be
+ * separate debts. Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as
+ * `shop,10,Mar-27`.
  */
 function matchesLoosely(
   { file }: History,
@@ -106,19 +116,17 @@ function matchesLoosely(
 const asMissing = (entry: Entry): Conflict => ({ kind: 'missing', entry })
 
 /**
- * An earlier version of the file has paid a row that this version lacks.
- *
- * Example: the list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
+ * Finds payments that an earlier version of the file has made, and whose rows this version lacks. Example: the payment
+ * list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
  */
 function lacksPayment(_history: History, { missing }: Comparison): readonly Conflict[] {
   return missing.map(asMissing)
 }
 
 /**
- * The file would replace an unfinished batch, but has no row in common with the list. It may be meant as an additional file, and
- * must not cancel that batch unless the user says so.
- *
- * Example: `a.csv` with `shop,10,INV-1` waits for approval, and `a.csv` is sent under the same `--batch` with only `mill,20,INV-2`.
+ * Finds the waiting rows that the file would cancel although it has no row in common with their payment list. The file
+ * may be meant as an addition, so it must not replace them unless the user says so. Example: `a.csv` with
+ * `shop,10,INV-1` waits for approval, and `a.csv` is sent under the same `--batch` with only `mill,20,INV-2`.
  */
 function replacesUnrelatedBatch(
   _history: History,
@@ -128,16 +136,16 @@ function replacesUnrelatedBatch(
 }
 
 /**
- * The file lacks a payment of the list, and an unpaid row has the receiver or the serial number of that payment. The row may be a
- * correction of it, and paying the row would then pay one debt twice.
- *
- * Example: the list has paid `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
+ * Finds unpaid rows that may be edited versions of paid ones: the file lacks a row that was paid, and has an unpaid row
+ * with the same receiver or serial number. Paying that row could pay one debt twice. Example: the payment list has paid
+ * `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
  */
 function changesPaidRow(_history: History, { missing, open }: Comparison): readonly Conflict[] {
   const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
   const bySubject = groupBy(missing, ({ member, subject }) => subject || member)
   const byMoney = groupBy(missing, ({ money }) => money)
-  // The rows that 0.2.0 has paid on one day can be from several files, so a receiver alone says too little about them.
+  // Do not match payments of release 0.2.0 by their receiver alone. That release did not record files, so its payments of
+  // one day are all treated as one list, although they may come from unrelated files.
   const byMember = groupBy(
     missing.filter((entry) => !isLegacyPayment(entry)),
     ({ member }) => member,
@@ -154,9 +162,8 @@ function changesPaidRow(_history: History, { missing, open }: Comparison): reado
 }
 
 /**
- * A row matches a payment, but the earlier file had more such rows than this file has, and not all of them are paid. The user may
- * have removed the paid one, so that the remaining row is its unpaid twin.
- *
+ * Finds rows that look paid but may not be. The earlier file had several equal rows, of which only some were paid, and
+ * this file has fewer of them. The user may have removed the paid one, so that the remaining row is still owed.
  * Example: a file with `shop,10,rent` twice was cancelled after the first row, and the file now has that row once.
  */
 function mayBeUnpaidTwin(
@@ -178,8 +185,9 @@ function mayBeUnpaidTwin(
       return false
     if (!rewritten.has(row)) return lacksEqualRows(row, entry, place.copies)
     if (lacksDatedRows(row, entry, place.dateCopies ?? place.copies)) return true
-    // Older releases stored no count of equal rows, and the count does not apply if the file's unread columns have changed. In
-    // those cases, suspect every shortened file of a partly paid list.
+    // The number of equal rows in the earlier file is unknown if an older release paid it, and unusable if the file's extra
+    // columns have changed since. In those cases, suspect every matched row if the file has become shorter and the list was
+    // only partly paid.
     const isCounted = place.batchId !== undefined && row.details === place.details
     const isShorter = file.rows.length < place.rows || missing.length > 0
     return !isCounted && isShorter && payments.length < place.rows
@@ -193,15 +201,16 @@ const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
   entries.filter((entry) => entry.timeMs >= timeMs)
 
 /**
- * An unpaid row equals a payment outside the list. Payments from before the user declared the rows to be new debts do not count.
- *
- * Example: the list was cancelled before `shop,10,INV-1`, another list has paid that row since, and the file still has it.
+ * Finds unpaid rows that equal a payment which is not part of this payment list. A payment is ignored if the user has
+ * declared the rows to be new debts after it was made. Example: the list was cancelled before `shop,10,INV-1`, another
+ * list has paid that row since, and the file still has it.
  */
 function repeatsOutsidePayment(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history
   const { accepted, open, kept } = list
-  // An earlier order of this file counts as the user's answer only if it was a batch or had a name. Older releases let an unnamed
-  // list count the payment of another unnamed list as its own.
+  // An earlier request for this same file shows that the user has accepted the payments before it as separate debts, but
+  // only if it was stored as a batch or named its list. Otherwise it comes from an older release, which skipped rows that
+  // another unnamed list had paid, without asking.
   const answeredMs =
     accepted?.isOfBatch === true || list.batch !== '' ? accepted?.timeMs : undefined
   const rows = open.filter((row) => !kept.pairs.has(row))
@@ -217,8 +226,9 @@ function repeatsOutsidePayment(history: History, list: Comparison): readonly Con
 }
 
 /**
- * Returns when the user declared the rows to be new debts by giving the list a name. `undefined` if the list has no name, or if the
- * declaration does not apply because the file uses `--continue` or has more rows.
+ * Returns when the user first gave this payment list its name with `--batch`, which declares its rows to be new debts.
+ * `undefined` if the list has no name, or if that declaration does not cover this file, because it uses `--continue` or
+ * has more rows than the last version.
  */
 function namedMs(
   file: ListedFile,

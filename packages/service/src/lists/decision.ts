@@ -1,10 +1,9 @@
 /**
- * Decides whether a file continues a list, begins a new one, or is rejected. Only `pairs.ts` marks a row as paid. A mere
- * resemblance can only reject the file.
- *
- * - A file with exactly the rows of an unfinished batch resumes that batch.
- * - A file that continues a list replaces the rows that have not begun. It is rejected if it may have changed a paid row.
- * - Every other file is new. It is rejected if it may be an earlier list, or if it repeats a payment.
+ * Decides whether an uploaded file is a new version of an earlier payment list, begins a new list, or is rejected. A
+ * file with exactly the rows of an unfinished batch resumes that batch. A new version replaces the rows whose payments
+ * have not begun, and is rejected if it may have changed a paid row. Every other file is a new list, and is rejected if
+ * it may be an earlier list or repeats a payment. Only a match in `pairs.ts` marks a row as paid; a mere resemblance
+ * can only reject the file.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -20,15 +19,15 @@ import { ID_LENGTH, type ListName } from './listed-file.ts'
 import { rejectionOfNew } from './new-list.ts'
 
 export interface Decision {
-  /** The list that the file continues or begins. */
+  /** The payment list of which the uploaded file is a new version, or which it begins. */
   readonly list: Comparison
   readonly resumed?: BatchRecord | undefined
   readonly stop?: ListStop | undefined
 }
 
 /**
- * Decides what happens to the file of `history`. Throws `SERVICE_INVALID_REQUEST` if `--continue` names no list that the file can
- * continue.
+ * Decides which payment list the uploaded file belongs to, and whether it is rejected. Throws `SERVICE_INVALID_REQUEST`
+ * if `--continue` names no list of which the file can be a version.
  */
 export async function decide(history: History): Promise<Decision> {
   const { file } = history
@@ -69,7 +68,10 @@ async function namedList(history: History): Promise<ListName> {
   return list
 }
 
-/** Whether a file that has neither `--batch` nor `--continue` belongs to this list, judged by its file name and the list's age. */
+/**
+ * Whether a file that was uploaded without `--batch` and `--continue` is a new version of this payment list, judged by
+ * shared rows, the file name and the list's age.
+ */
 function isContinuedByName({ file, nowMs }: History, list: Comparison): boolean {
   const ageMs = nowMs - list.lastMs
   if (list.sharedCount === 0) return false

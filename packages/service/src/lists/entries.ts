@@ -1,5 +1,6 @@
 /**
- * An *entry* is what the rows of a file are compared with: an earlier payment, or a row that waits in a batch.
+ * Defines the *entries* with which the rows of an uploaded payment list are compared to find duplicates. An entry is an
+ * earlier payment, or a row of another upload that waits to be paid.
  * @module
  */
 import type { EarlierPayment } from '../api/list-types.ts'
@@ -15,17 +16,17 @@ import { isLegacyPayment } from './legacy/keys.ts'
 import { meaningOf } from './references.ts'
 
 /**
- * Orders within this time count as the work of one day. It is longer than a working day, and shorter than the time between two
- * daily lists.
+ * Payment lists that are requested within this time count as the work of one day. It is longer than a working day, and
+ * shorter than the time between two daily lists.
  */
 export const SAME_DAY_MS: number = 12 * 3_600_000
 /**
- * How long a list counts as recent. An interrupted list can wait over a long weekend, but a later file of the same name may be next
- * week's list.
+ * How long a payment list counts as recent. It is long enough to resume an interrupted list after a long weekend, and
+ * short enough that next week's file of the same name counts as a new list.
  */
 export const RECENT_MS: number = 4 * 86_400_000
 
-/** Normalised texts that serve as keys when rows are compared with earlier payments. */
+/** Normalised texts that serve as lookup keys when the rows of a payment list are compared with earlier payments. */
 export interface Traits {
   readonly member: string
   /** The receiver and the amount, as one text. */
@@ -42,12 +43,12 @@ export interface Traits {
 export interface Entry extends Traits {
   readonly key: string
   /**
-   * The terms of the payment, with the receiver and the reference as its row had them. Single payments and legacy payments have no
-   * `list`.
+   * The fields of the payment, with the receiver and the reference as they were written in its payment list.
+   * `terms.list` is missing for single payments, and for rows that release 0.2.0 has paid.
    */
   readonly terms: Terms
   readonly timeMs: number
-  /** The operation of the payment. A row that still waits in its batch has none. */
+  /** The operation of the payment. A row of a payment list that still waits to be paid has none. */
   readonly operation?: OperationRecord
 }
 
@@ -81,7 +82,7 @@ export function waitingEntryOf(
   return { key, terms, timeMs, ...traitsOf(terms) }
 }
 
-/** Whether an entry is a single payment, which no list has ordered. */
+/** Whether an earlier payment was requested on its own, and not as a row of a payment list. */
 export const isSingle = (entry: Entry): boolean =>
   entry.terms.list === undefined && !isLegacyPayment(entry)
 

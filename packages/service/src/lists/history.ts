@@ -1,6 +1,6 @@
 /**
- * Reads from the journal the lists and the payments that have something in common with a file. The caller must hold the account's
- * lock, so that no row of the account begins meanwhile.
+ * Reads from the journal the earlier payments and payment lists that have something in common with an uploaded file.
+ * The caller must hold the paying account's lock, so that no row of another list begins to be paid meanwhile.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -20,17 +20,20 @@ import type { ListedFile, ListName } from './listed-file.ts'
 import { paymentsSince } from './recent-payments.ts'
 
 /**
- * Of the finished lists that a file resembles, only this many are read in full. Of the others, only the payments that the index
- * finds for the file count.
+ * Of the finished payment lists that an uploaded file resembles, only this many are read in full. Of the others, only
+ * those payments are compared that the journal's index finds for the file's rows.
  */
 const LISTS_READ_MAX = 6
 
 export interface EarlierList extends ListName {
-  /** The payments of the list that have succeeded or may still succeed, the oldest first. */
+  /** The payments of this payment list that have succeeded or may still succeed, the oldest first. */
   readonly payments: readonly Entry[]
-  /** The rows that wait in the list's unfinished batches. */
+  /** The rows of this payment list that are stored but still wait to be paid. */
   readonly waiting: readonly Entry[]
-  /** The batches of the list, the oldest first. Empty after a lost journal, and for a list that a release without batches has paid. */
+  /**
+   * The stored requests to pay a version of this list, the oldest first. Empty if the journal was lost since, or if an
+   * older release, which stored none, has paid the list.
+   */
   readonly batches: readonly BatchRecord[]
 }
 
@@ -39,10 +42,10 @@ export interface HistoryParts {
   readonly operations: Operations
   readonly batches: BatchStore
   readonly nowMs: number
-  /** The rows that wait in the unfinished batches of the paying account. */
+  /** The rows of all payment lists of the paying account that still wait to be paid. */
   readonly waiting: readonly Entry[]
   readonly otherAccounts: readonly string[]
-  /** The rows that wait in batches of other accounts, from a file with the same name. */
+  /** The rows that wait to be paid from other accounts, and come from a file with the same name as the uploaded one. */
   readonly waitingElsewhere: readonly Entry[]
 }
 
@@ -52,8 +55,8 @@ export class History {
   readonly file: ListedFile
   readonly nowMs: number
   /**
-   * All waiting rows of the account, and the earlier payments that share something with the file: receiver and amount, a serial
-   * number, an idempotency key, or the file name.
+   * What the uploaded file is compared with: all rows that wait to be paid from its account, and the earlier payments
+   * that share something with it (receiver and amount, a serial number, an idempotency key, or the file name).
    */
   readonly entries: Entry[] = []
   readonly #parts: HistoryParts
@@ -88,7 +91,10 @@ export class History {
     return history
   }
 
-  /** Returns what each other account has from a file of this name: its latest recent payment, and its waiting rows. */
+  /**
+   * Looks for a file of the same name that was paid from another account of this member. Returns its latest recent
+   * payment for each such account, and its rows that still wait to be paid.
+   */
   ofOtherAccounts(): readonly Entry[] {
     const { store, otherAccounts, waitingElsewhere } = this.#parts
     const list = {
@@ -107,8 +113,8 @@ export class History {
   }
 
   /**
-   * Finds the payments that were renumbered by a later export to a serial number that this file has. Each entry carries its new
-   * number.
+   * Finds earlier payments whose row got a new serial number in a later version of its payment list, where the uploaded
+   * file has that new number too. Each result carries the new number.
    */
   async #renumbered(): Promise<readonly Entry[]> {
     const { store, operations, batches } = this.#parts
@@ -125,8 +131,8 @@ export class History {
   }
 
   /**
-   * Returns the lists that the file may belong to: the account's unfinished lists, its recent unreported ones from this file name,
-   * and those with the most {@link entries}.
+   * Returns the payment lists of which the uploaded file may be a version: the account's unfinished lists, recent lists
+   * with this file name whose result the user has not seen, and the lists with the most payments among {@link entries}.
    */
   async candidates(): Promise<readonly ListName[]> {
     const { name, account = MAIN } = this.file
@@ -146,7 +152,7 @@ export class History {
     return [...new Map(all.map(({ id, batch }) => [id, { id, batch }])).values()]
   }
 
-  /** Looks up the name and the account of a list by its id. `undefined` if the journal does not know the list. */
+  /** Looks up the name and the paying account of a payment list by its id. `undefined` if the journal does not know the list. */
   async find(id: string): Promise<(ListName & { readonly account: string }) | undefined> {
     const [record] = await this.#parts.batches.ofList(id)
     if (record !== undefined) return { id, batch: record.listName, account: record.account }
@@ -166,8 +172,8 @@ export class History {
   }
 
   /**
-   * Adds to a list the payments that belong to it only by their idempotency keys, such as legacy payments. Call this for the list
-   * that is about to be paid.
+   * Adds to a payment list those payments that do not name it, but whose idempotency keys show that they belong to it,
+   * such as rows that release 0.2.0 has paid. Call this for the list that is about to be paid.
    */
   async withBareKeys(list: EarlierList): Promise<EarlierList> {
     const reading = this.#bareKeysByName.get(list.batch) ?? this.#readBareKeys(list.batch)
@@ -176,7 +182,7 @@ export class History {
     return { ...list, payments: [...found, ...list.payments].toSorted(byTime) }
   }
 
-  /** Returns the {@link entries} that do not belong to this list. */
+  /** Returns the earlier payments and waiting rows ({@link entries}) that do not belong to this payment list. */
   outside({ payments, waiting }: EarlierList): readonly Entry[] {
     const own = new Set([...payments, ...waiting].map(({ key }) => key))
     return this.entries.filter(({ key }) => !own.has(key))
@@ -189,9 +195,9 @@ export class History {
   }
 
   /**
-   * Finds the payments that count for the list named `batch` by their keys alone: legacy payments, payments whose viewing key is
-   * missing, and payments with the stable serial number of a row. Other payments with the key of a row are added to {@link
-   * entries}.
+   * Looks up the idempotency keys that the file's rows would get in the payment list named `batch`. Returns the
+   * payments that belong to that list by their key alone: those of release 0.2.0, those that cannot be decrypted, and
+   * those with a row's unique serial number. Payments that name a list are also added to {@link entries}.
    */
   async #readBareKeys(batch: string): Promise<readonly Entry[]> {
     const { store, operations } = this.#parts
@@ -223,8 +229,9 @@ export class History {
   }
 
   /**
-   * Reads operations, and returns those that have succeeded or may still succeed. First it makes sure that each failure among them
-   * is final, because a corrected row gets a new key, and its old form must not be paid later.
+   * Reads operations with `read`, and returns those that have succeeded or may still succeed. First it makes sure that
+   * the failed ones cannot take effect any more. The user may have corrected a failed row, which gives it a new
+   * idempotency key, and both forms could otherwise be paid.
    */
   async #settled(read: () => Promise<readonly OperationRecord[]>): Promise<readonly Entry[]> {
     const { operations } = this.#parts

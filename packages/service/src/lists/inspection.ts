@@ -1,5 +1,6 @@
 /**
- * Checks what can have changed between the request of a batch and its start, or while the service was stopped.
+ * Checks a stored payment list again just before its rows are paid, because the balance and other payments can have
+ * changed while it awaited approval or the service was stopped.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -12,12 +13,13 @@ import { traitsOf } from './entries.ts'
 import { paymentsSince } from './recent-payments.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
-/** The advice in the message of a batch that has stopped early. */
+/** The advice at the end of the error message when paying a payment list has stopped early. */
 export const PAY_AGAIN = 'Pay the same file again; no row is paid twice'
 
 /**
- * Refuses the rows that single payments have paid since the batch was requested. `others` are the other running batches of the
- * account. Throws `SERVICE_REFUSED` if no further row may begin, for example because the balance is too low.
+ * Checks a stored payment list before its rows are paid. It refuses each row that a single payment has paid since the
+ * list was uploaded. Throws `SERVICE_REFUSED` if no further row may be paid, for example because the balance is too
+ * low. `others` are the account's other running lists, which need part of that balance.
  */
 export async function inspect(
   scope: Scope & { readonly store: OperationStore },

@@ -1,5 +1,6 @@
 /**
- * Checks the rows of a list against the member's invoices. Each row repays an invoice, is an ordinary payment, or is refused.
+ * Checks the rows of a payment list against the invoices that this member owes. Each row repays an invoice, is an
+ * ordinary payment, or is refused.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -21,15 +22,15 @@ export type Meaning =
       Pick<ListRow, 'receivable' | 'invoiceNumber' | 'owner' | 'keepsInvoiceOpen' | 'isInstalment'>)
 
 /**
- * Works out for each unpaid row of a file whether it repays an invoice, is an ordinary payment, or is refused. Throws
- * `SERVICE_UNAVAILABLE` while the index is behind.
+ * Works out for each unpaid row of a payment list whether it repays an invoice, is an ordinary payment, or is refused.
+ * Throws `SERVICE_UNAVAILABLE` while the node's index is behind.
  */
 export async function meaningsOf(
   scope: ActionScope,
   rows: readonly Row[],
   keepsInvoiceOpen: boolean,
 ): Promise<ReadonlyMap<Row, Meaning>> {
-  // Drop the cached open invoices, because the previous list may just have repaid one of them.
+  // Drop the cached open invoices, because another payment list may just have repaid one of them.
   scope.group.invoices.debts.forget('')
   const above = new Map<string, InvoicePayment[]>()
   const waitingRows = (folded: string) => [
@@ -59,8 +60,9 @@ export async function meaningsOf(
 }
 
 /**
- * Checks one row. The list's option `keepsInvoiceOpen` (`mayInsist`) is applied only to a row that would otherwise be refused. So
- * an invoice that arrives later can still stop the other rows.
+ * Checks one row of a payment list against the invoices. `mayInsist` is the list's option `keepsInvoiceOpen`, which
+ * overrides some refusals. It is stored only with the rows that need it now, so that an invoice that arrives later can
+ * still stop the other rows.
  */
 async function checkRow(
   scope: ActionScope,
@@ -69,7 +71,8 @@ async function checkRow(
   keepsInvoiceOpen?: true,
 ): Promise<{ readonly meaning: Meaning; readonly terms?: Terms }> {
   const { request, asset, invoice, serial } = row
-  // Only a stable serial number may be an invoice number. A short one just counts the rows.
+  // Search the row's serial number for invoice numbers too, unless it is a short number, which probably just counts the
+  // rows.
   const remarks = isStableSerial(serial) ? `${serial} and ${row.remarks}` : row.remarks
   const invoiceNumber = foldedNumber(invoice) === '' ? undefined : invoice
   const given = { ...request, asset: asset.name, invoiceNumber }
@@ -81,14 +84,18 @@ async function checkRow(
     if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
     const { message, invoice: stop } = problemOf(error)
     if (mayInsist && stop?.choice === 'keepsInvoiceOpen') return checkRow(scope, row, false, true)
-    // An option for a whole list must not overpay any invoice, so the advice is to make a single payment.
+    // A payment list has no option that allows overpaying an invoice, because it would apply to every row. So advise the
+    // user to make this row a single payment instead.
     const single = `remove the row, make it a single payment, and ${choiceText('allowsOverpayment')}`
     const text = message.replace(choiceText('allowsOverpayment'), single)
     return { meaning: { refusal: { message: text, invoice: stop } } }
   }
 }
 
-/** Builds the request of a checked row. If the row has no reference, its invoice number becomes the reference. */
+/**
+ * Builds the payment request for a row of a payment list that has passed the invoice check. If the row has no reference
+ * text, its invoice number is used as that.
+ */
 function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
   const { receivable, invoiceNumber, to: owner, keepsInvoiceOpen } = terms
   if (terms.endsInvoice === true && receivable !== undefined) {
@@ -97,7 +104,8 @@ function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
     return { kind: 'repayReceivable', request: repayment, receivable, invoiceNumber, owner }
   }
   const reference = terms.reference ?? (invoice || undefined)
-  // Pin the invoice's owner, so that the row is paid only to the receiver that its approver has seen.
+  // Store the invoice's present owner in the request. If the invoice is sold before the row is paid, the payment is then
+  // refused, instead of going to a receiver that the approver has not seen.
   const named = invoiceNumber === undefined ? {} : { invoiceNumber, owner }
   const payment = { ...request, reference, ...named, keepsInvoiceOpen }
   return receivable === undefined

@@ -1,22 +1,25 @@
 /**
- * The idempotency keys of rows. A key depends only on the list name, the content of the row, and its serial number or its position
- * among equal rows. So a file gets the same keys even after the journal is lost. Any change to these formulas would pay existing
- * lists twice.
+ * Computes the idempotency keys of the rows of a payment list. A key depends only on the list's name, the row's
+ * content, and its serial number or its position among equal rows. So a file gets the same keys even after the journal
+ * is lost. Any change to these formulas would pay existing lists twice.
  * @module
  */
 import type { Requests, Terms } from '../api/types.ts'
 import { digestOf } from '../digest.ts'
 import { bareAsset } from '../operations/request-identity.ts'
 
-/** What the key of a row depends on, besides its list and its serial number. */
+/**
+ * The content of a payment list's row that goes into its idempotency key, besides the list's name and the row's serial
+ * number.
+ */
 export interface RowContent {
   readonly request: Requests['pay']
   readonly units: bigint
 }
 
 /**
- * Normalises a reference for comparison. Spreadsheets drop leading zeros, encodings drop accents, and people change blanks and the
- * case and width of letters.
+ * Normalises a payment's reference text, so that a row still matches after its file was saved again. Spreadsheets drop
+ * leading zeros, encodings drop accents, and people change blanks and the case and width of letters.
  */
 export const comparable = (reference = ''): string =>
   reference
@@ -26,8 +29,8 @@ export const comparable = (reference = ''): string =>
     .replace(/^0+(?=\d+$)/, '')
 
 /**
- * Whether a serial number identifies its row across files. An empty one, or one of up to five digits, may only count the rows, and
- * change when they are sorted.
+ * Whether the serial number of a payment list's row identifies that row across files. An empty one, or one of up to
+ * five digits, may be just a row counter, which changes when the rows are sorted.
  */
 export const isStableSerial = (serial = ''): boolean => !/^\d{0,5}$/.test(serial)
 
@@ -39,14 +42,20 @@ export const isListRow = ({
   readonly key: string
 }): boolean => (kind === 'pay' || kind === 'repayReceivable') && /^list-[\da-f]{40}-/.test(key)
 
-/** Returns the terms of a payment with the receiver and the reference that its row had in the file. An invoice can have changed both. */
+/**
+ * Returns the fields of a payment, with the receiver and the reference as they were written in its payment list. The
+ * real ones can differ: a payment for an invoice goes to the invoice's owner, and gets its number in the reference.
+ */
 export const listedTerms = (terms: Terms): Terms => ({
   ...terms,
   to: terms.list?.to ?? terms.to,
   reference: terms.list?.reference ?? terms.reference,
 })
 
-/** Computes the content digest in the idempotency key of a row. `batch` is the name of the list, or an empty text. */
+/**
+ * Computes the digest of a row's content that is part of its idempotency key. `batch` is the name of the payment list,
+ * or an empty text.
+ */
 export function contentOf(
   batch: string,
   { request, units }: RowContent,
@@ -59,8 +68,9 @@ export function contentOf(
 export const contentIn = (key: string): string => key.split('-')[1] ?? ''
 
 /**
- * Returns a function that gives each row its idempotency key. A row with a stable serial number gets a key from that number. Other
- * equal rows are numbered in order, skipping the keys that are taken.
+ * Returns a function that gives each row of a payment list its idempotency key. A row with a unique serial number gets
+ * a key from that number. Other rows with equal content are numbered 1, 2, 3 and so on, skipping the keys for which
+ * `isTaken` is true.
  */
 export function keyMaker(
   isTaken: (key: string) => boolean = () => false,

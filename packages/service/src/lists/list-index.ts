@@ -1,9 +1,8 @@
 /**
- * An index in the journal that finds the payments of lists. It is derived only from the operations, so a scan of the chain restores
- * it.
- *
- * A *hint* is a digest of something that two files can have in common, such as a receiver with an amount. It leads to the latest
- * payment with that hint. If that payment had no effect, the hint also leads to the latest paid one and to an unfinished one.
+ * An index in the journal that finds the payments made for rows of payment lists. It is derived only from the
+ * operations, so a scan of the chain restores it. Its lookup keys are *hints*: digests of something that two files can
+ * have in common, such as a receiver with an amount. A hint leads to the latest payment that has it. If that payment
+ * had no effect, the hint also leads to the latest successful one and to an unfinished one.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -20,7 +19,8 @@ const digestsOf = (account: string, facts: readonly unknown[]): readonly string[
 export function hintsOf(terms: Terms): readonly string[] {
   const { account = MAIN, to, amount, reference, list } = listedTerms(terms)
   const facts = [['row', to, amount, comparable(reference)]]
-  // Add a hint without the reference. It finds a row whose reference a spreadsheet has changed, as it does with dates.
+  // Also index the payment by receiver and amount alone. That finds it even if a spreadsheet has since reformatted the row's
+  // reference, as it does with dates.
   facts.push(['date', to, amount])
   if (list !== undefined) facts.push(['file', list.file], ['edition', list.edition])
   if (isStableSerial(list?.serial ?? '')) facts.push(['serial', list?.serial])
@@ -68,7 +68,10 @@ export class ListIndex {
     ]
   }
 
-  /** Whether a row that gets this key from a legacy command was already ordered under another key. */
+  /**
+   * Whether the row of a payment list that release 0.2.0 would send under `legacyKey` already has a payment under
+   * another idempotency key.
+   */
   async hasOrderFor(legacyKey: string): Promise<boolean> {
     const range = below(`${this.#prefix}former/${contentIn(legacyKey)}/`)
     for await (const [, id] of this.#journal.entries(range))
@@ -76,7 +79,7 @@ export class ListIndex {
     return false
   }
 
-  /** Returns the operations of a list in the order of their ids, including those that had no effect. */
+  /** Returns the operations of a payment list's rows in the order of their ids, including those that had no effect. */
   async ofList(
     list: string,
     after = '',
@@ -86,7 +89,8 @@ export class ListIndex {
     const records: OperationRecord[] = []
     for await (const [, id] of this.#journal.entries({ gt: gt + after, lt })) {
       const record = this.#records.get(id)
-      // Skip an operation that had no effect in this list, and that another list has retried since.
+      // Skip a stale index entry: the operation had no effect in this payment list, and another list has since retried it
+      // under the same key.
       if (record === undefined || (record.terms.list?.id ?? LEGACY_LIST) !== list) continue
       if (records.push(record) === limit) break
     }
@@ -94,8 +98,9 @@ export class ListIndex {
   }
 
   /**
-   * Yields the payments outside of batches that were requested since `timeMs`: rows ordered by legacy commands, and single
-   * payments. A single payment must have one of the `amounts` or, without that parameter, a reference.
+   * Yields the payments since `timeMs` that no stored batch has ordered: single payments, and rows of payment lists
+   * that commands of releases up to 0.3.0 sent one by one. A single payment must have one of the `amounts` or, without
+   * that parameter, a reference text.
    */
   async *unbatchedSince(
     timeMs: number,
@@ -103,7 +108,8 @@ export class ListIndex {
   ): AsyncGenerator<OperationRecord> {
     const { gt, lt } = below(`list/${this.#group}/`)
     for await (const [, text] of this.#journal.entries({ gt: gt + padded(timeMs), lt })) {
-      // A member can have millions of payments, so only the few that can matter are parsed.
+      // Filter on the raw JSON text before parsing it, because a member can have millions of payments and only a few can
+      // match.
       const mayMatter = text.includes('"key":"list-')
         ? !text.includes('"batchId":')
         : (amounts?.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '') ??
@@ -114,8 +120,8 @@ export class ListIndex {
   }
 
   /**
-   * Returns a function that finds the operations for a hint. The function caches the unfinished operations, so use it for only one
-   * search.
+   * Returns a function that finds the operations for a lookup digest from {@link hintsOf}. The function caches the
+   * unfinished operations, so use it for only one search.
    */
   finder(): (hint: string) => readonly OperationRecord[] {
     const latestIn = (name: string, hint: string): OperationRecord | undefined => {
@@ -138,7 +144,10 @@ export class ListIndex {
     }
   }
 
-  /** Indexes the operations that were stored since the last indexed one, by a release without this index. Call this before a search. */
+  /**
+   * Brings this index up to date with operations that an older release has stored without indexing them. Call this
+   * before a search.
+   */
   async complete(): Promise<void> {
     if (this.#isComplete) return
     const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]

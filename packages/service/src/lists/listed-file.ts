@@ -1,5 +1,5 @@
 /**
- * A parsed list file, with the names and digests that identify the file and its rows.
+ * An uploaded payment list after parsing, with the names and digests that identify the file and its rows.
  * @module
  */
 import { parse } from 'node:path'
@@ -17,7 +17,7 @@ const FILE_NAME_MAX = 80
 
 export interface Row extends ListedPayment, Traits {}
 
-/** Identifies a list. `batch` is its name from `--batch`, or an empty text. */
+/** Identifies a payment list. `batch` is the name that the user gave it with `--batch`, or an empty text. */
 export interface ListName {
   readonly id: string
   readonly batch: string
@@ -32,11 +32,14 @@ export interface ListedFile {
   readonly rowOfEachAsset: readonly Row[]
   /** The paying account. `undefined` for the main account. */
   readonly account: string | undefined
-  /** The list that the request names, or else the one that this file would begin. */
+  /** The payment list that the request names with `--batch`, or else the new list that this file would begin. */
   readonly own: ListName
-  /** The name of the list as its user has typed it. */
+  /** The name of the payment list as the user has typed it, before normalisation. */
   readonly title: string | undefined
-  /** The value of `--continue`: the id of a list, possibly followed by six digits that confirm repeated rows as new debts. */
+  /**
+   * The value of `--continue`: the id of the payment list of which this file is a new version. Six more digits can
+   * follow, by which the user confirms that rows which repeat other payments are new debts.
+   */
   readonly continued: string | undefined
   /** For each row, how many rows of the file equal it in all cells, including itself. */
   readonly copies: ReadonlyMap<Row, number>

@@ -1,6 +1,6 @@
 /**
- * The entry point for the payment lists of one group. It checks a file and stores its batch in one step, one file at a time for
- * each account.
+ * The entry point for the payment lists of one group. It checks an uploaded file and stores it as a *batch* (an order
+ * to pay its rows) in one step, one file at a time for each account.
  * @module
  */
 import { assert, type Timers } from '@bcos-ts/common'
@@ -36,7 +36,7 @@ import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
 import { refuseList } from './refusal.ts'
 
-/** The most rows that one caller can have in unfinished batches. The service keeps those rows in memory. */
+/** The most rows that one caller can have in payment lists that are still being paid. The service keeps those rows in memory. */
 const UNFINISHED_ROWS_MAX = 100_000
 
 export interface ListsParts extends ActionScope {
@@ -86,7 +86,7 @@ export class Lists {
     })
   }
 
-  /** Continues the batches that were unfinished at the last stop. Call it before any other method. */
+  /** Resumes paying the payment lists that were unfinished when the service last stopped. Call this before any other method. */
   async resume(): Promise<void> {
     const resumed: Batch[] = []
     for (const record of await this.#batches.unfinished())
@@ -119,8 +119,8 @@ export class Lists {
   }
 
   /**
-   * Stores a batch that pays the file, and resolves with its id once it is durable. `digest` comes from an earlier dry run: the
-   * request is refused if the file would now pay something else.
+   * Stores an uploaded payment list as a batch, starts paying it, and resolves with the batch's id once it is durable.
+   * `digest` comes from an earlier dry run: the request is refused if the file would now pay something else.
    */
   async pay(
     { digest, ...upload }: Upload & Pick<ListCheck, 'digest'>,
@@ -152,7 +152,10 @@ export class Lists {
     return typeof answer === 'string' ? answer : refuseList(answer)
   }
 
-  /** Returns the batch after waiting up to `waitSeconds` for it to finish. Does not wait while the batch awaits approval. */
+  /**
+   * Returns the state of a stored payment list, after waiting up to `waitSeconds` for it to finish. Does not wait while
+   * it awaits approval.
+   */
   async outcome(id: string, waitSeconds: number, { name }: Actor): Promise<ListBatch> {
     const { store, timers } = this.#parts
     const batch = this.#unfinished.get(id)
@@ -172,7 +175,10 @@ export class Lists {
     return shown
   }
 
-  /** Cancels the rows of a batch that have not begun. Throws `SERVICE_FORBIDDEN` unless the actor is its requester or may approve. */
+  /**
+   * Cancels the rows of a stored payment list whose payments have not begun. Throws `SERVICE_FORBIDDEN` unless the
+   * actor has requested the list or may approve it.
+   */
   async cancel(id: string, actor: Actor): Promise<ListBatch> {
     const record = this.#get(id)
     this.#assertMayEnd(record, actor)
@@ -180,7 +186,8 @@ export class Lists {
     await this.#batchParts.exclusively(record.account, () =>
       batch?.end({ state: 'cancelled', endedBy: actor.name }),
     )
-    // A legacy command submits each row for approval separately, so decline those rows too.
+    // A command of release 0.3.0 or older submits each row for approval as an operation of its own, so decline those
+    // operations too.
     for (const operation of batch?.begun.values() ?? [])
       if (operation?.state === 'awaitingApproval')
         await this.#parts.operations.decline(operation.id, actor)
@@ -245,7 +252,10 @@ export class Lists {
     })
   }
 
-  /** Stores a batch for a checked file, unless one with the same rows exists, and returns its id. All changes go into one write. */
+  /**
+   * Stores a checked payment list as a batch, unless one with the same rows exists, and returns the batch's id. All
+   * changes go into one write.
+   */
   #store(checked: Checked, digest: string | undefined, actor: Actor): string {
     const { check, replaced, batchId: id } = checked
     const { store, operations } = this.#parts
@@ -268,7 +278,8 @@ export class Lists {
       store.setCounter(counter, store.counter(counter) + BigInt(units))
     this.#batches.add(record, rows, renumberedRows(checked))
     this.legacyCommands.outdateRuns()
-    // The error can be ignored here, because the caller waits until everything is durable, and so learns of a failed write.
+    // Ask a second person to approve the list. A failed write can be ignored here, because the caller waits until the
+    // journal is durable, and gets the error then.
     if (check.needsApproval)
       operations.requestConsent(consentOf(record, rows), actor).catch(() => {})
     if (!isUnfinished(record)) return id

@@ -1,5 +1,6 @@
 /**
- * Builds the records that the journal stores for a file that can be paid.
+ * Builds the records that the journal stores for a payment list that has passed its checks: the batch, its rows, and
+ * the request for approval.
  * @module
  */
 import { assert } from '@bcos-ts/common'
@@ -24,8 +25,8 @@ export function batchWithSameRows({ file, decision, replaced }: Checked): BatchR
 }
 
 /**
- * Returns the paid rows to which a new export has given other serial numbers. They are stored so that no other list pays those new
- * numbers.
+ * Returns the paid rows that have another serial number in this version of the payment list. The new numbers are
+ * stored, so that no other list can pay them again.
  */
 export function renumberedRows({
   decision: { list },
@@ -35,7 +36,10 @@ export function renumberedRows({
   )
 }
 
-/** A row that a legacy command has submitted for approval already has an operation, so the batch stores it as begun. */
+/**
+ * A row that a command of release 0.3.0 or older has submitted for approval already has its own operation. So store it
+ * as begun (`unknown`), and do not order it again.
+ */
 const storedRow = (row: StoredRow): StoredRow =>
   row.status === 'awaitingApproval' ? { ...row, status: 'unknown' } : row
 const storedTotal = (total: ListTotal): ListTotal => ({
@@ -44,7 +48,10 @@ const storedTotal = (total: ListTotal): ListTotal => ({
   funding: undefined,
 })
 
-/** Checks what makes a batch pay each row exactly once. Two orders with one idempotency key would share a single payment. */
+/**
+ * Asserts that a new batch pays each unpaid row of its file exactly once. In particular, two rows with the same
+ * idempotency key would get only one payment between them.
+ */
 function assertPayable(rows: readonly StoredRow[], rowsOfFile: number): void {
   const keys = rows.flatMap(({ key, order }) => (order === undefined ? [] : key))
   assert(rows.length === rowsOfFile, 'a batch has one row for each row of its file')
@@ -94,7 +101,10 @@ export function newBatch(
   return { record, rows }
 }
 
-/** Builds the operation by which two people approve exactly these rows. The operation has the id of the batch. */
+/**
+ * Builds the operation that asks a second person to approve exactly these rows of a payment list. The operation has the
+ * same id as the batch.
+ */
 export function consentOf(
   record: BatchRecord,
   rows: readonly StoredRow[],

@@ -1,6 +1,7 @@
 /**
- * The reasons to reject a file that would begin a list, or that would join a named list with which it has nothing in common.
- * Each reason has a row in protocol/service §8. The examples show the rows of a file as `receiver,amount,reference`.
+ * The reasons to reject an uploaded file that would begin a new payment list, or that would join a named list with
+ * which it has no row in common. Each reason is listed in protocol/service §8. The examples show the rows of a file as
+ * `receiver,amount,reference`.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -16,7 +17,11 @@ import {
   unpaired,
 } from './repetitions.ts'
 
-/** The rules that find rows which repeat an earlier payment. Their conflicts are shown in this order. */
+/**
+ * The checks that find rows of a new payment list which repeat an earlier payment, in the order in which their findings
+ * are shown. With `yieldsToOfferedName`, the user can override a check by using the `--batch` name that the rejection
+ * offers.
+ */
 const REPEATED_ROW_RULES = [
   { find: repeatsSerialNumber, yieldsToOfferedName: false },
   { find: repeatsOtherChoice, yieldsToOfferedName: false },
@@ -24,7 +29,10 @@ const REPEATED_ROW_RULES = [
   { find: repeatsOtherAccount, yieldsToOfferedName: true },
 ] as const
 
-/** The rules by which a file may be another version of an earlier list. The name that a rejection offers overrides them all. */
+/**
+ * The checks that detect that a seemingly new file may be another version of an earlier payment list. The user can
+ * override them all by using the `--batch` name that the rejection offers.
+ */
 const SAME_LIST_RULES = [
   wasJustPaid,
   sharesRowWithActiveList,
@@ -37,8 +45,8 @@ const SAME_LIST_RULES = [
 ] as const
 
 /**
- * Returns why a new file is rejected, or `undefined` if it can be paid. `own` compares the file with the list that it would begin
- * or join, and `others` compare it with the earlier lists that it resembles.
+ * Returns why a file that would begin a new payment list is rejected, or `undefined` if it can be paid. `own` compares
+ * the file with the list that it would begin or join, and `others` compare it with the earlier lists that it resembles.
  */
 export async function rejectionOfNew(
   history: History,
@@ -53,7 +61,8 @@ export async function rejectionOfNew(
   const mayBeSameList = (list: Comparison): boolean =>
     !hasOfferedName && SAME_LIST_RULES.some((applies) => applies(history, list))
   const suspects = others.filter((list) => repeatedLists.has(list.id) || mayBeSameList(list))
-  // The id of a list without a name comes from the file's name and rows. So if that list has payments, this file was paid before.
+  // The id of an unnamed payment list is derived from the file's name and rows. So if a list with that id has payments, this
+  // very file was paid before.
   const wasPaidBefore = own.payments.length > 0 && own.batch === ''
   const same = likeliest(wasPaidBefore ? [...suspects, own] : suspects)
   if (same !== undefined) return sameOrNew(history, same, repeated)
@@ -63,10 +72,10 @@ export async function rejectionOfNew(
 }
 
 /**
- * A row equals a payment outside the list. A name given with `--batch` declares the rows to be new debts, so a named file is
- * compared only with recent payments that name no list: single payments, and legacy payments.
- *
- * Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file has the row `shop,10,INV-1`.
+ * Finds rows that equal a payment which is not part of this payment list. By naming the list with `--batch`, the user
+ * declares its rows to be new debts, so a named file is compared only with recent payments that name no list: single
+ * payments, and those of release 0.2.0. Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file
+ * has the row `shop,10,INV-1`.
  */
 function repeatsEarlierPayment(history: History, own: Comparison): readonly Conflict[] {
   const isRecentLegacy = (entry: Entry): boolean =>
@@ -78,8 +87,7 @@ function repeatsEarlierPayment(history: History, own: Comparison): readonly Conf
 }
 
 /**
- * A row equals a waiting row, or the latest recent payment, that another account has from a file of this name.
- *
+ * Finds rows that another account of this member has recently paid, or is about to pay, from a file of the same name.
  * Example: `wages.csv` was paid from the main account by mistake, and is now sent again with `--account payroll`.
  */
 function repeatsOtherAccount(history: History, own: Comparison): readonly Conflict[] {
@@ -89,13 +97,13 @@ function repeatsOtherAccount(history: History, own: Comparison): readonly Confli
 }
 
 /**
- * The list was ordered with exactly these rows in the last four days. This holds for a named file too, because users also type
- * a name without meaning that the debts are new.
- *
- * Example: `a.csv` was paid yesterday with `--batch jan`, and is sent again unchanged with `--batch january`.
+ * Whether the earlier payment list was requested with exactly the file's rows in the last four days. A new `--batch`
+ * name does not override this, because users also type a name without meaning that the debts are new. Example: `a.csv`
+ * was paid yesterday with `--batch jan`, and is sent again unchanged with `--batch january`.
  */
 function wasJustPaid({ file, nowMs }: History, list: Comparison): boolean {
-  // Both sources are needed: a lost journal leaves no batch, and a batch whose rows were all paid before leaves no payment.
+  // Look for the file's digest in both the list's stored batches and its payments. After a lost journal only the payments
+  // remain, and a batch whose rows had all been paid before has no payment of its own.
   const rows = list.payments.map(({ terms, timeMs }) => ({ edition: terms.list?.edition, timeMs }))
   const orders = list.sharedCount === 0 ? [] : [...list.batches, ...rows]
   return orders.some(
@@ -104,18 +112,17 @@ function wasJustPaid({ file, nowMs }: History, list: Comparison): boolean {
 }
 
 /**
- * The file has a row that an active list has paid, or that waits in it.
- *
- * Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `b.csv` has that row too.
+ * Whether the file has a row that is paid or waiting in a payment list which the user may still be correcting. Example:
+ * `a.csv` was cancelled today after `shop,10,INV-1`, and `b.csv` has that row too.
  */
 function sharesRowWithActiveList(history: History, list: Comparison): boolean {
   return isActive(history, list) && list.sharedCount > 0
 }
 
 /**
- * The file has a row that is similar to one of an active list. A named file must also have the file name of that list.
- *
- * Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `a (1).csv` has `shop,12,INV-1`.
+ * Whether the file has a row similar to one of a payment list which the user may still be correcting. With `--batch`,
+ * the file must also have that list's file name. Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `a
+ * (1).csv` has `shop,12,INV-1`.
  */
 function resemblesActiveList(history: History, list: Comparison): boolean {
   return (
@@ -126,28 +133,25 @@ function resemblesActiveList(history: History, list: Comparison): boolean {
 }
 
 /**
- * A file without a list name has the file name of an active list, whatever its rows are.
- *
- * Example: the rows of `a.csv` wait for approval, and `a.csv` is sent again with only other rows.
+ * Whether a file without `--batch` has the file name of a payment list which the user may still be correcting, whatever
+ * its rows are. Example: the rows of `a.csv` wait for approval, and `a.csv` is sent again with only other rows.
  */
 function hasFileNameOfActiveList(history: History, list: Comparison): boolean {
   return isActive(history, list) && !isNamed(history) && hasFileNameOf(history, list)
 }
 
 /**
- * The file has all payments of an incomplete list of any age, so it may be meant to pay the rest.
- *
- * Example: `a.csv` was cancelled last month after `shop,10,INV-1`, and `b.csv` has that row and `mill,20,INV-2`.
+ * Whether the file contains all paid rows of a partly paid payment list of any age, and so may be meant to pay the rest
+ * of it. Example: `a.csv` was cancelled last month after `shop,10,INV-1`, and `b.csv` has that row and `mill,20,INV-2`.
  */
 function coversIncompleteList(_history: History, list: Comparison): boolean {
   return list.isIncomplete && list.sharedCount > 0 && list.missing.length === 0
 }
 
 /**
- * A file without a list name shares rows with a list of the last four days: at least half of its own rows, or of that list's
- * payments. Older lists do not count, because monthly lists usually repeat their rows.
- *
- * Example: `a.csv` paid `shop,10,rent` and `mill,20,rent` yesterday, and `b.csv` has `shop,10,rent` and `farm,30,rent`.
+ * Whether a file without `--batch` shares many rows with a payment list of the last four days: at least half of its own
+ * rows, or of that list's payments. Older lists do not count, because monthly lists usually repeat their rows. Example:
+ * `a.csv` paid `shop,10,rent` and `mill,20,rent` yesterday, and `b.csv` has `shop,10,rent` and `farm,30,rent`.
  */
 function repeatsHalfOfRecentList(history: History, list: Comparison): boolean {
   const sharesHalf =
@@ -156,9 +160,9 @@ function repeatsHalfOfRecentList(history: History, list: Comparison): boolean {
 }
 
 /**
- * A file without a list name has a row in common with a list of the last 12 hours, or a similar row, and has its file name.
- *
- * Example: `a.csv` paid `shop,10,INV-1` this morning, and `Copy of a.csv` has `shop,12,INV-1`.
+ * Whether a file without `--batch` looks like a copy of a payment list from the last 12 hours: it has that list's file
+ * name, and an equal or similar row. Example: `a.csv` paid `shop,10,INV-1` this morning, and `Copy of a.csv` has
+ * `shop,12,INV-1`.
  */
 function resemblesCopyOfSameDay(history: History, list: Comparison): boolean {
   return (
@@ -169,33 +173,36 @@ function resemblesCopyOfSameDay(history: History, list: Comparison): boolean {
 }
 
 /**
- * A file without a list name has a row in common with a list whose last order is later than the present time, or a similar row.
- *
- * Example: `a.csv` paid `shop,10,INV-1`, the clock was then set back by an hour, and `b.csv` has `shop,12,INV-1`.
+ * Whether a file without `--batch` has a row equal or similar to one of a payment list that is dated in the future, so
+ * that its real age is unknown. Example: `a.csv` paid `shop,10,INV-1`, the clock was then set back by an hour, and
+ * `b.csv` has `shop,12,INV-1`.
  */
 function resemblesListFromFuture(history: History, list: Comparison): boolean {
   return resemblesUnnamed(history, list) && ageOf(history, list) < 0
 }
 
-/** Whether the request names its list with `--batch`. */
+/** Whether the user has named the payment list with `--batch`. */
 const isNamed = ({ file }: History): boolean => file.own.batch !== ''
 
 const ageOf = ({ nowMs }: History, { lastMs }: Comparison): number => nowMs - lastMs
 
-/** Whether the file has no list name, and has a row that the list has too, or a similar one. */
+/** Whether the file was uploaded without `--batch`, and has a row that is equal or similar to one of the earlier payment list. */
 const resemblesUnnamed = (history: History, list: Comparison): boolean =>
   !isNamed(history) && list.sharedCount + list.similar.length > 0
 
 const wordsOf = (name: string): string => ` ${name} `.replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
 
-/** Whether the file has the name of the list's latest file, possibly with more words, as in "a (1)" and "Copy of a". */
+/**
+ * Whether the uploaded file has the same name as the payment list's latest file, possibly with more words, as in "a
+ * (1)" and "Copy of a".
+ */
 const hasFileNameOf = ({ file }: History, { last }: Comparison): boolean =>
   last !== undefined && wordsOf(file.name).includes(wordsOf(last.file))
 
 /**
- * Whether the user may still be correcting a list: rows of it wait, it has recently ended with unpaid rows, or its requester has
- * not read how it ended. The last case counts for a shorter time if the file is named, because a script names each list and need
- * not read the result of the one before.
+ * Whether the user may still be correcting a payment list: some of its rows wait to be paid, it has recently ended with
+ * unpaid rows, or the user has not seen how it ended. The last case expires sooner if the new file has a `--batch`
+ * name, because scripts name each list and often do not read the previous result.
  */
 function isActive(history: History, list: Comparison): boolean {
   const ageMs = ageOf(history, list)

@@ -1,8 +1,8 @@
 /**
- * Matches the rows of a file with the entries (payments or waiting rows) of one list. A row matches in one of two forms:
- *
- * - *Exact:* receiver, amount, asset, reference, serial number, title and all unread cells are equal.
- * - *Rewritten:* the row differs only in ways that a new export or a spreadsheet causes. Such a match needs the user's consent.
+ * Matches the rows of an uploaded file with the payments and waiting rows (*entries*) of one payment list. A match is
+ * *exact* if receiver, amount, asset, reference, serial number, the file's title and all other cells are equal. It is
+ * *rewritten* if the row differs only in ways that a new export or a spreadsheet causes. A rewritten match needs the
+ * user's consent.
  * @module
  */
 import { assert } from '@bcos-ts/common'
@@ -14,15 +14,19 @@ import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
-/** The rows that match an entry, and those of them that match only in rewritten form. Each entry matches at most one row. */
+/**
+ * `pairs` maps each row of a file to the earlier payment or waiting row that it matches, one to one. `rewritten` are
+ * those rows that match only if reformatting by a spreadsheet or a new export is ignored.
+ */
 export interface Pairing {
   readonly pairs: ReadonlyMap<Row, Entry>
   readonly rewritten: ReadonlySet<Row>
 }
 
 /**
- * Matches rows with entries, exact matches first. `batch` is the name of the list. `all` are the rows of the whole file, and
- * `candidates` are those that may still be matched.
+ * Matches the rows of a file with the payments or waiting rows (`entries`) of a payment list, exact matches first.
+ * `batch` is the list's name. `all` are the rows of the whole file, and `candidates` are those that may still be
+ * matched.
  */
 export async function pairingOf(
   batch: string,
@@ -54,12 +58,13 @@ export async function pairingOf(
 }
 
 function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row[]) {
-  // The numbers 1, 2, 3 and so on only count the rows, and change when rows are sorted or added.
+  // If the serial numbers are just 1, 2, 3 and so on, ignore them when matching, because they change when rows are sorted or
+  // added.
   const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
   const formOf = (content: string, serial: string, cellsDigest: string): string =>
     `${content} ${isCounted && !isStableSerial(serial) ? '' : serial} ${cellsDigest}`
-  // A legacy payment, and one whose viewing key is missing, have no stored list data. They are matched by the digest in their key
-  // alone.
+  // A payment of release 0.2.0, or one that this member cannot decrypt, has no data about its row in the payment list. It is
+  // matched only by the content digest in its idempotency key.
   const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
     list === undefined ? contentIn(key) : formOf(contentIn(key), list.serial, list.period),
   )
@@ -75,8 +80,8 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
 }
 
 /**
- * Returns the content digests of the earlier files whose serial numbers this file still uses. An accounting program can renumber
- * all rows in each export, and the other files count as renumbered.
+ * Returns the digests of those earlier versions of the payment list that share a serial number with this file. The
+ * other versions count as renumbered, because an accounting program can assign new serial numbers in each export.
  */
 function filesWithSameSerials(
   entries: readonly Entry[],
@@ -94,8 +99,9 @@ const rewrittenForm = (debt: string, details = '', serial = ''): string =>
   `${debt}\n${details}\n${serial}`
 
 /**
- * Returns a function that matches a row in rewritten form. It ignores the title, date columns, and the spelling of a date in the
- * reference. It also ignores unread columns that only one side has, and the serial numbers of a renumbered export.
+ * Returns a function that finds the earlier payment for a row that a spreadsheet or a new export has reformatted. It
+ * ignores the file's title, date columns, and the spelling of a date in the reference. It also ignores extra columns
+ * that only one side has, and the serial numbers if the export has renumbered all rows.
  */
 function rewrittenFinder(
   batch: string,

@@ -1,5 +1,6 @@
 /**
- * Turns a file and the decision about it into the rows of a batch, each with its idempotency key.
+ * Turns the rows of a checked payment list into the rows that its batch stores, each with its idempotency key and
+ * payment request.
  * @module
  */
 import { assert } from '@bcos-ts/common'
@@ -37,7 +38,7 @@ const STATUSES: Readonly<Record<State, RowStatus>> = {
   declined: 'noEffect',
 }
 
-/** Returns the fields of a row that come from its operation, such as status and transaction. */
+/** Returns those fields of a payment list's row that come from the operation which pays it, such as status and transaction. */
 export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<ListRow, 'status'> {
   const { kind, state, timeMs, transaction, result, problem, terms } = operation
   return {
@@ -66,7 +67,10 @@ export const shownRow = ({ line, request, asset, serial }: ListedPayment): ListR
   key: '',
 })
 
-/** Plans one batch row for each row of the file, in the file's order, and collects the refusals. */
+/**
+ * Builds the stored form of each row of the uploaded payment list, in the file's order, and collects the reasons why
+ * rows are refused.
+ */
 export async function planOf(
   parts: PlanParts,
 ): Promise<Pick<ListCheck, 'refusals'> & { readonly rows: StoredRow[] }> {
@@ -98,13 +102,14 @@ export async function planOf(
     const meaning = meanings.get(row)
     assert(meaning !== undefined, 'each open row has a meaning')
     if ('refusal' in meaning) {
-      // The rows of a resumed batch are ordered already, so they are not refused here. Each is checked again when it begins.
+      // If the file only resumes an unfinished upload with the same rows, those rows are already accepted, so do not refuse
+      // the file. Each row is checked against the invoices again when its payment begins.
       if (resumed === undefined) refusals.push({ line: row.line, ...meaning.refusal })
       return { ...shownRow(row), key }
     }
     const { kind, request, ...invoice } = meaning
-    // Store the file's own receiver and reference for later comparisons. An invoice can change both, even one that arrives while
-    // the row waits.
+    // Store the receiver and the reference as the file has them, for comparing later versions of the file. The real payment
+    // can get others because of its invoice, even one that arrives while the row waits to be paid.
     const hasInvoice = invoice.invoiceNumber !== undefined
     const place = {
       ...placeOf(parts, row, key),

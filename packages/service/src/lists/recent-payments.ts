@@ -1,5 +1,6 @@
 /**
- * Finds what an account has paid outside of batches, by reading the journal from a time on.
+ * Finds the payments that an account has made since a given time other than through a stored payment list (a batch), by
+ * reading the journal.
  * @module
  */
 import type { Terms } from '../api/types.ts'
@@ -10,11 +11,11 @@ import type { ListIndex } from './list-index.ts'
 
 export interface RecentPayments {
   /**
-   * The single payments with the receiver and the reference of a row. Payments without a reference are left out, because equal
-   * amounts are common.
+   * The single payments that have the same receiver and reference text as a row of the payment list. Payments without a
+   * reference are left out, because equal amounts alone are common.
    */
   readonly singles: readonly Entry[]
-  /** Whether a legacy command has ordered a row of a list in this time. */
+  /** Whether a command of release 0.3.0 or older has sent a row of a payment list in this time. */
   readonly hasLegacyRows: boolean
 }
 

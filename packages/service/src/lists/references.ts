@@ -1,6 +1,6 @@
 /**
- * Compares references that look like a date or a number. A spreadsheet can save them in another form, such as `Mar-27` for
- * `2027-03`.
+ * Compares the reference texts of payments when they look like a date or a number. A spreadsheet can save such a text
+ * in another form, such as `Mar-27` for `2027-03`.
  * @module
  */
 import { comparable } from './keys.ts'
@@ -27,7 +27,8 @@ export function meaningOf(reference: string | undefined): string {
     .match(/[1-9]\d*/g)
   if (numbers === null || numbers.length < 2) return text
   const sorted = numbers.map((one) => one.replace(/^20(?=\d\d$)/, '')).toSorted()
-  // Drop a day 1, because a spreadsheet turns a month into its first day.
+  // Drop the day from a date on the 1st, because a spreadsheet turns a month such as `2027-03` into its first day, and both
+  // must compare equal.
   return sorted.slice(sorted.length === 3 && sorted[0] === '1' ? 1 : 0).join()
 }
 
@@ -36,7 +37,8 @@ const monthOf = (reference: string | undefined): string | undefined =>
   /^20\d\d[-/.年]0?(\d\d?)[-/.月]\d\d?日?$/.exec(comparable(reference))?.[1]
 
 /**
- * Whether two references with the same {@link meaningOf} are really the same. Two dates in the same format are the same only if
+ * Whether two reference texts that have the same {@link meaningOf} really are the same. That function ignores the order
+ * of a date's numbers, so 03/04 and 04/03 would match. Dates in the same format therefore count as the same only if
  * their texts are equal.
  */
 export function isSameReference(one: string | undefined, other: string | undefined): boolean {

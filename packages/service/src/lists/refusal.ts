@@ -1,5 +1,6 @@
 /**
- * Says in English why a file cannot be paid. The command prints these lines, and the API has them in its error.
+ * Explains in English why an uploaded payment list cannot be paid. The command prints these lines, and the API has them
+ * in its error.
  * @module
  */
 import { utcTime } from '@bcos-ts/shell/internal/client'
@@ -93,7 +94,7 @@ export interface Refusal {
   readonly isAboutFile: boolean
 }
 
-/** Explains why a dry run has found the file unpayable. Such a result has no `digest`. */
+/** Explains why the dry run of a payment list has found it unpayable. Call this only for a result without a `digest`. */
 export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal {
   if (stop !== undefined) {
     const doubts = stop.doubts.map(
@@ -140,8 +141,8 @@ export function refuseList(check: ListCheck): never {
 }
 
 /**
- * Throws `SERVICE_REFUSED` for a batch that has ended with unpaid rows, so that a caller who ignores its state does not take it for
- * a success.
+ * Throws `SERVICE_REFUSED` if a payment list has ended with unpaid rows, so that a caller who ignores its state cannot
+ * mistake it for a success.
  */
 export function unlessIncomplete(batch: ListBatch): ListBatch {
   const { id, outcome, counts, problem } = batch

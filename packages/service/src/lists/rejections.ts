@@ -1,5 +1,6 @@
 /**
- * Builds the answer that rejects a file, with the options that its user can choose from. The API calls this answer `stop`.
+ * Builds the answer that rejects an uploaded payment list as a possible duplicate, with the options that the user can
+ * choose from. The API calls this answer `stop`.
  * @module
  */
 import type { ListStop } from '../api/list-types.ts'
@@ -18,7 +19,10 @@ export function rejectionOf(reason: ListStop['reason'], conflicts: readonly Conf
   return { reason, doubts: shown, doubtCount: conflicts.length }
 }
 
-/** Builds a rejection that offers to continue `list` or to begin a new list. The conflicts in `first` are shown before the others. */
+/**
+ * Builds a rejection that asks the user whether the file is a new version of the payment list `list`, or a new list.
+ * The conflicts in `first` are shown before the others.
+ */
 export async function sameOrNew(
   history: History,
   list: Comparison,
@@ -45,8 +49,8 @@ export async function sameOrNew(
 }
 
 /**
- * Returns an unused list name with which the user can declare exactly these rows to be new debts. `undefined` if a row has the
- * serial number of a payment, which no name overrides.
+ * Returns an unused name for `--batch`, with which the user can declare exactly this file's rows to be new debts.
+ * `undefined` if a row has the serial number of an earlier payment, because no name allows paying that again.
  */
 export async function offeredName(history: History): Promise<string | undefined> {
   const { file, entries, nowMs } = history
@@ -58,7 +62,10 @@ export async function offeredName(history: History): Promise<string | undefined>
   }
 }
 
-/** Whether the user has taken the name that a rejection has offered for these rows, and so declared them to be new debts. */
+/**
+ * Whether the file's `--batch` name is one that an earlier rejection has offered for exactly these rows. By using it,
+ * the user has declared them to be new debts.
+ */
 export const usesOfferedName = ({ file }: History): boolean =>
   new RegExp(String.raw`^\d{4}-\d\d-\d\d-${file.contentDigest.slice(0, 4)}-\d+$`).test(
     file.own.batch,

@@ -1,5 +1,5 @@
 /**
- * Finds the rows that repeat a payment outside their list.
+ * Finds the rows of an uploaded payment list that repeat a payment which is not part of that list.
  * @module
  */
 import { groupBy } from '@bcos-ts/common/internal'
@@ -12,9 +12,12 @@ import { legacyDebtOf, misreadPaymentFinder } from './legacy/matching.ts'
 import type { Row } from './listed-file.ts'
 
 interface Options {
-  /** Whether this payment counts as repeated although the row has another serial number. */
+  /** Tells whether a row can repeat this earlier payment even though the two have different serial numbers. */
   readonly isRenumbered?: (entry: Entry) => boolean
-  /** Payments among which a legacy command may have paid a row, by reading other columns of the file. */
+  /**
+   * Earlier payments to search for one that release 0.2.0 made for the same row, but from other columns of the file
+   * than are read today.
+   */
   readonly misread?: readonly Entry[]
 }
 
@@ -22,7 +25,10 @@ interface Options {
 const latestBy = (entries: readonly Entry[], nameOf: (entry: Entry) => string) =>
   new Map(entries.toSorted((a, b) => a.timeMs - b.timeMs).map((entry) => [nameOf(entry), entry]))
 
-/** Finds the rows whose stable serial number one of the entries already has. A serial number is paid only once, across all lists. */
+/**
+ * Finds the rows whose unique serial number an earlier payment or waiting row already has. A serial number is paid only
+ * once, across all payment lists.
+ */
 export function repeatedSerials(
   rows: readonly Row[],
   entries: readonly Entry[],
@@ -37,8 +43,8 @@ export function repeatedSerials(
 const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparable(invoice)}`
 
 /**
- * Finds the rows with the receiver, the amount, the asset and the reference of an entry. Rows with different serial numbers or
- * different invoices count as different debts.
+ * Finds the rows of a payment list that have the same receiver, amount, asset and reference as one of the earlier
+ * payments in `entries`. Different serial numbers or different invoices make them different debts.
  */
 export function repeatedPayments(
   rows: readonly Row[],
@@ -88,17 +94,19 @@ export function repeatedPayments(
   })
 }
 
-/** Returns the entries that match no row of the file. A legacy payment among them can still belong to the same list. */
+/**
+ * Returns the earlier payments and waiting rows that match no row of the uploaded file. A payment of release 0.2.0
+ * among them may still have been made for one of its rows, because that release may have read other columns.
+ */
 export function unpaired({ entries }: History, { pairs }: Comparison): readonly Entry[] {
   const keys = new Set(Array.from(pairs.values(), ({ key }) => key))
   return entries.filter(({ key }) => !keys.has(key))
 }
 
 /**
- * An unpaid row has the stable serial number of a payment, or of a row that waits in a batch which this file does not replace.
- * No option overrides this rule.
- *
- * Example, with the serial number first: `P1,shop,10,INV-1` is paid, and the file has `P1,mill,20,INV-2`.
+ * Finds unpaid rows whose unique serial number is already paid, or waits to be paid in an upload that this file does
+ * not replace. No option overrides this check. Example, with the serial number first: `P1,shop,10,INV-1` is paid, and
+ * the file has `P1,mill,20,INV-2`.
  */
 export function repeatsSerialNumber(history: History, list: Comparison): readonly Conflict[] {
   const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
@@ -109,10 +117,9 @@ export function repeatsSerialNumber(history: History, list: Comparison): readonl
 }
 
 /**
- * This very file has already ordered an unpaid row in another list, because the user has taken the other of the two choices
- * `--continue` and `--batch`. No option overrides this rule.
- *
- * Example: a rejection offered both choices for `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
+ * Finds rows that this very file has already paid as part of another payment list. That happens if the user tries both
+ * `--continue` and `--batch` for it. No option overrides this check. Example: a rejection offered both choices for
+ * `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
  */
 export function repeatsOtherChoice(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history

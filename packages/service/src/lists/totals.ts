@@ -1,5 +1,5 @@
 /**
- * Computes the totals of a batch for each asset, and reads the balance that must cover them.
+ * Computes the totals of a payment list for each asset, and reads the balance that must cover them.
  * @module
  */
 import type { ListRow, ListTotal } from '../api/list-types.ts'
@@ -13,7 +13,7 @@ import { fail } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import type { ListedFile } from './listed-file.ts'
 
-/** An asset that a file pays in. `id` is the `asset` value in the requests of its rows. */
+/** An asset in which a payment list pays. `id` is the `asset` value in the payment requests of its rows. */
 export interface ListedAsset extends Pick<ListTotal, 'assetId' | 'auditor' | 'notice'> {
   readonly id: string
   readonly asset: KnownAsset
@@ -24,7 +24,8 @@ export function assetsOf(scope: Scope, file: ListedFile): Promise<readonly Liste
     file.rowOfEachAsset.map(async ({ request, asset: { assetId, name } }) => ({
       id: request.asset,
       assetId,
-      // Keep the name that the rows have. The totals find their rows by it, and an asset's name can change at any time.
+      // Keep the asset name that the payment list's rows were given, even if the asset is now shown under another. The
+      // totals select their rows by that name.
       asset: { ...(await scope.names.asset(request.asset)), name },
       ...(await auditorOf(scope, request)),
     })),
@@ -69,7 +70,10 @@ export function totalOf(
   }
 }
 
-/** Reads the balance of an account in smallest units. Throws `SERVICE_NOT_FOUND` and `SERVICE_REFUSED`. */
+/**
+ * Reads the balance of an account in smallest units. Throws `SERVICE_NOT_FOUND` for an unknown account, and
+ * `SERVICE_REFUSED` if the balance cannot be read.
+ */
 export async function balanceOf(
   scope: Scope,
   account: string,

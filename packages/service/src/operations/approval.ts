@@ -1,5 +1,5 @@
 /**
- * Which operations need a second person, and who counts as one.
+ * Applies a group's approval rule: decides which operations need a second person's approval, and who may give it.
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk'
@@ -17,8 +17,8 @@ import { ACTIONS, isKind, type OnChainRequest, type OperationRecord } from './re
 const DAY_MS = 86_400_000
 
 /**
- * Whether the rule lists this actor with its present credential. So an administrator cannot gain an approver by recreating a user
- * or resetting a password.
+ * Whether the approval rule lists this actor with the same password or token that it has now. The credential is
+ * compared so that an administrator cannot act as an approver by recreating that user or resetting its password.
  */
 export const isListed = ({ people }: StoredRule, { name, credential }: Actor): boolean =>
   people.some((one) => one.name === name && one.credential === credential)
@@ -27,8 +27,9 @@ export const hasTwoPeople = (rule: StoredRule, signers: readonly Actor[]): boole
   new Set(signers.filter((one) => isListed(rule, one)).map(({ name }) => name)).size >= 2
 
 /**
- * Returns the people whom both rules list, but with different credentials. Approvers are shown these names, because an
- * administrator who has reset a password could otherwise gain a second vote with a rule that looks unchanged.
+ * Returns the people whom both the present and the next approval rule list, but with different credentials. Approvers
+ * are shown these names. Otherwise an administrator could reset a colleague's password, and gain the second approval
+ * through a rule that looks unchanged.
  */
 export const renewedPeople = (present: StoredRule | undefined, next: StoredRule): string[] =>
   next.people
@@ -47,8 +48,9 @@ interface Asked {
 const dayOf = (timeMs: number): number => Math.floor(timeMs / DAY_MS)
 
 /**
- * Whether an operation needs no second person at all. An exempt account may only spend its own balance: every account acts for the
- * member, so it must not confirm a debt, issue money or call a contract.
+ * Whether an operation needs no second person, whatever its amount. An account that the approval rule exempts is exempt
+ * only for spending its own balance. Confirming a debt, issuing money or calling a contract binds the whole member, and
+ * still needs approval.
  */
 function isExempt(rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms'>): boolean {
   const { approval, spendsOwnBalance = false } = ACTIONS[kind]
@@ -57,8 +59,9 @@ function isExempt(rule: StoredRule, { kind, terms }: Pick<Asked, 'kind' | 'terms
 }
 
 /**
- * Returns the daily counter that an operation adds to, and its amount. A delivery counts towards the limit of its link, and
- * anything else towards that of its asset.
+ * Returns the name of the daily total that an operation adds to, and its amount. An issuer's payout of a transfer
+ * between groups counts towards the daily limit for transfers from that group. Any other payment counts towards the
+ * approval rule's daily limit for its asset.
  */
 export function dayCountOf(
   { terms, timeMs }: Pick<Asked, 'terms' | 'timeMs'>,
@@ -71,8 +74,9 @@ export function dayCountOf(
 }
 
 /**
- * Checks whether one caller may do this without a second person, and returns `undefined` if not. Save the operation in the same
- * turn of the event loop, because saving adds it to the daily total.
+ * Checks whether the approval rule allows this operation without a second person. Returns `undefined` if not, and
+ * otherwise what the operation adds to the daily total. Save the operation in the same turn of the event loop, so that
+ * no other request is checked against the old total.
  */
 export function allowanceFor(
   rule: StoredRule | undefined,
@@ -102,7 +106,10 @@ function isCounted(rule: StoredRule | undefined, request: OnChainRequest): boole
   return approvedBy.length === 0 && ACTIONS[kind].approval === 'byAmount'
 }
 
-/** Returns what an operation found on the chain adds to today's totals. Only deliveries and operations without a second person count. */
+/**
+ * For an operation that was found on the chain while rebuilding the journal, returns what it adds to today's totals.
+ * Only payouts of transfers between groups, and operations that had no second person, count towards a daily limit.
+ */
 export async function countedAgain(
   rule: StoredRule | undefined,
   { group, names }: Scope,
@@ -114,8 +121,8 @@ export async function countedAgain(
 }
 
 /**
- * Resolves the people and the assets of a requested rule into its stored form. Throws `SERVICE_NOT_FOUND` and
- * `SERVICE_INVALID_REQUEST`.
+ * Resolves the people and assets of a requested approval rule into its stored form. Throws `SERVICE_NOT_FOUND` for an
+ * unknown name, and `SERVICE_INVALID_REQUEST` for an invalid rule, such as one with fewer than two users.
  */
 export async function storedRuleOf(
   rule: ApprovalRule,

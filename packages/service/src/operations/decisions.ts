@@ -25,8 +25,9 @@ export interface Decision {
 }
 
 /**
- * Returns the present users that match an actor and have `right`. Returns `undefined` if that cannot be checked: commands and
- * console links have names in parentheses, and are in no file of users.
+ * Returns the current users that match an actor and have `right`. Returns `undefined` if that cannot be checked:
+ * without a list of users, or for a built-in actor such as `(commands)`, whose name is in parentheses and in no file of
+ * users.
  */
 function presentUsers(
   { name, origin }: Actor,
@@ -55,14 +56,16 @@ export const declined = (reason: string): Ending => ({
 })
 
 /**
- * Returns the ending for a waiting request that is no longer valid: its requester was removed or has lost the right to make it, or
- * it sets a rule whose people have changed.
+ * Checks whether an operation that awaits approval is still valid, and returns how to decline it if not. It is invalid
+ * if its requester was removed or has lost the right to request it, or if it sets an approval rule with a person whose
+ * login has changed since.
  */
 export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): Ending | undefined {
   const isOutdated = (person: Actor): boolean =>
     presentUsers(person, undefined, known)?.every((one) => one.credential !== person.credential) ??
     false
-  // A rule that names an outdated credential could lock its people out.
+  // If a person in the new approval rule has changed their login since the request, they could never approve under that
+  // rule.
   const outdated = record.rule?.people.find(isOutdated)
   if (outdated !== undefined)
     return declined(
@@ -77,8 +80,8 @@ export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): 
 }
 
 /**
- * Whether the approval of a vote still holds under the present rule and users. The requester, `actor`, casts the vote some time
- * after its approval.
+ * Whether the approval of a vote in the alliance still holds under the present approval rule and users. Those can have
+ * changed, because the requester (`actor`) casts the vote only some time after its approval.
  */
 export function isStillApproved(
   { approvedBy }: OperationRecord,
@@ -104,8 +107,9 @@ export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): voi
 }
 
 /**
- * Checks an approval, and returns its event for the state machine. `version` identifies the content that the person has read.
- * Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`.
+ * Checks a person's approval of an operation, and returns the event for the operation's state machine. Throws
+ * `SERVICE_FORBIDDEN` if the person may not approve it, and `SERVICE_REFUSED` if the request has changed since the
+ * `version` that the person has read.
  */
 export function approvalOf(
   record: AwaitingRecord,

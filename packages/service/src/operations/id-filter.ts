@@ -9,8 +9,9 @@ const bitOf = (id: string, start: number): number =>
   Number.parseInt(id.slice(start, start + 8), 16) % BITS
 
 /**
- * A Bloom filter of the operation ids in the journal. Each new operation looks up an absent id. Such reads make LevelDB compact
- * files, at a cost that grows with the journal, and the filter avoids them.
+ * A Bloom filter of the operation ids in the journal. Each new operation first looks up its id, which is not there yet.
+ * Many such misses make LevelDB compact its files, at a cost that grows with the journal. The filter answers them from
+ * memory.
  */
 export class IdFilter {
   readonly #readAll: () => AsyncIterable<readonly string[]>

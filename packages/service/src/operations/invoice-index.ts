@@ -25,8 +25,9 @@ const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceiv
 /** Finds the stored operations that an older release may not have indexed: transfers, and those whose terms name an invoice. */
 const CONCERNS_INVOICE = /"invoice(?:Number)?":|"kind":"transfer"/
 /**
- * Marks the key of a payment that names only its own invoice. The letter sorts after all digits of an id, so a key range can leave
- * those payments out.
+ * A marker in the index key of a payment whose texts mention no number but that of its own invoice. The letter sorts
+ * after all hexadecimal digits of an operation id, so a search for other invoices can end its key range before those
+ * payments.
  */
 const ONLY_OWN_NUMBER = 'z'
 
@@ -34,12 +35,15 @@ const creditorKey = (to = ''): string =>
   isAddress(to) ? to.toLowerCase() : foldedName(to.split('/')[0] ?? '')
 
 /**
- * The receiver's part of an index key. All bare addresses share the empty text, because the member of an address may become known
- * only after the payment.
+ * Returns the receiver's part of an index key. All receivers that are given as addresses share the empty text, because
+ * the member of an address may become known only after the payment.
  */
 const receiverKey = (to = ''): string => (isAddress(to) ? '' : creditorKey(to))
 
-/** Whether the member pays for itself. A delivery or a return does not count, because the issuer makes it for another member. */
+/**
+ * Whether the operation is a payment on this member's own behalf. Delivering or refunding a transfer between groups is
+ * not, because this member does that as the issuer, for another member.
+ */
 const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
   kind === 'transfer' || (kind === 'pay' && terms.transfer === undefined)
 
@@ -108,8 +112,8 @@ export class InvoiceIndex implements NumberStore {
   }
 
   /**
-   * Indexes the operations that were stored since the last indexed one, because releases up to 0.4.0 keep only a part of this
-   * index. Call this before a search.
+   * Brings the invoice index up to date with operations that releases up to 0.4.0 have stored, because those wrote only
+   * part of it. Call this before a search.
    */
   complete(): Promise<void> {
     return (this.#completion ??= this.#indexEarlier().catch((error: unknown) => {
@@ -133,9 +137,9 @@ export class InvoiceIndex implements NumberStore {
   }
 
   /**
-   * Yields the payments to these members whose texts may name this invoice. An address among the receivers stands for all
-   * addresses. Unless `hasArrived` is set, it skips the payments whose invoice field names another invoice, because a list has
-   * thousands of them.
+   * Yields the payments to these receivers whose texts may mention this invoice number. If a receiver is an address,
+   * payments to any address are included. While the invoice is not on the chain (`hasArrived` is false), payments that
+   * mention only their own invoice are skipped, because a payment list can have thousands of them.
    */
   async *paymentsMentioning(
     receivers: readonly string[],
@@ -185,8 +189,8 @@ export class InvoiceIndex implements NumberStore {
 
   #indexPayment({ id, terms }: Indexed): void {
     const folded = foldedNumber(namedNumberOf(terms) ?? '')
-    // A text without digits is not indexed as an invoice number. A template may put a word such as "none" into every row, which
-    // would make one huge entry.
+    // Do not index a text without digits as an invoice number. A payment list's template may put a word such as "none" into
+    // every row, which would make one huge index entry.
     const isNamed = /\d/.test(folded) || terms.receivable !== undefined
     if (isNamed) {
       const key = `named/${creditorKey(terms.creditor ?? terms.to)} ${folded}`
@@ -224,12 +228,18 @@ export class InvoiceIndex implements NumberStore {
     return text === undefined ? [] : JSON.parse(text)
   }
 
-  /** The result can be ignored, because the same write stores the operation, and its caller learns of a failure. */
+  /**
+   * Writes index entries without waiting. They go into the same write as their operation, so whoever saves the
+   * operation learns of a failure.
+   */
   #write(changes: readonly Change[]): void {
     if (changes.length > 0) void this.#journal.write(changes)
   }
 }
 
-/** Whether the texts are one number and words without digits, such as a row with its invoice and "Steel". */
+/**
+ * Whether the texts mention no number other than the invoice number `folded`: each is either that number, or has no
+ * digits, such as "Steel".
+ */
 const isOneNumber = (texts: readonly string[], folded: string): boolean =>
   texts.every((text) => !/\d/.test(text) || foldedNumber(text) === folded)

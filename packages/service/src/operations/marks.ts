@@ -20,18 +20,18 @@ const [FINGERPRINT_BYTES, ID_BYTES, ROUND_BYTES, IV_BYTES, TAG_BYTES] = [4, 16, 
 const HEAD_BYTES = FINGERPRINT_BYTES + ID_BYTES + ROUND_BYTES
 const CIPHER = 'aes-256-gcm'
 /**
- * Hidden amounts are padded to this length, so that the mark does not reveal their size. One has up to 20 digits, a leading zero
- * and a point.
+ * In a transaction's encrypted copy of its request, hidden amounts are padded to this length, so that the ciphertext's
+ * length does not reveal them. An amount has up to 20 digits, a leading zero and a point.
  */
 const AMOUNT_LENGTH = 24
-/** Texts are padded in steps of this many bytes, as the encrypted reference is. */
+/** Free texts are padded in steps of this many bytes before encryption, the same step as for a payment's encrypted reference. */
 const TEXT_STEP_BYTES = 64
 const MARK = /"operation":"([\w-]{70,})"\}$/
 const MARK_LENGTH_MAX = 32_768
 
 /**
- * Validates the decrypted content of a mark. A thief of the secret can have written anything, and that must not break a listing of
- * operations.
+ * Validates the request that was decrypted from a transaction's `extraData`. Somebody who has stolen the service's
+ * secret can have written anything there, and that must not break the listing of operations.
  */
 const FACTS = z.object({
   key: z.string(),
@@ -45,17 +45,20 @@ const FACTS = z.object({
   endsAs: z.enum(['declined', 'refused']).optional(),
 })
 
-/** The parsed mark of a transaction, which says which operation and round the transaction belongs to. */
+/**
+ * A parsed *mark*: the tag that the service puts into each transaction's `extraData`. It says which operation, and
+ * which attempt (`round`) of it, the transaction belongs to.
+ */
 export interface Mark {
-  /** The fingerprint of the secret that made the mark. */
+  /** Identifies the service secret with which the transaction's tag was encrypted. */
   readonly fingerprint: string
-  /** Whether the service has the secret that made the mark. */
+  /** Whether this service has the secret with that fingerprint, as its present secret or an inherited one. */
   readonly hasSecret: boolean
   readonly id: string
   readonly round: number
   /** The decrypted request. `undefined` if none of the member's keys decrypts it. */
   readonly request?: OnChainRequest
-  /** For a cancellation, the state in which its operation ends. */
+  /** Set if the transaction only cancels its operation by using up the nonce: the state in which the operation then ends. */
   readonly endsAs?: Ending['as'] | undefined
 }
 
@@ -72,14 +75,17 @@ export class Marks {
   }
 
   /**
-   * Sets the secrets from before a new root key, in hexadecimal. A thief may have them, so they are used only to find earlier
-   * operations.
+   * Sets the secrets that the service had before the member's root key was replaced, in hexadecimal. A thief may have
+   * them, so they are used only to recognise earlier operations, and never for new ones.
    */
   setFormerSecrets(secrets: readonly string[]): void {
     this.#former = secrets.map((secret) => new Marks(fromHex(secret)))
   }
 
-  /** Returns the operation ids of an idempotency key under the present secret and under each earlier one. */
+  /**
+   * Returns the operation ids that an idempotency key has under the service's present secret, and under each secret
+   * from before a change of the root key.
+   */
   idsOf(group: number, key: string): readonly string[] {
     return [this, ...this.#former].map((one) => one.idOf(group, key))
   }
@@ -88,7 +94,10 @@ export class Marks {
     return this.#derive(`id ${group} ${key}`).toString('hex', 0, ID_BYTES)
   }
 
-  /** Returns a keyed digest that represents a text in the alliance's log. Other members can neither read the text nor test a guess. */
+  /**
+   * Returns a digest of a text, keyed with the service's secret, that can be published in the alliance's log. Other
+   * members can neither read the text nor test a guess.
+   */
   tagOf(text: string): string {
     return this.#derive(`guards ${text}`).toString('hex', 0, ID_BYTES)
   }
@@ -104,8 +113,9 @@ export class Marks {
   }
 
   /**
-   * Builds the `extraData` of a transaction: JSON with the mark, which is added to `description` if there is one. The mark of a
-   * hidden amount is encrypted under the viewing key too, so a thief of the secret cannot read it once that key is replaced.
+   * Builds the `extraData` of a transaction: JSON with the operation's id and encrypted request (its *mark*), merged
+   * into `description` if there is one. For a hidden amount, the encryption key also depends on the viewing key, so
+   * that the service's secret alone does not reveal the amount.
    */
   write(
     record: RecordBase & { readonly ending?: Ending | undefined },
@@ -156,8 +166,8 @@ export class Marks {
   }
 
   /**
-   * Parses the mark in `extraData`, or returns `undefined` if there is none. Call this only for transactions that an account of the
-   * service has signed.
+   * Parses the operation's id and encrypted request (the *mark*) from a transaction's `extraData`, or returns
+   * `undefined` if there is none. Call this only for transactions that an account of the service has signed.
    */
   read(extraData: Uint8Array, viewingKeys: () => Iterable<Uint8Array>): Mark | undefined {
     const [, text] =
@@ -221,7 +231,7 @@ function opened(bytes: Buffer, cipherKey: Buffer): Pick<Mark, 'request' | 'endsA
     }
     return FACTS.safeParse({ ...request, endsAs }).success ? { request, endsAs } : undefined
   } catch {
-    // Decryption fails if the mark was encrypted under another key.
+    // Decryption throws if this is the wrong key. The caller then tries its other keys.
     return undefined
   }
 }

@@ -28,7 +28,7 @@ import { partText } from '../transfers/texts.ts'
 import type { OperationStore } from './operation-store.ts'
 import { isFinished, type OperationRecord, shownOperation } from './record.ts'
 
-/** A page ends with the block in which one source of messages reaches this many entries. */
+/** A page of the message feed ends with the block in which one kind of message reaches this many entries. */
 const PAGE = 200
 /** In the encoded terms of an offer, the offer's id follows this many bytes and the signature of its function. */
 const TERMS_HEAD_BYTES = 31
@@ -74,7 +74,7 @@ async function* receipts(
     lt: padded(toBlock + 1),
   })) {
     const [block, index] = [Number(place.slice(0, 16)), Number(place.slice(16))]
-    // Leave out the receipt of a failure if the operation has been retried since.
+    // Leave out the message about a failed transaction if its operation has been retried since, and so has a later result.
     yield {
       block,
       index,

@@ -1,8 +1,8 @@
 /**
- * Stores the operations of one group in the journal (protocol/service §3).
- *
- * LevelDB's compaction rewrites the values of random keys again and again. So only the time of an operation is stored under its
- * random id, and all other keys begin with a time or a position in the chain.
+ * Stores the operations of one group in the journal (protocol/service §3). Operation ids are random, and LevelDB's
+ * compaction rewrites the values of random keys again and again. So only an operation's time is stored under its id.
+ * The large record is stored under a key that begins with that time, and other keys begin with a time or a position in
+ * the chain too.
  * @module
  */
 import { rmSync } from 'node:fs'
@@ -13,12 +13,16 @@ import { IdFilter } from './id-filter.ts'
 import { InvoiceIndex } from './invoice-index.ts'
 import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
 
-/** The block limit of a transaction is at most this far above the scanned height. */
+/**
+ * A transaction's block limit (the last block that may contain it) is at most this far above the block up to which the
+ * journal has read the chain.
+ */
 export const BLOCKS_AHEAD = 500
 
 /**
- * A suffix for the stored scan heights that stops release 0.2.0, which checks no journal format. That release parses the heights
- * before it signs, and then fails with this text.
+ * A suffix that makes release 0.2.0 refuse this journal, although that release checks no format version. It is appended
+ * to the stored block numbers up to which the chain was scanned. Release 0.2.0 parses those as numbers before it signs,
+ * and so fails with this text in its error.
  */
 const FENCE =
   ' (STOP: bcos-ts 0.3.0 has paid a list that this release would pay again. Install 0.3.0 or newer. The journal is intact: do not move or delete it.)'
@@ -114,8 +118,8 @@ export class OperationStore {
   }
 
   /**
-   * Yields the positions of the transactions whose outcome the journal has. With `unread`, it yields those that a restore has left
-   * for the next scan.
+   * Yields the chain positions of the transactions whose outcome the journal has. With `unread`, it yields those that
+   * restoring the journal from a backup has left to be read from the chain again.
    */
   async *positions(
     name: 'transaction' | 'unread',
@@ -136,7 +140,7 @@ export class OperationStore {
     ])
   }
 
-  /** The highest block that was scanned, or that has a known transaction. */
+  /** Returns the highest block that this journal has scanned, or in which it knows a transaction of the service. */
   async lastSeenBlock(): Promise<number> {
     let last = 0
     for await (const { block } of this.positions('transaction', { reverse: true, limit: 1 }))
@@ -147,8 +151,8 @@ export class OperationStore {
   }
 
   /**
-   * Moves the scan heights back, so that the next scans for transactions, invoice confirmations and transfer orders read all blocks
-   * after this one.
+   * Resets the journal's progress in reading the chain, so that the next scans for the service's transactions, for
+   * invoice confirmations and for orders of transfers between groups start again after this block.
    */
   async rewindScans(block: number): Promise<void> {
     for (const name of ['scanned', 'confirmed/block/', 'orders/'])
@@ -197,7 +201,10 @@ export class OperationStore {
     return saved
   }
 
-  /** Returns the hashes of all payment transactions that this journal has signed for the delivery of a transfer. */
+  /**
+   * For an operation that pays out a transfer between groups: returns the hashes of all payment transactions that this
+   * journal has signed for it.
+   */
   signedTransactionsOf(id: string): readonly string[] {
     const { transaction, ending } = this.get(id) ?? {}
     const earlier = this.note(`signed/${id}`)?.split(',').filter(Boolean) ?? []
@@ -225,8 +232,9 @@ export class OperationStore {
   }
 
   /**
-   * Returns the last block that can contain a transaction which was signed before this journal was lost or copied. `undefined` once
-   * the chain has passed that block.
+   * A journal that is a copy, or replaces a lost one, may not know all transactions that were signed before. Returns
+   * the last block in which such an unknown transaction could still appear. `undefined` for an original journal, and
+   * once the chain has passed that block.
    */
   unknownBytesUntil(height: number): number | undefined {
     if (!this.isCopy) return undefined
@@ -234,14 +242,18 @@ export class OperationStore {
     return height <= last ? last : undefined
   }
 
-  /** Whether a lost journal may have seen this block, and signed a transaction in response to it. */
+  /**
+   * Whether this journal's predecessor may have seen this block, and reacted with a transaction that this journal does
+   * not know, such as the payout of a transfer between groups. Always false for an original journal.
+   */
   mayLackAnswerTo(block: number): boolean {
     return this.isCopy && block <= (Number(this.counter(`firstBlock/${this.journalId}`)) || block)
   }
 
   /**
-   * Records the block of a transaction that this process has signed. Every transaction that the journal lacks was signed before the
-   * first such block.
+   * In a journal that is a copy or replaces a lost one, records the first block with a transaction that this process
+   * has signed. Any transaction that the journal does not know was signed before that block, which bounds when it
+   * expires.
    */
   noteOwnBlock(block: number): void {
     const { copyId } = this.#journal
@@ -282,7 +294,7 @@ export class OperationStore {
     }
   }
 
-  /** Reads a named number from the journal, such as a daily total or a scan height. A missing one is 0. */
+  /** Reads a named number from the journal, such as a daily total or the last scanned block. A missing one is 0. */
   counter(name: string): bigint {
     return numberIn(this.#journal.get(`counter/${this.#group}/${name}`))
   }
@@ -311,8 +323,8 @@ export class OperationStore {
   }
 
   /**
-   * Returns the changes that append {@link FENCE} to the scan heights, if a legacy service would not find this row of a list and
-   * would pay it again.
+   * Returns the journal changes that lock release 0.2.0 out with {@link FENCE}. They are needed if the operation pays a
+   * row of a payment list under a key that 0.2.0 would not look for, so that it would pay the row again.
    */
   #fenceFor({ terms }: OperationRecord): readonly Change[] {
     if (terms.list?.formerContents === undefined) return []
@@ -361,8 +373,8 @@ export class OperationStore {
   }
 
   /**
-   * Adds an operation to the listing `ended`. The sort key is a time, so that a cursor into this listing stays valid with a new
-   * journal.
+   * Adds an operation to the listing of those that ended without a transaction. The sort key is a time instead of a
+   * counter, so that a client's cursor stays valid if the journal is replaced.
    */
   #ended(id: string): readonly Change[] {
     this.#endedMs = Math.max(this.#endedMs + 1, Math.floor(this.#clock.nowMs()))

@@ -41,15 +41,15 @@ const VOTE_MS = 7 * 86_400_000
 
 export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'> {
   /**
-   * Stores the operation unless its idempotency key is known, and resolves when that is durable. Throws `SERVICE_KEY_REUSED` and
-   * `SERVICE_BUSY`.
+   * Stores the operation unless its idempotency key is known, and resolves when that is durable. Throws
+   * `SERVICE_KEY_REUSED` if the key has another request, and `SERVICE_BUSY` if the caller has too many unfinished ones.
    */
   start(): Promise<void>
 }
 
 interface OperationsParts extends Omit<RunnerParts, 'scanner'> {
   readonly hostedGroups: () => Promise<readonly number[]>
-  /** Throws if a request would spend money reserved for transfers, or would use a stopped link of this member. */
+  /** Throws if a request would spend money reserved for transfers between groups, or use a route that we have stopped. */
   readonly checkLinks: (
     request: Pick<OperationRecord, 'kind' | 'terms' | 'payload'>,
   ) => Promise<void>
@@ -67,7 +67,7 @@ export class Operations {
     this.#parts = parts
     this.scanner = new Scanner(parts)
     this.#runner = new Runner({ ...parts, scanner: this.scanner })
-    // Start the transactions in flight first, because the proofs of later payments depend on them.
+    // Resume the signed transactions first, because the proofs of later hidden payments depend on the balance they leave.
     for (const state of ['sent', 'preparing'])
       for (const record of parts.store.unfinished())
         if (record.state === state) this.#runner.start(record.id)
@@ -92,12 +92,14 @@ export class Operations {
     const height = isNeeded() ? this.scanner.height() : undefined
     if (height instanceof Promise) {
       await height
-      // The scan may have found an operation for the key in another spelling, or under an earlier secret.
+      // Look the id up again: the chain scan may have found this key's operation, in another spelling or under an older
+      // secret.
       id = this.idOf(key)
     }
     const checked = isNeeded()
       ? await this.#resolve(submission).catch(async (error: unknown) => {
-          // After a restore, the request may be invalid only because it has already taken effect. A scan finds that out.
+          // After a restore, the request may fail its check only because it has already taken effect. Scan the chain to find
+          // out.
           await this.scanner.scan()
           if (isNeeded()) throw error
         })
@@ -116,8 +118,8 @@ export class Operations {
   }
 
   /**
-   * Validates a row of a batch, and returns a function that stores its operation at once, without asking a second person. Call that
-   * function only while the row's key has no operation that may take effect.
+   * Validates a row of an approved payment list, and returns a function that stores its operation without a further
+   * approval. Call that function only while the row's idempotency key has no operation that may take effect.
    */
   async checkRow(
     row: Pick<Submission, 'kind' | 'key' | 'request' | 'auditor' | 'list'>,
@@ -156,14 +158,14 @@ export class Operations {
     }
   }
 
-  /** Throws `SERVICE_REFUSED` if a payment with these terms would spend the money of open transfers. */
+  /** Throws `SERVICE_REFUSED` if this payment would spend money that is reserved for open transfers between groups. */
   assertUnreserved(terms: OperationRecord['terms']): Promise<void> {
     return this.#parts.checkLinks({ kind: 'pay', terms })
   }
 
   /**
-   * Stores an operation that the service itself requests, unless its key has one that may take effect. The store shows it as soon
-   * as this returns, before it is durable.
+   * Stores an operation that no user has requested, such as the payout of a transfer between groups, unless its key has
+   * one that may take effect. The operation can be read from the store at once, before it is durable.
    */
   order(
     own: Pick<OperationRecord, 'key' | 'terms' | 'counted'> & { readonly kind: Kind },
@@ -179,10 +181,7 @@ export class Operations {
     })
   }
 
-  /**
-   * Stores an operation that has no transaction, and only asks two people for their consent. The store shows it as soon as this
-   * returns.
-   */
+  /** Stores an operation without a transaction, which only asks a second person to approve a vote or a payment list. */
   requestConsent(
     asked: Pick<OperationRecord, 'id' | 'digest' | 'terms'>,
     actor: Actor,
@@ -198,10 +197,7 @@ export class Operations {
     return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
   }
 
-  /**
-   * Declines an undecided request for consent, or cancels the delivery of a transfer. The store shows the change as soon as this
-   * returns.
-   */
+  /** Declines a pending approval of a vote or payment list, or cancels the payout of a transfer between groups. */
   async withdraw(id: string, reason: string): Promise<void> {
     const record = this.#parts.store.getUnfinished(id)
     if (record !== undefined) await this.#end(record, declined(reason), Infinity)
@@ -237,11 +233,10 @@ export class Operations {
   }
 
   /**
-   * Makes sure that operations which have ended without effect stay so. Call this before such an ending is reported: a lost journal
-   * may have signed a retry, which this cancels. Resolves with the ids that are unfinished again.
-   *
-   * Listings pass `rebuilt`, which checks only endings read from the chain, so that a moved folder does not send a cancellation for
-   * every past failure.
+   * Call this before reporting that operations had no effect. If the journal is a copy or replaces a lost one, its
+   * predecessor may have signed a retry, so this reopens such operations to cancel them on the chain, and resolves with
+   * their ids. Listings pass `rebuilt` to check only outcomes that were read from the chain. Otherwise a moved folder
+   * would send a cancellation for every past failure.
    */
   async checkEndings(
     ids: readonly string[],
@@ -265,7 +260,7 @@ export class Operations {
     return store.isCopy && hasForeignEnding(record, store.journalId)
   }
 
-  /** Approves a waiting operation. A repeated approval changes nothing. Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`. */
+  /** Approves a waiting operation, idempotently. Throws if the actor may not approve it, or if the request has changed. */
   async approve(id: string, decision: Decision, version: string | undefined): Promise<void> {
     const height = await this.#readChain()
     return this.#inTurn(id, (record) => {
@@ -303,10 +298,7 @@ export class Operations {
     await Promise.all(found.map(({ id }) => this.#inTurn(id, end)))
   }
 
-  /**
-   * Returns the operation by which two people allow a vote of the member. Creates a new one unless one is waiting, or has an
-   * approval that still holds.
-   */
+  /** Returns the operation by which two people approve a vote in the alliance. Reuses a waiting or still approved one. */
   async requestVote({ digest, text, knownActors }: Vote, actor: Actor): Promise<Operation> {
     const { store, marks, scope } = this.#parts
     const [group, timeMs] = [scope.group.number, scope.group.nowMs()]
@@ -367,8 +359,8 @@ export class Operations {
   }
 
   /**
-   * Scans up to the latest block, and resolves with the scanned height. After a restore, the chain can have a payment that still
-   * awaits approval in the journal.
+   * Scans the chain to its latest block, and resolves with that height. Call this before a decision: after a restore, a
+   * payment that awaits approval in the journal may already be on the chain.
    */
   async #readChain(): Promise<number> {
     for (let tries = 1; !(await this.scanner.catchUp()); tries++) {
@@ -378,7 +370,7 @@ export class Operations {
     return this.scanner.height()
   }
 
-  /** Runs a decision on an operation. Decisions on the approval rule run one at a time, because each change waits for its backup. */
+  /** Approves or declines an operation. Changes of the approval rule run one at a time, as each waits for its backup. */
   #inTurn(id: string, decide: (record: OperationRecord) => Promise<void>): Promise<void> {
     const run = () => decide(this.#get(id))
     return this.#get(id).kind === 'setApprovalRule' ? this.#ruleChanges.run('', 1, run) : run()
@@ -409,7 +401,7 @@ export class Operations {
    */
   #isNeeded(known: OperationRecord | undefined, digest: string, isRetry: boolean): boolean {
     if (known === undefined) return true
-    // All decisions on one transfer share a key, so a retry after a declined decision may have other content.
+    // All requests to end one transfer between groups share a key. After one is declined, the next may have other content.
     if (known.kind === 'endTransfer' && known.state === 'declined') return isRetry
     if (known.digest === digest || known.digest === '')
       return isRetry && isFinished(known) && known.state !== 'succeeded'

@@ -37,17 +37,32 @@ export interface OnChainRequest {
 export interface RecordBase extends OnChainRequest {
   readonly id: string
   readonly group: number
-  /** The number of the current attempt, from 0. It counts the operation's transactions that are in a block but had no effect. */
+  /**
+   * The number of the operation's current attempt, from 0. It rises when one of its transactions enters a block but has
+   * no effect.
+   */
   readonly round: number
-  /** How many nonces of this round other transactions have used first, and the highest block limit for the following nonces. */
+  /**
+   * Set if unrelated transactions have used this attempt's nonce first: how many nonces were lost that way, and the
+   * highest block limit that a transaction with a replacement nonce may have.
+   */
   readonly taken?: { readonly count: number; readonly lastBlock: number } | undefined
-  /** The last round that the service starts by itself after a failure. */
+  /** The number of the last attempt (`round`) that the service makes automatically after a failed transaction. */
   readonly lastRound?: number | undefined
-  /** The last block that can contain a transaction of this round which was signed, but is no longer being sent. */
+  /**
+   * Set if a transaction of the current attempt was signed but is no longer being sent: the last block in which it
+   * could still appear.
+   */
   readonly signedUntil?: number | undefined
-  /** The id of the journal that last signed or ended the operation. Empty if the ending was only read from the chain. */
+  /**
+   * The id of the journal copy in which the operation was last signed or ended. Empty if its outcome was only read back
+   * from the chain.
+   */
   readonly journal?: string | undefined
-  /** The content version of the first request with this id. An approval that names no version refers to this one. */
+  /**
+   * The digest ({@link versionOf}) of the first request that had this id. An approval that names no version applies
+   * only to that content.
+   */
   readonly firstVersion?: string | undefined
   /** The daily counter that the operation adds to, and its amount. The amount is released if the operation ends without effect. */
   readonly counted?: { readonly counter: string; readonly units: string } | undefined
@@ -55,7 +70,7 @@ export interface RecordBase extends OnChainRequest {
   readonly problem?: Problem | undefined
 }
 
-/** How an operation ends without an effect. */
+/** The final state and the reason of an operation that ends without effect. */
 export interface Ending {
   readonly as: 'declined' | 'refused'
   readonly problem: Problem
@@ -67,7 +82,10 @@ interface StateMembers {
   readonly signers: readonly Actor[]
   /** The new approval rule, for an operation that sets one. */
   readonly rule?: StoredRule | undefined
-  /** Set when the transaction is a cancellation, which only uses up the nonce. The operation then ends in this way. */
+  /**
+   * Set while the operation is being cancelled by an empty transaction that only uses up its nonce: the state and
+   * reason with which it then ends.
+   */
   readonly ending?: Ending | undefined
   /** The signed transaction in Base64. */
   readonly raw: string
@@ -144,8 +162,9 @@ const OUTCOMES: Readonly<Record<State, Operation['outcome']>> = {
 export const isFinished = ({ state }: OperationRecord): boolean => OUTCOMES[state] !== 'unknown'
 
 /**
- * Whether the operation is the delivery of a transfer. A failed delivery triggers a refund in the payer's group. So only an
- * on-chain result, which every copy of the journal sees, may finish a delivery.
+ * Whether the operation is an issuer's payout (delivery) of a transfer between groups. If it fails, the payer is
+ * refunded in the other group. So it may end only through a transaction in a block, which every copy of the journal
+ * sees. Otherwise one copy could refund while another pays.
  */
 export const endsOnlyInBlock = ({ terms }: RecordBase): boolean =>
   terms.transfer?.role === 'delivery'
@@ -203,7 +222,8 @@ export function shownOperation(record: OperationRecord): Operation {
   return {
     id,
     key: key || undefined,
-    // The journal stores the consent to a batch with the kind `vote`, because older releases fail on an unknown kind.
+    // The journal stores the approval of a payment list with the kind `vote`, because older releases fail on an unknown
+    // kind. Callers see it as `payList`.
     kind: terms.batch === undefined ? kind : 'payList',
     outcome: OUTCOMES[state],
     state,

@@ -1,6 +1,7 @@
 /**
- * Builds a new journal from the backup of a lost one. It copies only what a scan of the chain would find too. An open request or
- * the approval of a vote must not come back, because it may have been declined or used since.
+ * Builds a new journal from the backup of a lost one. It copies only what a scan of the chain would find too. Requests
+ * that awaited approval, and approvals of votes, are not restored, because they may have been declined or used since
+ * the backup.
  * @module
  */
 import { systemClock } from '@bcos-ts/common'
@@ -14,14 +15,17 @@ const WRITTEN_AT_ONCE = 500
 export interface JournalRestore {
   readonly from: string
   readonly to: string
-  /** The groups to restore, each with the block up to which the node has the chain of the lost journal. */
+  /**
+   * The groups to restore, each with the last block that the node has of the chain that the lost journal followed. A
+   * group is skipped if its journal has seen a later block.
+   */
   readonly heights: ReadonlyMap<number, number>
   readonly onCount: (operations: number) => void
 }
 
 /**
- * The key prefixes that are copied as they are, because their values come only from the chain. The index of lists and the daily
- * totals are rebuilt by saving the operations.
+ * The journal's key prefixes that are copied unchanged, because their values are derived only from the chain. The index
+ * of payment lists and the daily totals are not copied, because saving the operations rebuilds them.
  */
 const keptPrefixes = (group: number): readonly string[] => [
   `counter/${group}/scanned`,
@@ -45,8 +49,8 @@ async function withJournal(path: string, work: (journal: Journal) => Promise<voi
 }
 
 /**
- * Restores the journal, and resolves with the number of operations. Throws `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and
- * `SERVICE_UNAVAILABLE`.
+ * Restores the journal, and resolves with the number of operations. Throws if a journal is from a newer release
+ * (`PROTOCOL_NEWER_DATA`), is damaged (`SERVICE_DAMAGED`), or is in use (`SERVICE_UNAVAILABLE`).
  */
 export async function restoreJournal(request: JournalRestore): Promise<number> {
   let count = 0
@@ -74,13 +78,15 @@ async function copyOperations(
   let count = 0
   for await (const position of lost.positions('transaction')) {
     const record = lost.committedAt(position)
-    // This transaction is an earlier round or a cancellation. The next scan reads it again, because its operation must know that
-    // its nonce is used.
+    // This transaction is not its operation's final result, but a failed earlier attempt or a cancellation. Have the next
+    // scan read it from the chain again, so that the restored operation knows that this nonce is used.
     if (record?.block === undefined) store.setUnread(position, true)
     else {
-      // A failed operation loses its daily counter, because a later retry counts towards the limit of its own day.
+      // Drop a failed operation's link to the daily limit, because a later retry counts towards the limit of the day on
+      // which it is made.
       const counted = record.state === 'succeeded' ? record.counted : undefined
-      // The lost journal may have retried a failed operation, so its ending is marked as only read from the chain.
+      // Store the outcome as if it were only read from the chain (`journal: ''`). After its backup, the lost journal may
+      // have retried a failed operation, and this makes the service check for that before reporting the failure.
       void store.save({ ...record, counted, journal: '' }, position)
       if (record.transaction === position.hash) onOperation()
     }

@@ -1,11 +1,8 @@
 /**
- * Prepares, signs and sends operations until the chain shows their outcome (protocol/service §4).
- *
- * Invariants:
- *
- * - A signed transaction is durable before it is sent.
- * - A block limit is less than 1,000 blocks above the scanned height. A transaction of the operation that the scan has not seen is
- *   in a later block, so nodes still remember its nonce, and refuse a second one.
+ * Prepares, signs and sends operations until the chain shows their outcome (protocol/service §4). Two invariants
+ * prevent double payments. A signed transaction is durable before it is sent. And its block limit is less than 1,000
+ * blocks above the last scanned block: any transaction of the same operation that the scan has not seen is then so
+ * recent that nodes still remember its nonce, and refuse a second one.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -45,8 +42,8 @@ const REFUSED_PAUSE_MS = 15_000
  */
 const TRIES_MAX = 30
 /**
- * How often a refused transaction is signed again with other bytes. A pool refuses bytes that it has dropped, but more replacements
- * could make it pause the account.
+ * How many times a transaction that the node's pool refuses is signed again with another gas price. That helps because
+ * a pool refuses the exact bytes that it has dropped before. More attempts could make the pool pause the account.
  */
 const REPLACEMENTS_MAX = 3
 
@@ -57,7 +54,7 @@ interface Progress {
   /** Whether this process has just signed the transaction, so that no node has it yet. */
   isUnsent: boolean
   isRefused: boolean
-  /** Whether the receiver was looked up again after a refusal. */
+  /** Whether the receiver's address has already been looked up again, bypassing the cache, after the payment was refused once. */
   hasFreshReceiver: boolean
 }
 
@@ -66,7 +63,10 @@ export interface RunnerParts extends ScannerParts {
   readonly timers: Timers
   /** Throws while the member's access policy (users, API tokens and approval rules) may be out of date. */
   readonly assertNewestPolicy: () => Promise<void>
-  /** Throws if the operation would spend money that is reserved for open transfers. Calling it again is harmless. */
+  /**
+   * Reserves the operation's amount in the issuer's account for transfers between groups. Throws if that money is
+   * already reserved for open transfers. Calling it again is harmless.
+   */
   readonly claimStock: (record: OperationRecord) => Promise<void>
 }
 
@@ -104,7 +104,10 @@ export class Runner {
     return record?.state === 'preparing' || record?.state === 'sent' ? record : undefined
   }
 
-  /** Drives an operation until it has finished. While it must wait, it leaves its account's queue, so that it delays no other. */
+  /**
+   * Runs an operation until it has finished. Between attempts it leaves its account's queue, so that it delays no other
+   * operation.
+   */
   async #run(id: string, progress: Progress): Promise<void> {
     const { timers, scope } = this.#parts
     for (let record; (record = this.#current(id)) !== undefined;) {
@@ -153,14 +156,16 @@ export class Runner {
           : this.#prepare(next, progress))
     } catch (error) {
       store.noteProblem(id, problemOf(error))
-      // During an outage, pause while holding the queue, so that the operations behind this one do not all fail too.
+      // The node is unreachable. Pause while still holding the account's queue, so that the operations behind this one do
+      // not all fail too.
       if (isBcosError(error, 'SDK_NO_CONNECTION')) await sleep(timers, PAUSE_MS)
     }
   }
 
   /**
-   * Prepares a hidden payment as one link of a chain of payments, or returns `undefined` if it cannot be one. A link has the nonce
-   * and the states of any other transaction, so the journal need not know its chain.
+   * Prepares a hidden payment to be sent right after the account's previous one, without waiting for a block. Returns
+   * `undefined` if it must run alone. Such a payment is stored like any other, so the journal need not know the
+   * sequence.
    */
   async #asLink(
     id: string,
@@ -177,7 +182,8 @@ export class Runner {
     const prepare: LinkablePayment['prepare'] = async (call) => {
       try {
         const bytes = await this.#sign(basis, await link.planOf(call), prepared.account)
-        // A link can fail because an earlier link has failed, so this round does not count against the retries.
+        // This payment's proof assumes that the previous payments of its sequence succeed, so it can fail through no fault
+        // of its own. Allow it one extra automatic retry.
         const lastRound = (basis.lastRound ?? basis.round) + 1
         if (await this.#apply({ type: 'signed', basis, bytes: { ...bytes, lastRound } }))
           Object.assign(progress, { isUnsent: true, isRefused: false })
@@ -251,8 +257,9 @@ export class Runner {
   }
 
   /**
-   * Plans the transaction, and claims its amount from the stock of transfers. The claim comes first, because a preparing step can
-   * spend money. A delivery claims last, so that it does not hold the stock while its receiver is not ready.
+   * Builds the unsigned transaction, and reserves its amount if it spends the issuer's money for transfers between
+   * groups. Normally the reservation comes first, because a preparing step can spend money. The payout of such a
+   * transfer reserves last, so that it does not block the money while its receiver is not ready.
    */
   async #plan(basis: PreparingRecord, prepared: Step): Promise<Plan | undefined> {
     const isDelivery = basis.terms.transfer?.role === 'delivery'
@@ -263,8 +270,8 @@ export class Runner {
   }
 
   /**
-   * Plans a cancellation: an empty transaction of the account to itself. It gets a viewing key, because its mark may contain a
-   * hidden amount.
+   * Builds a cancellation: an empty transaction from the account to itself, which uses up the operation's nonce. It
+   * needs a viewing key, because its encrypted copy of the request may contain a hidden amount.
    */
   #cancellation({ address }: SigningAccount): Plan {
     const viewingKey = [...this.#parts.scope.group.keys.viewingKeys().values()].at(-1)
@@ -309,8 +316,8 @@ export class Runner {
   }
 
   /**
-   * Whether a failed preparation ends the operation. The cause can be the operation's own earlier transaction, so the chain is
-   * scanned first.
+   * Whether an error in preparing a transaction ends the operation. The chain is scanned first, because the operation's
+   * own earlier transaction may be the cause, for example by having spent the balance.
    */
   async #isFinal(error: unknown, progress: Progress): Promise<boolean> {
     const { scanner, scope } = this.#parts
@@ -344,7 +351,8 @@ export class Runner {
     if (!isUnsent) await store.durable()
     if (this.#current(record.id)?.raw !== record.raw) return undefined
     assert(store.isDurable(record), 'signed bytes are durable before they are sent')
-    // People can withdraw a delivery while the client waits for its receipt, and it must not be resent then.
+    // The issuer's people can cancel the payout of a transfer between groups while the client still waits for its receipt.
+    // The client must not send that transaction again then.
     const beforeResend = async (): Promise<void> => {
       if (record.ending === undefined && this.#current(record.id)?.ending !== undefined)
         fail('SERVICE_REFUSED', 'it is being cancelled')
@@ -414,8 +422,9 @@ export class Runner {
     if (usedBy !== undefined) {
       if ((await scanner.adopt(usedBy)) === record.id) return undefined
       const { blockNumber } = await scope.group.client.waitForReceipt(usedBy)
-      // Limit the next nonces to `lastBlock`. A restored service begins with the first nonce again, and until that block the chain
-      // proves to it that the nonce is taken.
+      // Another transaction has used the nonce, so move to the next one, but let it expire by `lastBlock`. A restored
+      // service would start with the first nonce again. Until that block, nodes still remember that nonce as used, which
+      // leads it to the same replacement instead of a second payment.
       taken = {
         count: (taken?.count ?? 0) + 1,
         lastBlock: taken?.lastBlock ?? blockNumber + BLOCKS_AHEAD,
@@ -446,7 +455,8 @@ export class Runner {
       basis.signedUntil ?? 0,
       isFixed ? 0 : (store.unknownBytesUntil(height) ?? 0),
     )
-    // An account gets its label before its first signature, so a member without a labelled account has signed nothing.
+    // An account's name is published before it first signs. So if the member has never had a named account in this group, no
+    // earlier transaction can exist, and no cancellation is needed.
     const hasSigned = async () =>
       (await scope.group.parties.self()).accounts.some(
         (one) => one.group === basis.group && (one.label ?? one.removedLabel) !== undefined,

@@ -1,7 +1,7 @@
 /**
- * Reads the outcomes of operations from the chain. It also finds the operations that the journal lacks after a restore or a loss.
- *
- * Invariant: the journal has every transaction of the service up to the scanned height.
+ * Reads the outcomes of operations from the chain. It also finds the operations that the journal lacks after a restore
+ * or a loss. Invariant: the journal has every transaction of the service up to the last scanned block (the *scanned
+ * height*).
  * @module
  */
 import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'
@@ -27,7 +27,7 @@ import { Slices } from './slices.ts'
 import { type Outcome, step } from './step.ts'
 
 const FRESH_MS = 2000
-/** While the index lacks more blocks than this, nothing is signed. */
+/** While the node's index is more than this many blocks behind the chain, the service signs nothing. */
 const LAG_MAX = 100
 const AT_ONCE = 50
 
@@ -43,7 +43,10 @@ const failed = (reason: string): Outcome => ({
   problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
 })
 
-/** Builds the ending for a cancellation that was found on the chain, which does not record the original reason. */
+/**
+ * Builds the final state of an operation whose cancelling transaction was found on the chain. The chain does not record
+ * why it was cancelled, so the reason is generic.
+ */
 const endedBefore = (as: Ending['as'] = 'refused'): Ending => ({
   as,
   problem: problemOf(
@@ -86,8 +89,8 @@ export class Scanner {
   }
 
   /**
-   * Returns the scanned height, and scans first if the last scan is older than two seconds. Throws `SERVICE_UNAVAILABLE` and
-   * `SERVICE_DAMAGED`.
+   * Returns the block up to which the journal has all transactions of the service. Scans the chain first if the last
+   * scan is older than two seconds, and throws if that scan fails.
    */
   height(): Promise<number> | number {
     const last = this.#last
@@ -101,7 +104,10 @@ export class Scanner {
     return last.height
   }
 
-  /** Resolves with the height of a scan that begins after this call. */
+  /**
+   * Scans the chain for the service's transactions, and resolves with the last block read. A scan that was already
+   * running does not count.
+   */
   scan(): Promise<number> {
     if (this.#running !== undefined)
       return (this.#next ??= this.#running
@@ -118,8 +124,8 @@ export class Scanner {
   }
 
   /**
-   * Reads a transaction of the service from the chain, and stores its outcome. Resolves with the id of its operation, if it has a
-   * valid mark.
+   * Reads a transaction of the service from the chain, and stores its outcome in the journal. Resolves with the id of
+   * its operation, or `undefined` if its `extraData` names none that can be trusted.
    */
   async adopt(hash: string): Promise<string | undefined> {
     const { scope, marks, store, settings } = this.#parts
@@ -148,8 +154,8 @@ export class Scanner {
   }
 
   /**
-   * Stores the outcome of a transaction that the service has sent. The receipts of a block arrive in a burst, so they are handled
-   * in slices.
+   * Stores the outcome of a transaction that the service has sent. All receipts of a block arrive at once, so only a
+   * few are handled in each turn of the event loop.
    */
   async takeReceipt(record: OperationRecord, receipt: TransactionReceipt): Promise<void> {
     await this.#receipts.enter()
@@ -171,7 +177,8 @@ export class Scanner {
     const isAwaited = store.getUnfinished(signed.id)?.transaction === hash
     if (!isAwaited && store.knows({ hash, block, index })) return store.durable()
     this.seenBlocks.note(receipt)
-    // No run needs to be started here. Only an operation that the runner already drives can return to its preparation.
+    // This can send the operation back to `preparing` for a retry. That happens only to an operation that the runner is
+    // already working on, so nothing needs to be started here.
     const next = step(store.get(signed.id), {
       type: 'committed',
       signed,
@@ -203,8 +210,9 @@ export class Scanner {
   }
 
   /**
-   * Whether a mark can be trusted, given that the thief of a key can have signed any mark. Throws `SERVICE_DAMAGED` for a mark that
-   * may belong to a missing secret.
+   * Whether the operation data in a transaction's `extraData` (its mark) can be trusted, given that a thief of an
+   * account key can have signed anything. Throws `SERVICE_DAMAGED` if it may be genuine but was made with a service
+   * secret that this folder lacks.
    */
   async #counts(
     { fingerprint, hasSecret }: Mark,
@@ -227,8 +235,9 @@ export class Scanner {
   }
 
   /**
-   * Throws unless the index has all blocks in which the accounts of an earlier root key could pay. Their secret gave other nonces,
-   * so only knowing all their transactions prevents a double payment.
+   * After a change of the root key, throws until the node's index has all blocks in which the old accounts could pay.
+   * The old service derived its nonces from another secret, so the chain would not refuse a repeated payment. Only
+   * knowing all old transactions prevents one.
    */
   #assertTakenOver(height: number): void {
     const { scope, settings } = this.#parts
@@ -253,8 +262,8 @@ export class Scanner {
   }
 
   /**
-   * Throws `SERVICE_DAMAGED` if the journal was written with another secret. The service would then find none of its idempotency
-   * keys.
+   * Throws `SERVICE_DAMAGED` if the journal was written with another service secret. Operation ids are derived from the
+   * secret, so the service would not recognise a repeated idempotency key, and could pay twice.
    */
   #assertSameSecret(): void {
     const { store, marks, settings } = this.#parts
@@ -273,7 +282,8 @@ export class Scanner {
     const { client, keys, parties, suite, clock } = scope.group
     for (const name of keys.accountNames()) {
       const account = await keys.accountUnlessLost(name, suite)
-      // If the key is lost, find its addresses by the label, which an account gets before its first signature.
+      // If the HSM has lost the account's key, find its addresses by its published name, which every account gets before it
+      // first signs.
       const addresses = account ? [`0x${account.address}`] : await parties.namedAddresses(name)
       for (const address of addresses) this.addSender(address)
     }
@@ -284,7 +294,8 @@ export class Scanner {
       fail('SERVICE_UNAVAILABLE', `the index has reached block ${height} of ${latestBlock}`)
     this.#assertTakenOver(height)
     if (this.#mayHaveUnread) await this.#adoptUnread()
-    // Each added secret starts a new scan from block 1, because it decrypts marks that earlier scans have skipped.
+    // The progress is stored under a name that includes the number of inherited service secrets. So inheriting a secret from
+    // an earlier root key restarts the scan at block 1, to find the transactions that only this secret decrypts.
     const prefix = `scanned${former?.secrets.length || ''}`
     const starts = new Map<number, string[]>()
     for (const sender of senders) {
@@ -300,7 +311,10 @@ export class Scanner {
     return height
   }
 
-  /** Reads the transactions that a restored journal lists as unread. They lie below its scanned height, so no scan would find them. */
+  /**
+   * Reads from the chain the transactions that restoring the journal has flagged as `unread`. They are in blocks that
+   * count as scanned, so no regular scan would find them.
+   */
   async #adoptUnread(): Promise<void> {
     const { store } = this.#parts
     for await (const position of store.positions('unread')) {

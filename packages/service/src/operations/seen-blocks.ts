@@ -1,6 +1,7 @@
 /**
- * Detects that the node no longer has blocks which the journal has seen, because its data are an old copy or a branch was
- * abandoned. The journal would otherwise report payments that are on no chain, and miss those of the other branch.
+ * Detects that the node no longer has blocks that the journal has seen, because the node was restored from an old copy,
+ * or a fork of the chain was abandoned. The journal would otherwise report payments that are on no chain, and miss
+ * those of the other fork.
  * @module
  */
 import { isBcosError, messageOf, type Timers } from '@bcos-ts/common'
@@ -15,11 +16,14 @@ import type { OperationStore } from './operation-store.ts'
 
 const NOTE = 'seenBlocks'
 const OWN_MAX = 100
-/** How long a comparison with the node is cached. No node restarts with other data in this time. */
+/**
+ * How long the check that the node still has the journal's blocks is cached. A node cannot restart with other data in
+ * so short a time.
+ */
 const VALID_MS = 1000
 /**
- * How often to wait for a node that is behind the journal. Each wait takes two seconds, and the peers of a restarted node dial
- * every ten.
+ * How many times to wait for a node that lacks blocks which the journal has seen. Each wait takes two seconds. In total
+ * they outlast the ten seconds within which the peers of a restarted node reconnect.
  */
 const WAITS = 8
 const REMEDY =
@@ -31,8 +35,8 @@ interface Seen {
   /** The latest block at the last scan. */
   readonly head?: Block
   /**
-   * Blocks with transactions of the service or with orders that it delivers, in ascending order. Only the last one that a scan has
-   * compared, and those noted since, are kept.
+   * The blocks that contain transactions of the service, or orders of transfers between groups that it pays out, in
+   * ascending order. Only the last one that a scan has verified, and those added since, are kept.
    */
   readonly own: readonly Block[]
 }
@@ -63,15 +67,18 @@ export class SeenBlocks {
   }
 
   /**
-   * Throws if the node has lost a block with an operation. Call this before a stored outcome is reported. While the node does not
-   * answer, the last comparison counts.
+   * Throws if the node has lost a block that contains one of the journal's operations. Call this before reporting a
+   * stored outcome. While the node does not answer, the result of the last check is used.
    */
   async assertNoneLost(): Promise<void> {
     await this.#comparisons.get('', () => this.#compare().catch(() => {}))
     if (this.#loss !== undefined) throw this.#loss
   }
 
-  /** After a loss of blocks, removes the outcome from each operation whose block the node does not confirm. */
+  /**
+   * If the node has lost blocks, shows each operation whose transaction is no longer in its recorded block as having an
+   * unknown outcome.
+   */
   async corrected(operations: readonly Operation[]): Promise<readonly Operation[]> {
     if (this.#loss === undefined) return operations
     const problem = problemOf(
@@ -87,12 +94,14 @@ export class SeenBlocks {
     let isAnswering = true
     for (const one of operations) {
       const hash = one.block === undefined ? undefined : one.transaction
-      // The user's first step after a loss is to save this listing, so it must work even without the node or its archive.
+      // Tolerate a node that does not answer. After a loss of blocks, users are told to save the listing of operations
+      // first, so it must always work.
       const receipt =
         hash !== undefined && isAnswering
           ? await this.#client.getTransactionReceipt(hash).catch(() => void (isAnswering = false))
           : undefined
-      // Another branch can have the same transaction in another block, with another outcome.
+      // Compare the block number too, because after a fork the same transaction can be in another block, with another
+      // outcome.
       const isLost = hash !== undefined && receipt?.blockNumber !== one.block
       shown.push(isLost ? { ...one, ...undone, problem } : one)
     }
@@ -100,8 +109,9 @@ export class SeenBlocks {
   }
 
   /**
-   * Compares the seen blocks with the node. Call this before each scan. Replaced blocks without a transaction of the service are
-   * just scanned again. For other blocks it throws `SERVICE_DAMAGED`, or `SERVICE_UNAVAILABLE` while the node may still fetch them.
+   * Checks that the node still has the blocks that the journal has seen. Call this before each scan. If only blocks
+   * without a transaction of the service were replaced, they are scanned again. Otherwise it throws `SERVICE_DAMAGED`,
+   * or `SERVICE_UNAVAILABLE` while the node may still fetch the missing blocks.
    */
   async follow(): Promise<void> {
     const { height, own: compared } = await this.#compare()
@@ -110,7 +120,8 @@ export class SeenBlocks {
     if (head === undefined) await this.#store.rewindScans(height)
     else if (head[0] > height || !(await this.#has(head)))
       await this.#store.rewindScans(compared.at(-1)?.[0] ?? 0)
-    // Keep only the last compared block, because its hash covers all earlier ones.
+    // Of the verified blocks, remember only the last. Block hashes are chained, so checking its hash also checks all earlier
+    // blocks.
     const covered = new Set(compared.slice(0, -1))
     this.#save({ head: [height, hash], own: this.#seen.own.filter((one) => !covered.has(one)) })
   }
@@ -127,7 +138,10 @@ export class SeenBlocks {
     return { height, own }
   }
 
-  /** Checks and remembers the block of the journal's last transaction. A journal of 0.2.0 has stored no block hashes. */
+  /**
+   * Checks that the node has the journal's last transaction, and remembers that block's hash. This is needed for
+   * journals of release 0.2.0, which stored no block hashes.
+   */
   async #noteLastTransaction(): Promise<void> {
     for await (const last of this.#store.positions('transaction', { reverse: true, limit: 1 })) {
       await this.#heightFrom(last.block)
@@ -154,8 +168,8 @@ export class SeenBlocks {
   }
 
   /**
-   * Returns the height of the node, and throws if it is below `block`. Only the first comparison that misses the block waits for
-   * the node to catch up.
+   * Returns the node's latest block number, and throws if it is below `block`. It first waits for the node to catch up,
+   * unless an earlier call has already found blocks missing, so that later requests fail quickly.
    */
   async #heightFrom(block: number): Promise<number> {
     const read = (): Promise<number> => this.#client.getBlockNumber()

@@ -28,8 +28,9 @@ export function bytesOf(
 }
 
 /**
- * Signs a transaction, given in Base64, again with another gas price. Its bytes then differ, but its nonce and block limit stay. No
- * group charges that price. Returns `undefined` if the member no longer has the signing key.
+ * Signs a transaction, given in Base64, again with another gas price. That changes its hash but not its nonce or block
+ * limit, so at most one of the two executes. The price is not charged. Returns `undefined` if the member no longer has
+ * the signing key.
  */
 export async function withOtherGasPrice(
   group: Group,

@@ -22,8 +22,9 @@ import {
 } from './record.ts'
 
 /**
- * How often a failed transaction is retried automatically. It can fail just because the account has changed since its proof. A
- * permanent cause shows in the next preparation.
+ * How many times a failed transaction is retried automatically. A hidden payment can fail just because the account's
+ * balance has changed since its proof was made. If the cause is permanent, preparing the retry finds it and ends the
+ * operation.
  */
 const REPEATS = 3
 const REPEATED: ReadonlySet<string> = new Set([
@@ -37,7 +38,7 @@ const REPEATED: ReadonlySet<string> = new Set([
 /** The kinds of operation that have no transaction of their own. */
 const OFF_CHAIN: ReadonlySet<string> = new Set(['setApprovalRule', 'vote', 'openAccount'])
 
-/** A checked request. */
+/** A request that has passed validation, and is about to be stored as an operation. */
 export type NewOperation = Pick<
   AwaitingRecord,
   'id' | 'group' | 'key' | 'digest' | 'kind' | 'terms' | 'payload' | 'rule' | 'timeMs' | 'counted'
@@ -59,7 +60,7 @@ interface Requested {
   readonly operation: NewOperation
   readonly actor: Actor
   readonly needsApproval: boolean
-  /** For a row of a list, the people who have approved its batch. */
+  /** If the operation pays a row of a payment list: the people who have approved the whole list. */
   readonly approvedBy?: readonly string[]
 }
 
@@ -72,19 +73,31 @@ interface Committed {
   readonly block: number
 }
 
-/** What the journal knows about signed transactions at the moment when an operation ends. */
+/**
+ * What the journal knows, at the moment when an operation ends, about transactions of that operation that could still
+ * enter a block.
+ */
 interface Knowledge {
   readonly journal: string
-  /** Up to this block, a leader can still commit a signed transaction that is no longer being sent. `undefined` if there is none. */
+  /**
+   * The last block in which a signed transaction of the operation could still appear, although it is no longer being
+   * sent. `undefined` if there is no such transaction.
+   */
   readonly signedUntil: number | undefined
 }
 
-/** The event that a caller is about to be told that the operation has ended. */
+/**
+ * The event that a caller is about to be told that the operation had no effect. It reopens the operation for a
+ * cancellation if another copy of the journal may have retried it.
+ */
 interface Reported extends Knowledge {
   readonly type: 'reported'
 }
 
-/** An event that results from work on the record `basis`. It has no effect if the operation has moved on meanwhile. */
+/**
+ * An event that results from work on an operation, such as signing it. `basis` is the operation's record when that work
+ * began. The event is ignored if the operation has changed since.
+ */
 type Progress = { readonly basis: OperationRecord } & (
   | {
       readonly type: 'approved'
@@ -93,7 +106,10 @@ type Progress = { readonly basis: OperationRecord } & (
     }
   | { readonly type: 'signed'; readonly bytes: SignedBytes }
   | { readonly type: 'doneWithoutTransaction'; readonly result: Result }
-  /** The signed transaction is not sent again. The next one has the same nonce, unless `taken` has grown. */
+  /**
+   * The signed transaction is given up, and a new one is prepared. That keeps the same nonce, unless `taken` records
+   * that an unrelated transaction has used it.
+   */
   | {
       readonly type: 'expired'
       readonly taken: RecordBase['taken']
@@ -112,7 +128,10 @@ export interface Transition {
   readonly effects: readonly Effect[]
 }
 
-/** The next record of an operation, or `undefined` if the event changes nothing. */
+/**
+ * Applies an event to an operation. Returns its next record and what the caller must do, or `undefined` if the event
+ * changes nothing.
+ */
 export function step(
   before: OperationRecord | undefined,
   event: OperationEvent,
@@ -262,8 +281,8 @@ function afterProgress(before: OperationRecord, event: Progress): OperationRecor
 }
 
 /**
- * Ends an operation without effect. The outcome "never" is true only if no signed transaction can reach a block. If one still can,
- * a cancellation first uses up its nonce.
+ * Ends an operation without effect. That may be reported only if none of its signed transactions can still enter a
+ * block. If one can, the operation first sends a cancelling transaction, which uses up the nonce.
  */
 function ended(
   before: OperationRecord,
@@ -277,7 +296,10 @@ function ended(
     : { ...before, ...CLEARED, state: 'preparing', ending: first, signedUntil }
 }
 
-/** Whether the operation has ended without effect in another journal, which may have signed a retry since. */
+/**
+ * Whether the operation ended without effect in another copy of the journal than the one with the id `journal`. That
+ * copy may have signed a retry since.
+ */
 export function hasForeignEnding(record: OperationRecord, journal: string): boolean {
   const hasEnded = isFinished(record) && record.state !== 'succeeded'
   return hasEnded && (record.journal ?? journal) !== journal && !OFF_CHAIN.has(record.kind)

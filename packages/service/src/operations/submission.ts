@@ -1,5 +1,5 @@
 /**
- * Turns a write, as its caller has sent it, into the terms of an operation.
+ * Validates a write request, and turns it into the stored fields (*terms*) of an operation.
  * @module
  */
 import { recordOf } from '@bcos-ts/common'
@@ -12,7 +12,7 @@ import type { StoredRule } from '../store/settings.ts'
 import { renewedPeople, shownRule, storedRuleOf } from './approval.ts'
 import { ACTIONS, type OperationRecord } from './record.ts'
 
-/** A write as its caller has sent it. */
+/** A write request as its caller has sent it, before validation. */
 export interface Submission {
   readonly kind: Kind
   readonly key: string

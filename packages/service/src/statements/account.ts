@@ -1,5 +1,6 @@
 /**
- * Finds all keys that an account has had. A statement covers them all, so it continues when a key is replaced.
+ * Finds all addresses that a named account has had. An account statement covers them all, so that it continues when a
+ * key is replaced.
  * @module
  */
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -15,7 +16,10 @@ export interface StatedAccount {
   readonly addresses: readonly string[]
 }
 
-/** Resolves the account of a statement into its addresses. A plain address stands only for itself. Throws `SERVICE_NOT_FOUND`. */
+/**
+ * Resolves the account of a statement into its present and earlier addresses. An account that is given as an address
+ * stands only for itself. Throws `SERVICE_NOT_FOUND` for an unknown member or account.
+ */
 export async function findAccount(
   group: Group,
   { member: named, account = MAIN }: StatementRequest,
@@ -37,7 +41,8 @@ export async function findAccount(
     (it) => foldedName(it.label ?? it.removedLabel?.label ?? '') === label,
   )) {
     const succession = await successionOf(group, one.address)
-    // Skip a key whose label has passed to an unrelated key. Its money has not passed to this account.
+    // Skip a key that once had this account name, but is not a predecessor of the key that has it now. Its money has not
+    // passed to this account.
     if (labelled.length > 0 && !succession.some((address) => labelled.includes(address))) continue
     const end = succession.findIndex(isOfOther)
     for (const address of end < 0 ? succession : succession.slice(0, end)) addresses.add(address)

@@ -48,8 +48,8 @@ function money(signed: string, currency: string): string {
 }
 
 /**
- * Builds the remittance information of a movement. Importers take `Ustrd` as the label of a line, but some prefer `AddtlTxInf`. So
- * only a movement without a label gets the latter.
+ * Builds the remittance information of a statement entry. Importers show `Ustrd` as the line's text, but some prefer
+ * `AddtlTxInf` if both exist. So `AddtlTxInf` is written only for an entry without a reference or an invoice.
  */
 function remittanceOf(movement: Movement): string {
   const lines = labelsOf(movement).flatMap((label) => piecesOf(label, 140))
@@ -58,8 +58,8 @@ function remittanceOf(movement: Movement): string {
 }
 
 /**
- * Builds the structured reference to an invoice, whose type `CINV` means a commercial invoice. A number that is too long for the
- * schema is left out, because its start could be another number.
+ * Builds the structured reference to an invoice, whose type `CINV` means a commercial invoice. An invoice number that
+ * is too long for the schema is left out, because cutting it short could give the number of another invoice.
  */
 function invoiceOf({ invoice }: Movement): string {
   const [number, excess] = piecesOf(invoice?.invoiceNumber ?? '', 35)
@@ -109,8 +109,9 @@ function entryOf(movement: Movement, { account }: Statement, currency: string): 
 }
 
 /**
- * Formats a statement as camt.053. Only movements that change the balance become entries. Throws `SERVICE_REFUSED` and
- * `SERVICE_UNAVAILABLE`.
+ * Formats an account statement as camt.053. Only movements that change the balance become entries. Throws
+ * `SERVICE_REFUSED` if an amount has too many digits for the format, and `SERVICE_UNAVAILABLE` if the statement may be
+ * incomplete.
  */
 export function camtOf(statement: Statement, givenCurrency: string | undefined): string {
   const {

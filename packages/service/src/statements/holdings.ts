@@ -40,7 +40,10 @@ export function refuseUnreadable({ name }: KnownAsset, block: number): never {
   )
 }
 
-/** Returns the balance of an address after a block, including pending income and money that offers lock. */
+/**
+ * Returns the balance of an address after a block. For a hidden asset, that includes received payments that are not yet
+ * spendable, and money that is locked in offers.
+ */
 export async function balanceAt(
   books: Books,
   owner: string,
@@ -54,8 +57,9 @@ export async function balanceAt(
   )
   if (stored !== undefined) return stored
   if (isHidden) return sumOfRecords(books, owner, block)
-  // Without the old state, sum transfers. The opening balance counts from the first block, and the closing one back from the
-  // present balance, so that a missing transfer still shows.
+  // The token's state at that block is unavailable, so sum its transfers. The opening balance is summed from the first
+  // block, and the closing one backwards from the present balance. If the index lacks a transfer, the statement then fails
+  // to add up, instead of being silently wrong.
   return side === 'opening'
     ? sumOfTransfers(books, owner, { toBlock: block })
     : fromPresentBalance(books, owner, block)
@@ -133,7 +137,8 @@ async function hiddenBalance(
     } = await new HiddenWallet({ contract, asset, viewingKey }).balance()
     return available + pending + locked
   } catch (error) {
-    // The balance is unknown if another program has spent from the account without storing an encrypted note of the rest.
+    // The balance cannot be decrypted if another program has spent from the account without storing the encrypted copy of
+    // the remaining balance that wallets read.
     if (isBcosError(error, 'PRIVACY_UNKNOWN_BALANCE') || isBcosError(error, 'SDK_CALL_FAILED'))
       return undefined
     throw error
@@ -144,8 +149,8 @@ const prefixOf = ({ group, asset }: Books, owner: string): string =>
   `sealedSums/${group.number}/${owner}/${encodeURIComponent(asset.id)}/`
 
 /**
- * Stores a running sum with the hash of `block`, which has its last record. That hash covers all earlier records, which a restored
- * group may have replaced.
+ * Stores a running sum of an account's hidden payments, with the hash of `block`, which contains the last of them. If
+ * the chain is later restored and has other payments up to there, that hash differs, and the sum is not used.
  */
 async function keepCheckpoint(
   books: Books,
@@ -197,7 +202,10 @@ async function sumOfRecords(books: Books, owner: string, block: number): Promise
   return sum
 }
 
-/** Throws if the account has payments from before version 2 of the asset, for which the contract has kept no records. */
+/**
+ * Throws if the account has payments from before the hidden asset was upgraded to version 2. The contract has stored no
+ * records of those, so the balance cannot be computed by summing its records.
+ */
 async function assertRecorded(
   { group: { client, hidden }, asset }: Books,
   party: string,

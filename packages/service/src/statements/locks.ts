@@ -1,6 +1,6 @@
 /**
- * Finds the offers that have locked money of an address during a period. The index does not list them, so they come from the
- * contract.
+ * Finds the offers (locked hidden payments) that an address had made during a statement's period. The node's index does
+ * not list them, so they are read from the contract.
  * @module
  */
 import { findSettlementAccount, readOffer, type StoredOffer } from '@bcos-ts/privacy/internal'

@@ -21,7 +21,7 @@ export const labelsOf = ({
 }: Pick<Movement, 'reference' | 'invoice'>): readonly string[] =>
   [reference ?? '', invoice === undefined ? '' : invoiceText(invoice)].filter(Boolean)
 
-/** Returns what a reader must know about a payment besides its reference, such as its role in a transfer. Empty for most payments. */
+/** Returns the remarks on a payment for a statement, such as its role in a transfer between groups. Empty for most payments. */
 export function noteOf({
   referenceProblem,
   movedBy,

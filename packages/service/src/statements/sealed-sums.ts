@@ -1,11 +1,12 @@
 /**
- * The form in which the journal keeps the running sum of a hidden account (protocol/service §6).
+ * Encrypts and decrypts the running sums of hidden payments that the journal caches for account statements
+ * (protocol/service §6).
  * @module
  */
 import { systemRandom, toHex } from '@bcos-ts/common'
 import type { Readings } from '@bcos-ts/shell/internal/sealed'
 
-/** The sum of the first `count` records of an account. */
+/** The balance change from the first `count` hidden payments of an account. */
 export interface Checkpoint {
   readonly count: number
   readonly sum: bigint
@@ -35,8 +36,9 @@ export function openSum(readings: Readings, key: string, entry: string): KeptSum
 }
 
 /**
- * Returns the salted name to which an encrypted sum is bound. No hash proves a sum. The salt is stored with the cache of decrypted
- * payments, so deleting that cache also discards wrong sums.
+ * Returns the name under which a running sum is encrypted: its journal key plus a random salt. A cached sum cannot be
+ * verified against the chain, so users need a way to discard a wrong one. The salt is stored in the cache of decrypted
+ * payments, so deleting that cache invalidates all sums too.
  */
 function nameOf(readings: Readings, key: string): string {
   if (readings.find(0, SALT) === undefined) readings.keep(0, SALT, toHex(systemRandom.bytes(16)))

@@ -1,9 +1,7 @@
 /**
- * Serves the commands of releases 0.2.0 and 0.3.0, which order the rows of a list themselves, one by one, and keeps them from
- * repeating a row.
- *
- * A *run* of the 0.3.0 command reads earlier payments, and then orders its unpaid rows. The run is *outdated* once somebody else
- * has ordered a row. The command then starts a new run.
+ * Serves the `pay --list` commands of releases 0.2.0 and 0.3.0, which send the rows of a payment list one by one, and
+ * keeps them from paying a row twice. A *run* of the 0.3.0 command first reads earlier payments, and then sends its
+ * unpaid rows. The run is *outdated* once somebody else has ordered a row, and the command then starts a new run.
  * @module
  */
 import type { Operation, Page } from '../../api/types.ts'
@@ -63,7 +61,10 @@ export class LegacyCommands {
     return { items, next: listed.length === LISTED_AT_ONCE ? listed.at(-1)?.id : undefined }
   }
 
-  /** Admits a row that a legacy command orders: calls `start`, or throws `SERVICE_REFUSED` if the row may repeat another one. */
+  /**
+   * Handles a row of a payment list that a command of release 0.3.0 or older sends as a single request. Calls `start`
+   * to pay it, or throws `SERVICE_REFUSED` if it may already be paid under another key.
+   */
   admit({ key = '', run, list, input }: ServiceCall, start: () => Promise<void>): Promise<void> {
     const { store, operations, exclusively, hasBatch } = this.#parts
     const account = typeof input['account'] === 'string' ? input['account'] : MAIN

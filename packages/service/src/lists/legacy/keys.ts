@@ -1,21 +1,27 @@
 /**
- * The idempotency keys that release 0.2.0 gives the rows of a list. A *legacy payment* is a row that this release has paid.
- * Such a payment does not name its list, so only its key and its time show which list it belongs to.
+ * The idempotency keys that release 0.2.0 gives the rows of a payment list. A *legacy payment* is a row that release
+ * 0.2.0 has paid. Such a payment does not name its list, so only its key and its time show which list it belongs to.
  * @module
  */
 import type { Terms } from '../../api/types.ts'
 import { contentOf, isListRow, type RowContent } from '../keys.ts'
 import type { LegacyReading } from './reading.ts'
 
-/** The id under which the index of lists keeps all legacy payments. The text is part of keys in the journal. */
+/**
+ * The list id under which the journal indexes all rows that release 0.2.0 has paid, because those name no payment list.
+ * It is part of stored keys, so it must not change.
+ */
 export const LEGACY_LIST = 'former'
 
-/** A row of a file, together with how 0.2.0 would read it. */
+/** A row of a payment list, together with how release 0.2.0 would read it. */
 export interface RowWithLegacy extends RowContent {
   readonly legacy: LegacyReading
 }
 
-/** Whether 0.2.0 has made this payment for a row of a list: it has the key of a row, but does not name a list. */
+/**
+ * Whether release 0.2.0 has made this payment for a row of a payment list: it has the idempotency key of such a row,
+ * but does not name a list.
+ */
 export const isLegacyPayment = ({
   key,
   terms,
@@ -24,13 +30,17 @@ export const isLegacyPayment = ({
   readonly terms: Terms
 }): boolean => terms.list === undefined && isListRow({ kind: 'pay', key })
 
-/** The digest in the key of a row, computed with the reference that 0.2.0 would read. `batch` is the name of the list. */
+/**
+ * Computes the content digest in a row's idempotency key with the reference that release 0.2.0 would read. `batch` is
+ * the name of the payment list.
+ */
 export const legacyContentOf = (batch: string, row: RowWithLegacy): string =>
   contentOf(batch, row, row.legacy.reference)
 
 /**
- * The digests in all keys that 0.2.0 might give a row in lists with these names. The service stores them with the payment, and
- * refuses such a key later, so that 0.2.0 cannot pay the row again. `undefined` if 0.2.0 would find the payment under `key` anyway.
+ * Returns the content digests of all idempotency keys that release 0.2.0 might give this row in payment lists with
+ * these names. The service stores them with the payment and refuses those keys later, so that a 0.2.0 command cannot
+ * pay the row again. `undefined` if 0.2.0 would use `key` itself, and so find the payment anyway.
  */
 export function legacyContentsOf(
   batches: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Relates the rows of a file to legacy payments, which are the rows that release 0.2.0 has paid. That release stored neither the
- * name of the file, nor serial numbers, nor further cells, and it may have read other columns.
+ * Relates the rows of an uploaded payment list to *legacy payments*, the rows that release 0.2.0 has paid. That release
+ * stored neither the file's name, nor serial numbers, nor other cells, and it may have read other columns.
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
@@ -14,14 +14,20 @@ import { isLegacyPayment } from './keys.ts'
 const hasOtherReference = ({ legacy, request }: Row): boolean =>
   legacy.reference !== (request.reference ?? '')
 
-/** The terms with which 0.2.0 may have paid a row, as far as they differ from the row. The journal is searched for these too. */
+/**
+ * Returns the payments that release 0.2.0 may have made for this row of a payment list, where they differ from how the
+ * row is read today. The journal is searched for these too.
+ */
 export function legacyTermsOf(row: Row): readonly Terms[] {
   const { request, legacy } = row
   const withOtherReference = hasOtherReference(row) ? [{ reference: legacy.reference }] : []
   return [...withOtherReference, ...legacy.inAnyAsset].map((one) => Object.assign({}, request, one))
 }
 
-/** The text of a row's receiver, amount, asset and reference (its `debt`), with the reference that 0.2.0 would read. */
+/**
+ * Returns the comparison key of a row (receiver, amount, asset and reference), with the reference that release 0.2.0
+ * would read from it.
+ */
 export const legacyDebtOf = (row: Row): string =>
   hasOtherReference(row)
     ? traitsOf({ ...row.request, asset: row.asset.name, reference: row.legacy.reference }).debt
@@ -31,8 +37,9 @@ const textOf = ({ to, amount, reference }: Terms): string =>
   [to, amount, comparable(reference)].join()
 
 /**
- * Returns a function that finds the latest of the `candidates` that 0.2.0 may have paid for a row by reading other columns.
- * It finds none if one of `all` entries equals the row as it is read now, because the row was then read correctly.
+ * Returns a function that finds, among `candidates`, the latest payment that release 0.2.0 may have made for a row by
+ * reading other columns of the file. It finds none if a payment in `all` equals the row as it is read today, because
+ * the row was then read correctly.
  */
 export function misreadPaymentFinder(
   candidates: readonly Entry[],
@@ -48,25 +55,30 @@ export function misreadPaymentFinder(
 }
 
 /**
- * Whether a file without options continues a list that has only legacy payments, the last of them `ageMs` ago. The `paired` rows
- * must have no serial number, title or further cell, because 0.2.0 stored nothing with which those could be compared.
+ * Whether a file without `--batch` or `--continue` is a new version of a payment list that release 0.2.0 last paid from
+ * `ageMs` ago. The matched rows (`paired`) must have no serial number, title or extra cell, because 0.2.0 did not store
+ * those, so they cannot be compared.
  */
 export const continuesLegacyList = (paired: Iterable<Row>, ageMs: number): boolean =>
   ageMs < SAME_DAY_MS && [...paired].every((row) => row.serial + row.cellsDigest === '')
 
-/** The journal's entries for a file, and a function that reads all legacy payments. */
+/** The earlier payments that were found for an uploaded file, and a function that reads all rows that release 0.2.0 has paid. */
 interface LegacySources {
-  /** The payments that have the key of a row of the file. */
+  /** The earlier payments whose idempotency key a row of the uploaded file would get. */
   readonly byKey: readonly Entry[]
-  /** The entries that have anything else in common with the file. */
+  /** The earlier payments and waiting rows that have anything else in common with the uploaded file. */
   readonly related: readonly Entry[]
-  /** Reads all legacy payments of the group. It is called only if one of the entries above is a legacy payment of the list. */
+  /**
+   * Reads all rows that release 0.2.0 has paid in the group. It is called only if `byKey` or `related` has such a
+   * payment for this payment list.
+   */
   readonly readAll: () => Promise<readonly Entry[]>
 }
 
 /**
- * The legacy payments that count as payments of the list named `batch`, even if the file has no row for them: those that were
- * made under that name, within 12 hours of the latest one that is related to the file.
+ * Returns the payments of release 0.2.0 that count as part of the payment list named `batch`, even if the uploaded file
+ * has no row for them. Those are the ones made under that name within 12 hours of the latest one that is related to the
+ * file.
  */
 export async function legacyPaymentsOfList(
   file: ListedFile,
@@ -85,7 +97,10 @@ export async function legacyPaymentsOfList(
   )
 }
 
-/** Whether a payment was made under the list name `batch`. The name is part of the digest in its key, so this computes that again. */
+/**
+ * Whether a payment was made for a payment list named `batch`. The name went into the digest in the payment's
+ * idempotency key, so this recomputes that digest and compares.
+ */
 function hasKeyOfList(
   file: ListedFile,
   batch: string,

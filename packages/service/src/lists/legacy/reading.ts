@@ -1,6 +1,7 @@
 /**
- * Works out how release 0.2.0 would read a file. That release knew fewer headers, so it may have taken the receiver, the amount,
- * the asset or the reference of a row from other columns. Its payments can only be found by reading the file as it did.
+ * Works out how release 0.2.0 would read the file of a payment list. That release knew fewer headers, so it may have
+ * taken the receiver, the amount, the asset or the reference of a row from other columns. Its payments can only be
+ * found by reading the file as it did.
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
@@ -10,44 +11,59 @@ import { partyName } from '../../text.ts'
 import type { RowContent } from '../keys.ts'
 import { withoutUnits } from '../reading/words.ts'
 
-/** The headers from which 0.2.0 read the reference. Its idempotency keys contain that reference, so the patterns must not change. */
+/**
+ * The column headers from which release 0.2.0 read a payment's reference. Its idempotency keys contain that reference,
+ * so the patterns must not change.
+ */
 export const LEGACY_REFERENCE_HEADERS: readonly [RegExp, RegExp] = [
   /^(?:(?:payment)?ref(?:erence)?|参考号?)$/,
   /^(?:memo|notes?|remarks?|purpose|description|comment|备注|附言|用途|摘要|说明)$/,
 ]
 
-/** The headers from which 0.2.0 read the receiver, the amount and the asset, in this order. */
+/** The column headers from which release 0.2.0 read the receiver, the amount and the asset, in this order. */
 const MONEY_HEADERS = [
   /^(?:(?:receiver|recipient|payee|beneficiary|member)(?:name)?|(?:pay)?to|(?:收款|接收)(?:人|方|单位|机构|成员|行)(?:名称)?|成员)$/,
   /^(?:(?:payment)?amount|sum|value|(?:付款|支付|转账|交易)?金额|数额)$/,
   /^(?:asset|currency|ccy|token|资产(?:名称)?|币种|币别|货币)$/,
 ] as const
 
-/** The indexes of the columns that 0.2.0 would read. An index is -1 if the file has no such column. */
+/**
+ * The indexes of the columns that release 0.2.0 would read from a payment list. An index is -1 if the file has no such
+ * column.
+ */
 export interface LegacyColumns {
   readonly reference: number
-  /** The columns of the receiver, the amount and the asset. Empty if the present release reads the same three columns. */
+  /**
+   * The columns from which release 0.2.0 would read receiver, amount and asset. Empty if the present release reads the
+   * same three columns.
+   */
   readonly money: readonly number[]
 }
 
-/** The texts of one row in its {@link LegacyColumns}. */
+/** The texts that release 0.2.0 would read from one row of a payment list. */
 export interface LegacyCells {
   readonly reference: string
   readonly money: readonly string[]
 }
 
-/** What 0.2.0 would have paid for one row. Both lists are empty if it read the same receiver, amount and asset as the present release. */
+/**
+ * What release 0.2.0 would have paid for one row of a payment list. Both arrays are empty if it read the same receiver,
+ * amount and asset as the present release.
+ */
 export interface LegacyReading {
   readonly reference: string
   /** Each payment that 0.2.0 may have made for the row, in any asset of the group. The journal is searched for these payments. */
   readonly inAnyAsset: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
-  /** The possible payments of the row in the one asset that 0.2.0 would choose. They give the idempotency keys that it would use. */
+  /**
+   * The payments that release 0.2.0 may have made for the row, in the asset that it would choose. Its idempotency keys
+   * are computed from these.
+   */
   readonly inChosenAsset: readonly RowContent[]
 }
 
 /**
- * Finds the columns that 0.2.0 would read. `headers` have only letters and digits. `present` are the indexes of the receiver, the
- * amount and the asset as the present release reads them.
+ * Finds the columns that release 0.2.0 would read from a payment list. `headers` have only letters and digits.
+ * `present` are the indexes of the receiver, the amount and the asset as the present release reads them.
  */
 export function legacyColumnsOf(
   headers: readonly string[],
@@ -77,7 +93,7 @@ interface KnownNames {
   readonly samples: readonly Asset[]
 }
 
-/** Reads one row as 0.2.0 would. `defaultAsset` is the value of `--asset`. */
+/** Reads one row of a payment list as release 0.2.0 would. `defaultAsset` is the value of `--asset`. */
 export function legacyReadingOf(
   cells: LegacyCells,
   known: KnownNames,
@@ -94,7 +110,10 @@ export function legacyReadingOf(
   }
 }
 
-/** One payment for each of the assets and each number that the amount can mean: "1,250" can be 1250 or 1.25. */
+/**
+ * Returns every payment that a row's cells could mean: one for each of `assets` and each reading of the amount, since
+ * "1,250" can be 1250 or 1.25.
+ */
 function possiblePayments(
   { money: [name = '', typed = ''] }: LegacyCells,
   { receivers }: KnownNames,

@@ -1,5 +1,5 @@
 /**
- * Finds the header of a list, and what each column means.
+ * Finds the header line of a payment list, and what each column means.
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
@@ -10,10 +10,13 @@ import { anyOf, isDate, plain, unitsIn, withoutUnits } from './words.ts'
 
 /** The header must be among this many lines at the top of the file. */
 export const TITLES_MAX = 30
-/** The columns that are read. A list without a header has the first four, in this order. */
+/** The columns that make up a payment. A file without a header has the first four, in this order. */
 export const COLUMNS = ['receiver', 'amount', 'asset', 'reference', 'serial'] as const
 export type Column = (typeof COLUMNS)[number]
-/** What a column means. A `detail` or `unknown` column is not read, but its cells must not name another receiver or currency. */
+/**
+ * What a column of a payment list means. A `detail` or `unknown` column is not part of the payment, but its cells are
+ * checked: they must not name another receiver or currency.
+ */
 type Role = Column | 'date' | 'ignore' | 'detail' | 'unknown'
 export type Refuse = (reason: string) => never
 type NamedRole = Column | 'invoice' | 'ignore'
@@ -108,8 +111,8 @@ const HEADERS: readonly (readonly [Role, RegExp])[] = [
 ]
 
 /**
- * The header of the column with invoice numbers. It takes precedence over the longer headers below, which exports also use for
- * invoices outside the chain.
+ * The header of the column with invoice numbers. If a file also has one of the longer headers in `INVOICE_NUMBER`, this
+ * one wins, because accounting exports also use those for invoices that are not on the chain.
  */
 const INVOICE = /^(?:invoice|发票)$/
 const INVOICE_NUMBER =
@@ -146,7 +149,7 @@ function rankOf(header: string): number {
 
 export const roleOf = (header: string): Role => HEADERS[rankOf(header)]?.[0] ?? 'unknown'
 
-/** Reads the value of `--columns`. Throws `CLI_USAGE`. */
+/** Parses the value of `--columns`, such as `receiver=B,amount=D`. Throws `CLI_USAGE` if a part has no known role. */
 export function namedColumns(option: string | undefined): NamedColumns {
   const roles = [...COLUMNS, 'invoice', 'ignore'] as const
   return (option?.split(/[,，](?=\s*\w+\s*=)/) ?? []).map((part) => {
@@ -186,15 +189,15 @@ export interface Layout {
   readonly roles: readonly Role[]
   /** The columns that release 0.2.0 would read from this file. */
   readonly legacy: LegacyColumns
-  /** The indexes of the columns that are not read, except for those that only number the rows. */
+  /** The indexes of the columns that are not part of a payment, except for those that only number the rows. */
   readonly unread: readonly number[]
   /** What the header says about the unit of the amounts. */
   readonly units: readonly string[]
   /** Whether the user has named the columns of receiver and amount with `--columns`. */
   readonly isNamed: boolean
   /**
-   * The index of the column with invoice numbers, or -1. That column keeps its other role too, because the keys of the rows depend
-   * on the roles.
+   * The index of the column with invoice numbers, or -1. That column also keeps its entry in `roles`, for example as
+   * the reference, because changing that would change the rows' idempotency keys.
    */
   readonly invoice: number
 }
@@ -256,8 +259,8 @@ function rolesOf(header: readonly string[], named: NamedColumns, refuse: Refuse)
 }
 
 /**
- * Returns the role for a column whose natural role another column already has. The bank of a payee is ignored, because it is not a
- * second receiver.
+ * Returns the role for a column whose header suggests a role that another column already has. A column for the payee's
+ * bank is ignored, and is not taken for a second receiver.
  */
 const spareRole = (role: Role, header = ''): Role =>
   role === 'serial' || /[款收]行/.test(header)
@@ -267,8 +270,8 @@ const spareRole = (role: Role, header = ''): Role =>
       : 'unknown'
 
 /**
- * Assigns a role to each column. Refuses a list whose unread columns could change what is paid. `rows` are the cells below the
- * header.
+ * Assigns a role to each column of a payment list. Refuses the file if a column that is not understood could change
+ * what is owed, such as "Discount". `rows` are the cells below the header.
  */
 export function layoutOf(
   header: readonly string[] | undefined,
@@ -331,7 +334,8 @@ function mayChangeDebt(
   const role = roles[at] ?? 'unknown'
   if (role === 'reference') return !isNamed && rows.some((row) => deniesDebt(row[at] ?? ''))
   if (COLUMNS.some((one) => one === role)) return false
-  // A column that repeats the amount is harmless, unless its header says that this amount is already settled.
+  // Ignore cells that only repeat the row's receiver or amount. A repeated amount does count under a header such as "Paid",
+  // where it says that the debt is already settled.
   const isSettled = /paid|settled|cleared|credit|zahlt|已|扣/i.test(name)
   const copied = [roles.indexOf('receiver'), isSettled ? -1 : roles.indexOf('amount')]
   const filled = rows.flatMap((row) => {

@@ -1,5 +1,5 @@
 /**
- * Finds the payments, the titles and the totals in the file of a list.
+ * Finds the payments, the title lines and the totals in the file of a payment list.
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
@@ -57,22 +57,25 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly invoice: string
   /** The cells that release 0.2.0 would read from this row. */
   readonly legacy: LegacyCells
-  /** The cells of the columns that are not read. Any of them can distinguish two otherwise equal rows. */
+  /** The row's cells that are not part of the payment itself. Any of them can distinguish two otherwise equal rows. */
   readonly unreadCells: readonly string[]
   /**
-   * The unread cells that are not dates, because a new export can change the dates of a debt. Bare digits are kept, since they may
-   * be an id.
+   * The row's cells that are not part of the payment, without dates, because a new export can give the same debt other
+   * dates. Bare digits are kept even if they look like a date, since they may be an id.
    */
   readonly details: readonly string[]
   /** The number format of the amount, if it is a number in a workbook. */
   readonly format: string | undefined
-  /** The unread cells, with their headers, that must not name another receiver or currency. */
+  /**
+   * The row's cells in columns that are not understood or only informative, each with its header. The row is refused if
+   * one names another receiver or currency.
+   */
   readonly others: readonly (readonly [column: string, cell: string])[]
 }
 
 export interface ListFile {
   readonly rows: readonly FileRow[]
-  /** The currencies and multiples that the header or the name of the sheet states. */
+  /** The currencies and scales, such as "in thousands", that the header or the name of the sheet states for the amounts. */
   readonly units: readonly string[]
   readonly remarks: readonly Remark[]
   /** The words above the header, which often name the month. */
@@ -94,7 +97,7 @@ const refusalOf =
     throw new UsageError(file, safe(reason))
   }
 
-/** Parses an `.xlsx` workbook or a text file. Throws `CLI_USAGE`. */
+/** Parses a payment list from an `.xlsx` workbook or a text file. Throws `CLI_USAGE` if the file cannot be understood. */
 export async function openList(
   file: string,
   bytes: Uint8Array,
@@ -107,7 +110,7 @@ export async function openList(
   return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
 }
 
-/** Parses a text file such as CSV. Throws `CLI_USAGE`. */
+/** Parses a payment list from a text file such as CSV. Throws `CLI_USAGE` if the file cannot be understood. */
 export function readList(file: string, bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
   const refuse = refusalOf(file)
   if (options.sheet !== undefined) refuse('it is no .xlsx workbook, so remove --sheet')
@@ -214,7 +217,10 @@ const isPageNumber = ({ cells }: Line, { isReceiver }: ReadingOptions): boolean 
   cells.some((cell) => PAGE.test(plain(cell))) &&
   cells.every((cell) => cell === '' || (PAGE.test(plain(cell)) && !isReceiver?.(cell)))
 
-/** Replaces a label such as "acme Total" by "Subtotal". A spreadsheet builds such a label from the cell above it. */
+/**
+ * Replaces a label such as "acme Total" by "Subtotal", so that the line is recognised as a total. A spreadsheet's
+ * subtotal function builds such a label from the cell above it.
+ */
 function withPlainSubtotal(
   line: Line,
   above: Line | undefined,
@@ -267,8 +273,8 @@ function notesOf(
 }
 
 /**
- * Returns the cells to read if the line is a total, a signature or a note. Returns no cells for an unused row of a template, and
- * `undefined` for a payment.
+ * Classifies a line below the header. For a total, a signature or a note, returns the cells to examine. Returns an
+ * empty array for an unused row of a template, and `undefined` for a payment.
  */
 function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] | undefined {
   if (line.damage !== undefined || faultOf(line, table) !== undefined) return undefined
@@ -281,8 +287,8 @@ function remarkCells(line: Line, row: FileRow, table: Table): readonly string[] 
 }
 
 /**
- * Returns the cells of a total line that are checked. Only the total of the amount column counts, and a number in the receiver
- * column is a row count.
+ * Returns those cells of a total line that are compared with the payments. Only the total in the amount column counts,
+ * and a number in the receiver column is taken as the number of rows.
  */
 function totalCells(
   cells: readonly string[],
@@ -346,7 +352,10 @@ function faultOf({ facts }: Line, table: Table): string | undefined {
   return role && `the cell of its ${role} ${facts?.[index]?.fault}`
 }
 
-/** Returns the pattern by which two neighbouring cells could be one amount that a comma has split. */
+/**
+ * Returns the pattern for detecting that an unquoted comma, as in 1,250.00, has split an amount into two neighbouring
+ * cells of a CSV line.
+ */
 function splitForm(cells: readonly string[], next: number, table: Table): RegExp {
   const { header, roles, isNamed, hasDecimalPoint } = table
   const isShifted = isNamed
@@ -376,7 +385,8 @@ function strayCellOf(
 ): string | undefined {
   if (cells.slice(roles.length).some((cell) => cell !== ''))
     return `it has more than ${roles.length} cells; give each column a header${delimiter === undefined ? '' : `, or put a text with "${delimiter}" in quotes`}`
-  // The first column is exempt, because programs export row numbers there without a header.
+  // Look for an amount in a column without a header. The first column is exempt, because programs export row numbers there
+  // without a header.
   const stray = cells.find(
     (cell, index) =>
       index > 0 &&

@@ -1,5 +1,5 @@
 /**
- * Splits the text of a list into cells, as spreadsheets save it.
+ * Splits the text of a payment list, such as a CSV file, into lines and cells.
  * @module
  */
 import { messageOf, textOfFile } from '@bcos-ts/common'
@@ -19,7 +19,7 @@ export interface CellFacts {
 export interface Line {
   readonly line: number
   readonly cells: readonly string[]
-  /** Why the whole line cannot be trusted. */
+  /** Set if the line must not be paid as it was read, with the reason, such as an unclosed quote or a hidden row. */
   readonly damage?: string | undefined
   /** The line of a text file, with its quotes. */
   readonly source?: string | undefined

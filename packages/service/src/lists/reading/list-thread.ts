@@ -1,5 +1,5 @@
 /**
- * The thread that reads one uploaded list.
+ * The worker thread that parses one uploaded payment list.
  * @module
  */
 import type { WorkerChannel } from '@bcos-ts/common'

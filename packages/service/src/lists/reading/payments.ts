@@ -1,5 +1,6 @@
 /**
- * Turns the rows of a list into payments. It checks them against the names of the group, and against the rest of their file.
+ * Turns the rows of a payment list into payments. It checks them against the group's members and assets, and against
+ * the totals and units that the file states.
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -35,12 +36,15 @@ const LOST_DIGITS = /^\d(?:[.,]\d+)?E\+\d+$/i
 /** The combining characters that strike through the character before them. */
 const STRIKE = /[\u0335\u0336]/
 
-/** The names of the group that the reader of a file needs to look up. */
+/** Lookups of the group's name, parties and assets, which are needed to parse a payment list. */
 export interface GroupNames {
   /** Returns the name and the number of the group. */
   group(): Promise<readonly string[]>
   parties(): Promise<readonly Party[]>
-  /** Looks up an asset by name. Throws `SERVICE_NOT_FOUND` and `SERVICE_INVALID_REQUEST`. */
+  /**
+   * Looks up an asset by name. Throws `SERVICE_NOT_FOUND` or `SERVICE_INVALID_REQUEST` if the name does not identify
+   * one asset.
+   */
   asset(name: string): Promise<Asset>
   assets(): Promise<readonly Asset[]>
 }
@@ -54,11 +58,14 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly request: Requests['pay']
   readonly asset: Asset
   readonly units: bigint
-  /** A digest of the file's titles and the row's unread cells, or an empty text. The journal and the API call it `period`. */
+  /**
+   * A digest of the file's title lines and of the row's cells that are not part of the payment. Empty if there are
+   * none. The journal and the API call it `period`.
+   */
   readonly cellsDigest: string
-  /** The texts of unread columns, which are searched for invoice numbers. */
+  /** The texts of the row's extra columns, which are not part of the payment. They are searched for invoice numbers. */
   readonly remarks: string
-  /** A digest of the unread cells that are no dates. */
+  /** A digest of the row's cells that are neither part of the payment nor dates. */
   readonly details: string | undefined
   /** What release 0.2.0 would have paid for this row. */
   readonly legacy: LegacyReading
@@ -81,9 +88,15 @@ interface Known {
   readonly receivers: ReadonlyMap<string, string>
   /** Maps each asset name in the file to its asset, or to the reason why there is none. */
   readonly assets: ReadonlyMap<string, Asset | string>
-  /** The names of all assets of the group. They are loaded only if the list has cells that are not read. */
+  /**
+   * The names of all assets of the group, for spotting another asset's name in an extra column. Loaded only if the file
+   * has such columns.
+   */
   readonly assetNames: ReadonlySet<string>
-  /** One asset for each number of decimals in the group, for working out what a legacy command may have paid. */
+  /**
+   * One asset for each number of decimals that occurs in the group. They are used to work out which amounts release
+   * 0.2.0 may have paid for a row.
+   */
   readonly samples: readonly Asset[]
 }
 
@@ -150,7 +163,10 @@ function refusalOf(text: string): Reading['refusals'][number] {
   return { line: line === undefined ? undefined : Number(line), message: text.slice(start.length) }
 }
 
-/** Checks one row, and turns it into a payment. `serials` maps the serial numbers seen so far to their lines. Throws `CLI_USAGE`. */
+/**
+ * Checks one row of a payment list, and turns it into a payment. Throws `CLI_USAGE` if the row is invalid. `serials`
+ * maps the serial numbers seen so far to their lines.
+ */
 function paymentOf(
   row: FileRow,
   file: ListRequest & { readonly title: string; readonly serials: Map<string, number> },
@@ -278,8 +294,8 @@ function contradicts(
   { receivers, assetNames }: Known,
 ): boolean {
   const named = receivers.get(partyName(cell)) ?? receivers.get(partyName(`${to}/${cell}`))
-  // Any other receiver's name is a contradiction. A word such as "Supplier" can be a category or a member, and only the user can
-  // tell.
+  // If a cell in an extra column names a receiver other than the row's, refuse the row. Even a word such as "Supplier" could
+  // be either a category or a member's name, and only the user can tell.
   if (named !== undefined || /^0x[\da-f]{40}$/i.test(cell)) return named !== to
   if (assetNames.has(plain(cell)))
     return plain(cell) !== plain(asset.name) && !isSignOf(cell, asset)
@@ -319,8 +335,8 @@ function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): stri
 }
 
 /**
- * Returns the invoice number of a row, and refuses a damaged one. That would make the row a prepayment, and the invoice would later
- * be paid again.
+ * Returns the invoice number of a row, and refuses one that a spreadsheet has damaged. A damaged number would match no
+ * invoice, so the real invoice would stay open and be paid a second time.
  */
 function invoiceOf(row: FileRow, refuse: Refuse): string {
   const invoice = row.invoice.replaceAll(/\s+/g, ' ').slice(0, REFERENCE_MAX)
@@ -331,7 +347,10 @@ function invoiceOf(row: FileRow, refuse: Refuse): string {
   return invoice
 }
 
-/** Returns the reference of a row, and refuses one that a spreadsheet has damaged. That would make a paid row look like a new one. */
+/**
+ * Returns the reference text of a row, and refuses one that a spreadsheet has damaged. A damaged text would make a row
+ * that is already paid look like a new one.
+ */
 function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
   const reference = row.reference.replaceAll(/\s+/g, ' ')
   if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)

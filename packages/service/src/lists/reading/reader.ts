@@ -1,5 +1,6 @@
 /**
- * Reads uploaded lists on threads of their own, so that no file can stall the other requests of the service.
+ * Parses uploaded payment lists on worker threads, so that a large or malicious file cannot stall the service's other
+ * requests.
  * @module
  */
 import { existsSync } from 'node:fs'

@@ -1,5 +1,5 @@
 /**
- * Reads the lines of a list that are no payments, and checks the totals and counts that they state.
+ * Reads the lines of a payment list that are not payments, and checks the totals and counts that they state.
  * @module
  */
 import type { Asset } from '../../api/types.ts'
@@ -54,8 +54,9 @@ export function isTotalLabel(cell: string): boolean {
 }
 
 /**
- * Returns the cells of a line with numbers rounded to 15 digits, as a spreadsheet shows them. Three decimals get a fourth, so that
- * they are not read as thousands. Only totals are read this way, never the amount of a payment.
+ * Returns the cells of a total line with numbers rounded to 15 digits, as a spreadsheet shows them. A number with three
+ * decimals gets a trailing zero, so that its point is not mistaken for a thousands separator. The amounts of payments
+ * are never read this way.
  */
 export const shownCells = ({ cells, facts }: Line): readonly string[] =>
   cells.map((cell, at) =>

@@ -1,10 +1,13 @@
 /**
- * Decides whether a column that is not read could change what is owed.
+ * Decides whether an extra column of a payment list, which the service would ignore, could change what is owed.
  * @module
  */
 import { anyOf, isAmount, plain } from './words.ts'
 
-/** Words that make a column decisive wherever they stand in its header, even if the header ends like that of a date or an account. */
+/**
+ * Words that show that a column can change what is owed, such as "discount" or "status". They count anywhere in a
+ * header, even if the header ends like that of a harmless date or account column.
+ */
 const DECISIVE = new RegExp(
   anyOf(
     /amount(?!currency)|paid|^pay$|topay|discount|deduct|^units?$|scale|status|hold(?!er)|cancel|factor|multipl/,
@@ -31,8 +34,8 @@ const NOT_OWED =
 export const deniesDebt = (cell: string): boolean => NOT_OWED.test(plain(cell))
 
 /**
- * Whether an unread column could change what is owed. `name` has only the letters of its header, and `cells` are the distinct texts
- * below it.
+ * Whether an extra column of a payment list could change what is owed, so that ignoring it is unsafe. `name` has only
+ * the letters of its header, and `cells` are the distinct texts below it.
  */
 export function isDecisive(name: string, role: string, cells: readonly string[]): boolean {
   if (cells.length === 0 || /大写|inwords/.test(name)) return false

@@ -1,5 +1,5 @@
 /**
- * The words for currencies, units, totals and dates that lists have around their payments.
+ * The words for currencies, units, totals and dates that occur in the titles, headers and footers of payment lists.
  * @module
  */
 
@@ -34,7 +34,8 @@ const CODES = new Set(Intl.supportedValuesOf('currency').filter((code) => !WORDS
 /** The currencies and the multiples, such as thousands, that a text names. */
 export function unitsIn(text: string): readonly string[] {
   const codes = text.normalize('NFKC').match(/\b[A-Z]{3}\b/g) ?? []
-  // Remove amounts in Chinese capital numerals, because multiples such as 万 are part of the number there.
+  // Remove amounts that are spelled out in Chinese financial numerals. There, a character such as 万 is part of the number,
+  // and does not mean "in units of ten thousand".
   const words = plain(text)
     .replaceAll('_', ' ')
     .replaceAll(/[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分]+/g, ' ')

@@ -1,6 +1,7 @@
 /**
- * Reads one sheet of an `.xlsx` file. The library gives the values. It does not tell what a person cannot see or sees in
- * another way, such as hidden rows, errors and number formats, so this module looks for those in the tags.
+ * Reads one sheet of an `.xlsx` file. A library reads the cell values. It does not report where the stored values
+ * differ from what a person sees, as with hidden rows, errors and number formats, so this module looks for those in the
+ * XML.
  * @module
  */
 import { posix } from 'node:path'
@@ -179,8 +180,8 @@ type SheetFacts = Map<
 >
 
 /**
- * Collects for each line whether it is hidden, and the formats and faults of its cells. It also refuses distant cells, because the
- * library would fill the memory with the empty cells before them.
+ * Collects for each line of a sheet whether it is hidden, and the formats and problems of its cells. It refuses a cell
+ * beyond the limits on lines and columns, because the xlsx library would allocate all the empty cells before it.
  */
 function sheetFactsOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): SheetFacts {
   const sheet: SheetFacts = new Map()
@@ -226,8 +227,8 @@ function markOutdatedResults(xml: string, sheet: SheetFacts, refuse: Refuse): vo
 }
 
 /**
- * Marks the cells with partly struck text as faulty. The library joins all runs of a text, so a struck 900 before 850 would be read
- * as 900850.
+ * Marks cells whose text is partly struck through as invalid. The xlsx library ignores formatting, so a struck 900
+ * before 850 would be read as 900850.
  */
 function markStruckRuns(xml: string, parts: Parts, sheet: SheetFacts): void {
   const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
@@ -312,7 +313,8 @@ async function sheetOf(
   markStruckRuns(xml, parts, sheet)
   markHiddenColumns(xml, sheet)
   markMergedRows(xml, sheet, refuse)
-  // The library gets only the parts that were checked above.
+  // Give the xlsx library a new archive with only the parts that were checked above, so that it cannot read anything
+  // unchecked.
   const checked = zipSync({ ...parts, [path]: strToU8(xml) }, { level: 0 })
   const values = await readSheet(new Blob([checked]), name, { parseNumber: numberText })
   const lines: Line[] = []
@@ -330,7 +332,10 @@ async function sheetOf(
   return { name, lines }
 }
 
-/** Reads the sheet with this name, or the only sheet, of a workbook. Throws `CLI_USAGE`. */
+/**
+ * Reads the sheet with this name, or the only sheet, of a workbook. Throws `CLI_USAGE` if the workbook is damaged or
+ * too large, or the sheet is unclear.
+ */
 export async function workbookSheet(
   bytes: Uint8Array,
   name: string | undefined,
