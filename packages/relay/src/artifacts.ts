@@ -17,7 +17,7 @@ export interface Artifact extends Pick<CompiledContract, 'name' | 'abi'> {
 
 /**
  * Loads a compiled Solidity contract of this package, such as `BridgedToken`, for chains that use `suite`. Use the
- * standard suite for Ethereum. Throws `RELAY_UNKNOWN_CONTRACT`.
+ * standard suite for Ethereum. Throws `RELAY_UNKNOWN_CONTRACT` if the package has no contract of that name.
  */
 export async function compiledContract(
   name: string,

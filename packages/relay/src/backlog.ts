@@ -18,9 +18,10 @@ export function extendHead(head: Uint8Array, contents: readonly Uint8Array[]): U
 }
 
 /**
- * Builds the calls that split a long backlog into sections of `limits.backlog` messages or answers. Each call proves
- * the hash-chain head at one boundary from the head after it, so the calls are ordered from last to first. Each needs
- * its own transaction. Returns no calls for a short backlog, or for a messenger contract without `proveEarlier`.
+ * Builds the calls that split a long backlog of undelivered messages or answers into sections of `limits.backlog`
+ * items. The items form a hash chain, of which only the last head is proven. Each call proves the head at one section
+ * boundary from the following one, so the calls are ordered from last to first. Each needs its own transaction. Returns
+ * no calls for a short backlog, or for a messenger contract without `proveEarlier`.
  */
 export async function divideCalls(
   { port, channel }: ChannelEnd,

@@ -62,9 +62,9 @@ export class Carrier {
   #direction: string
   #route: Route | undefined
   /**
-   * The addresses of both light clients at the last successful comparison of the two ends' messages. While they are
-   * unchanged, that expensive comparison is skipped. Any error clears this field, because a chain may have been
-   * restored from a backup during the outage.
+   * The addresses of the channel's two light clients when the two chains were last found to agree on all messages.
+   * While the addresses are unchanged, that expensive comparison is skipped. Any error clears this field, because a
+   * chain may have been restored from a backup during the outage.
    */
   #agreedWith: string | undefined
   /** The state and the problems that were last logged, so that each change is logged once. */
@@ -107,7 +107,8 @@ export class Carrier {
         } else {
           logger.warn('Tries again later', { way: this.#direction, reason: messageOf(error) })
         }
-        // Stop serving this end: retrying an undone delivery would repeat its effects.
+        // The old messenger contract has not recorded a delivery that took effect. Stop serving this end of the channel,
+        // because delivering again would repeat the effects.
         if (isBcosError(error, 'RELAY_DELIVERY_UNDONE')) return
       }
       if (pauseMs >= 0) await sleep(timers, pauseMs, signal)
@@ -140,8 +141,9 @@ export class Carrier {
   }
 
   /**
-   * Checks the channel's health, and returns the route on which to deliver to this end. Returns `undefined` if nothing
-   * can be delivered now. Throws `RELAY_CONTRADICTION`, and `RELAY_CHAIN_AWAY` if this end cannot be read.
+   * Checks the channel's health, and returns the route on which to deliver to this end, or `undefined` if nothing can
+   * be delivered now. Throws `RELAY_CONTRADICTION` if the two chains disagree, and `RELAY_CHAIN_AWAY` if this end
+   * cannot be read.
    */
   async #checkedRoute(): Promise<Route | undefined> {
     const { port, channel } = this.#end
@@ -160,14 +162,16 @@ export class Carrier {
     if (link !== undefined)
       this.#direction = `${link.peer.name}/${end.remoteChannel} → ${nameOf(end)}`
     this.#report(verdict)
-    // Throw only for a contradiction or a problem of this end. `Relay` itself reports a chain that is unreachable.
+    // Throw only if the two chains contradict each other, or if this end of the channel cannot be read. A whole chain that
+    // is unreachable is reported by `Relay` instead.
     const obstacle = problems.find(
       ({ code, details }) => code === 'RELAY_CONTRADICTION' || details['name'] === nameOf(end),
     )
     if (obstacle !== undefined) throw obstacle
     if (link === undefined) return undefined
-    // A stopped light client does not end the route, because messages that it has already verified can still be
-    // delivered. But the next check then repeats the full comparison.
+    // Keep delivering even if a light client cannot follow the other chain any more, because it can still accept the
+    // messages in blocks that it has verified. But do not cache the result, so that the next check compares the two chains
+    // in full again.
     if (problems.every(({ code }) => code !== 'RELAY_CLIENT_STOPPED'))
       this.#agreedWith = clientsOf(link)
     const route = (await tipOf(end)) && routeOf(link)

@@ -47,8 +47,9 @@ export interface RelayChain {
 }
 
 /**
- * A `heads` event of the messenger contract, and the transaction that emitted it. The event gives the number and the
- * hash-chain head of the messages sent, and of the answers given, on one channel.
+ * A `heads` event of the messenger contract, and the transaction that emitted it. For one channel, the event gives how
+ * many messages were sent and how many answers were given, each with the head of their hash chain. Proving the event
+ * proves all of them.
  */
 export interface HeadsPlace {
   readonly sent: number
@@ -121,7 +122,8 @@ export class ChainPort extends TargetPort {
 
   async isOld(): Promise<boolean> {
     if (this.#isOld === undefined) {
-      // Let this call throw if the messenger is frozen. A frozen one hides its version, and a guess must not be cached.
+      // Make a call that throws if the messenger contract is frozen. A frozen contract also refuses the query for its
+      // version below, and the resulting guess would be cached for ever.
       await this.messenger.call('channelCount')
       this.#isOld = await isOldMessenger(this.client, this.messenger.address)
     }
@@ -153,7 +155,7 @@ export class ChainPort extends TargetPort {
 
   /**
    * Reads a range of the messages that this chain has sent, or of the answers that it has given, in order. Throws
-   * `RELAY_MISSING_EVENT`.
+   * `RELAY_MISSING_EVENT` if the node lacks one of them.
    */
   async contents(channel: number, range: ContentRange): Promise<readonly Uint8Array[]> {
     if (range.count === 0) return []
@@ -228,8 +230,8 @@ export class ChainPort extends TargetPort {
   }
 
   /**
-   * Finds the channel's last `heads` event in `block`, or only in the transaction `hash` if that is given. Throws
-   * `RELAY_MISSING_EVENT`.
+   * Finds the channel's last `heads` event, which commits to all its messages and answers so far, in `block`, or only
+   * in the transaction `hash` if that is given. Throws `RELAY_MISSING_EVENT` if there is none.
    */
   async headsIn(block: number, channel: number, hash?: string): Promise<HeadsPlace> {
     const { receipts } = await this.client.getBatchReceiptsByBlockNumberAndRange(block)
@@ -295,8 +297,8 @@ export class ChainPort extends TargetPort {
   }
 
   /**
-   * Reads sent messages from the messenger's storage. Since version 2 the messenger stores them, because their events
-   * can be missing or false.
+   * Reads sent messages from the messenger contract's storage. Since version 2 the contract stores them, because events
+   * are unreliable on a 2.x chain: they can be missing or false.
    */
   async #storedMessages(channel: number, { first, count }: ContentRange): Promise<Uint8Array[]> {
     const reader = this.reader(this.messenger.address, CONTROL_ABI)

@@ -1,5 +1,6 @@
 /**
- * The calls with which guardians pause, limit, repair and close their end of a channel (protocol/light-client §9).
+ * The calls with which guardians, the accounts that administer one end of a channel between chains, pause, limit,
+ * repair and close that end (protocol/light-client §9).
  * @module
  */
 import { bareHex } from '@bcos-ts/common'
@@ -18,16 +19,18 @@ import { outcomeOf } from './reconcile.ts'
 import { endAt, findRoutes, linkOf, readChannels } from './routes.ts'
 
 /**
- * The two encoded answers that guardians can set with `decideAnswer`: handled and failed, each with an empty result.
+ * The two encoded answers that a channel's administrators (guardians) can give to an unanswered message with
+ * `decideAnswer`: "handled" and "failed", each with an empty result.
  */
 const DECIDED_ANSWERS = [0, 1].map((status) =>
   encodeAbi(['uint256', 'bytes'], [status, new Uint8Array()]),
 )
 
 /**
- * Administers one end of a channel with a guardian's account. Methods that return a boolean are votes: they return
- * whether more than half of the guardians have now made the same call. All methods throw `RELAY_OLD_CONTRACTS`, and
- * `SDK_TRANSACTION_FAILED` with the messenger contract's reason.
+ * Administers one end of a channel between chains, with the account of one of its administrators (*guardians*). Methods
+ * that return a boolean are votes: they return whether more than half of the guardians have now made the same call. All
+ * methods throw `RELAY_OLD_CONTRACTS` for a messenger contract of version 1, and `SDK_TRANSACTION_FAILED` if the
+ * contract refuses the call.
  */
 export class ChannelControl {
   readonly #chain: RelayChain
@@ -38,7 +41,10 @@ export class ChannelControl {
     this.#channel = channel
   }
 
-  /** Pauses sending and receiving at this end. It needs no vote: one guardian is enough. */
+  /**
+   * Pauses sending and receiving at this end of the channel. It needs no vote: any one of the end's administrators
+   * (guardians) can do it.
+   */
   async pause(): Promise<void> {
     await this.#send('pause')
   }
@@ -55,20 +61,27 @@ export class ChannelControl {
     return this.#send('setLimit', messages, periodMs)
   }
 
-  /** Votes for a new list of guardians. With an empty list, this end can never be changed or repaired again. */
+  /**
+   * Votes for a new list of guardians, the accounts that administer this end of the channel. With an empty list, the
+   * end can never be changed or repaired again.
+   */
   setGuardians(accounts: readonly Address[]): Promise<boolean> {
     return this.#send('setGuardians', listOf(accounts))
   }
 
   /**
-   * Votes for the list of trusted relay accounts. When one of them, or a guardian, delivers a message and it fails, the
-   * failure is final at once.
+   * Votes for the list of trusted relay accounts. If one of them, or an administrator of this end, delivers a message
+   * whose receiver fails, that failure is final at once. Other accounts could have provoked the failure, so theirs is
+   * not.
    */
   setRelays(accounts: readonly Address[]): Promise<boolean> {
     return this.#send('setRelays', listOf(accounts))
   }
 
-  /** Deploys a light client that starts with the newest block of `source`, for {@link replaceClient}. */
+  /**
+   * Deploys on this chain a light client that follows the chain `source` from its newest block, for use with {@link
+   * replaceClient}.
+   */
   async deployClient(source: RelayChain, options: TrustOptions = {}): Promise<Address> {
     await this.#requireCurrent()
     const take = directly(asDeployer(this.#chain))
@@ -100,17 +113,18 @@ export class ChannelControl {
   }
 
   /**
-   * Votes on the outcome of a sent message whose answer never arrived. This is possible a day after {@link close}.
-   * {@link settle} then passes the outcome to the sender.
+   * Votes on whether a sent message whose answer never arrived counts as handled or failed. This is possible a day
+   * after {@link close}. {@link settle} then passes the outcome to the contract that sent the message.
    */
   decideAnswer(sequence: number, isHandled: boolean): Promise<boolean> {
     return this.#send('decideAnswer', sequence, isHandled)
   }
 
   /**
-   * Votes to revoke the answer "handled" to a message that the other chain has lost. This is possible a day after
-   * {@link close}. After another day, {@link settle} tells the sender. Until then, a vote with `isRevoked` false
-   * cancels the revocation. Throws `RELAY_NOT_REPAIRABLE` for a messenger before version 4.
+   * Votes to take back the answer "handled" to a sent message, because the other chain has since lost the block that
+   * handled it. This is possible a day after {@link close}. After another day, {@link settle} tells the sending
+   * contract. Until then, a vote with `isRevoked` false withdraws this decision. Throws `RELAY_NOT_REPAIRABLE` if the
+   * messenger contract is older than version 4.
    */
   async revokeAnswer(sequence: number, isRevoked = true): Promise<boolean> {
     if ((await this.#outcomeOf(sequence)) === undefined) {
@@ -124,10 +138,11 @@ export class ChannelControl {
   }
 
   /**
-   * Passes the answer to message `sequence` to its sending contract, if that contract has not accepted it yet. Also
-   * passes on a revocation of the answer. Any account may call this, also with contracts of version 1, and the sending
-   * contract runs with that account's permissions. `others` must include the chain that gave the answer. Throws
-   * `RELAY_NOT_REPAIRABLE`.
+   * Tells the contract that sent message `sequence` the message's outcome, if it has not accepted that yet. The outcome
+   * is the other chain's answer, or a decision from {@link decideAnswer} or {@link revokeAnswer}. Any account may call
+   * this, even on the oldest messenger contract (version 1), and the sending contract runs with that account's
+   * permissions. `others` must include the chain that gave the answer. Throws `RELAY_NOT_REPAIRABLE` if no outcome is
+   * waiting, or its answer cannot be found.
    */
   async settle(sequence: number, others: readonly RelayChain[] = []): Promise<void> {
     const [channel, messenger] = [this.#channel, messengerOf(this.#chain)]
@@ -150,8 +165,9 @@ export class ChannelControl {
   }
 
   /**
-   * Yields the candidates for the answer to a message, because the messenger stores only the answer's hash. The answers
-   * that guardians can set come first, since the other chain may no longer be running.
+   * Yields the possible answers to a sent message. The messenger contract stores only the answer's hash, so the caller
+   * tries each. The two fixed answers of `decideAnswer` come first, since they do not need the other chain, which may
+   * no longer be running.
    */
   async *#answers(
     port: ChainPort,
@@ -184,7 +200,10 @@ export class ChannelControl {
   }
 }
 
-/** Normalises and sorts the addresses, so that guardians' votes match however each one wrote the list. */
+/**
+ * Normalises and sorts the addresses. Votes count together only if their arguments are identical, however each voter
+ * wrote the list.
+ */
 function listOf(accounts: readonly Address[]): readonly Address[] {
   return [...new Set(accounts.map(bareHex))].toSorted()
 }

@@ -41,7 +41,10 @@ const STATES = ['incomplete', 'closed', 'stopped', 'expired', 'unreachable', 'pa
 export interface Fault {
   readonly state: (typeof STATES)[number]
   readonly reason: string
-  /** The error to report. Absent if this end's own guardians closed it, because that is intended. */
+  /**
+   * The error to report. Absent if this end of the channel was closed by its own administrators (guardians), because
+   * that is intended.
+   */
   readonly problem?: RelayError
 }
 
@@ -57,15 +60,16 @@ export interface Verdict {
 }
 
 /**
- * Whether a channel in this state needs a repair by its guardians. An end that they have already closed does not count.
+ * Whether a channel in this state needs a repair by its administrators (guardians). An end that they have already
+ * closed does not count.
  */
 export function isBroken(state: Fault['state']): boolean {
   return state === 'incomplete' || state === 'stopped' || state === 'expired'
 }
 
 /**
- * A filter that drops the problem "end is paused". Guardians pause on purpose, and want to see only real problems
- * before they resume.
+ * A filter that drops the problem "end is paused". A channel's administrators pause it on purpose, and want to see only
+ * real problems before they resume it.
  */
 export function isNoPause({ code }: RelayError): boolean {
   return code !== 'RELAY_END_PAUSED'
@@ -191,7 +195,10 @@ export async function findProblemsAndPauses(
   return [...new Map(problems.map((one) => [one.message, one])).values()]
 }
 
-/** Creates a port that only reads the chain. A port needs a key, so it gets a dummy key that never signs. */
+/**
+ * Creates a connection (`TargetPort`) that only reads the chain. Its constructor requires a key, so it gets a dummy one
+ * that never signs.
+ */
 async function readingPort(chain: DeployedMessenger | MessengerOnEthereum): Promise<TargetPort> {
   if ('transport' in chain) {
     const secretKey = standardSuite.hash(utf8('reads only'))

@@ -4,7 +4,8 @@ import { compiledContract } from './artifacts.ts'
 import { asDeployer, type ConnectedChain } from './connect.ts'
 
 /**
- * Deploys `RemoteAccount` on two connected chains. With it, the account of each chain can call contracts of the other one.
+ * Deploys the contract `RemoteAccount` on two connected chains. Through it, the `account` of each chain can call
+ * contracts on the other chain.
  */
 export async function connectAccounts(
   one: ConnectedChain,

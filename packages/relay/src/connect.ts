@@ -26,13 +26,13 @@ export interface ChainToConnect {
   readonly messenger?: Address | undefined
   readonly courier?: Address | undefined
   /**
-   * The account that deploys the contracts, and becomes the channel's first guardian.
+   * The account that deploys the contracts, and becomes the first administrator (guardian) of this end of the channel.
    * @default account
    */
   readonly deployer?: SigningAccount | undefined
   /**
-   * The trusted relay accounts on this chain: when one of them delivers a message and it fails, the failure is final at
-   * once. Guardians are trusted without being listed.
+   * The trusted relay accounts on this chain: if one of them delivers a message whose receiver fails, that failure is
+   * final at once. The channel's administrators (guardians) are trusted without being listed.
    * @default the account if there is a deployer, otherwise none
    */
   readonly relays?: readonly Address[] | undefined

@@ -17,9 +17,9 @@ import type { Progress } from './target-port.ts'
 type Comparison = (link: Link) => Promise<string | undefined>
 
 /**
- * Throws `RELAY_CONTRADICTION` if a light client has verified a block that the other chain lacks, or if an end has
- * received more than the other end has sent. This cheap check detects every harmful restore, as long as no light client
- * has been replaced.
+ * Throws `RELAY_CONTRADICTION` if a channel's light client has verified a block that the other chain lacks, or if one
+ * end has received more than the other end has sent. This check is cheap, and detects every restore from a backup that
+ * affects the channel, as long as no light client has been replaced.
  */
 export function requireSameBlocks(link: Link): Promise<void> {
   return compare(link, [compareBlocks, compareCounts])
@@ -99,8 +99,8 @@ async function isPrefix({ source, target }: Route, isAnswers: boolean): Promise<
 }
 
 /**
- * Reads how many messages (or answers) an end has received, and the head of their hash chain. Returns `undefined` for
- * early messengers of version 1, which do not expose the head.
+ * Reads how many messages (or answers) an end of a channel has received, and the head of their hash chain. Returns
+ * `undefined` for the earliest messenger contracts, which do not expose the head.
  */
 function inboxOf({ port, channel }: ChannelEnd, isAnswers: boolean) {
   return unlessRefused(

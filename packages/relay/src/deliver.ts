@@ -17,8 +17,8 @@ import type { ChannelState, ContractCall } from './target-port.ts'
 const DROPPED = 'dropped'
 
 /**
- * How often to retry while the node has paused the relay's account. By default the client waits 30 s in each attempt,
- * and a pause lasts up to 80 s.
+ * How many times to try a delivery while the node has paused the relay's account, as it does after dropping a
+ * transaction. By default the client waits 30 s in each attempt, and a pause lasts up to 80 s.
  */
 const PAUSED_ATTEMPTS_MAX = 20
 
@@ -63,9 +63,10 @@ export async function deliverPart(
 }
 
 /**
- * Runs `call`, and retries while the node has paused the relay's account. Each dropped transaction pauses the account,
- * soon for longer than the client waits. Giving up would restart the next round with the full batch, so the relay would
- * never get as far as skipping the bad message.
+ * Runs `call`, and retries while the node has paused the relay's account. A node pauses an account whenever it drops
+ * one of its transactions, and after a few drops the pause outlasts the client's timeout. If the relay gave up then,
+ * its next round would start with the full batch again, and it would never get as far as skipping the message that
+ * causes the drops.
  */
 async function runAfterPause(run: Run, call: ContractCall): Promise<readonly string[]> {
   for (let attempt = 1; ; attempt++) {

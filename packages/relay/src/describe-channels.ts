@@ -13,7 +13,7 @@ const BEFORE_4 = 'they still send after they have expired, and only relays notic
 
 /**
  * Returns the lines that `relay status` prints. For each end of each channel they give the state, the light client, the
- * guardians and the problems. An unreachable chain gets a single line.
+ * administrators (guardians) and the problems. An unreachable chain gets a single line.
  */
 export async function describeChannels(
   chains: readonly RelayChain[],

@@ -32,7 +32,10 @@ export function encodeContents(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
 }
 
-/** The reverse of {@link encodeContents}, for bytes that a messenger has accepted. */
+/**
+ * The reverse of {@link encodeContents}. It does not validate the bytes, so use it only for bytes that a messenger
+ * contract has accepted.
+ */
 export function decodeContents(bytes: Uint8Array): readonly Uint8Array[] {
   const contents: Uint8Array[] = []
   for (let at = 0; at < bytes.length;) {

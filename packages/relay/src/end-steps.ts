@@ -46,8 +46,8 @@ export interface DoneStep {
 }
 
 /**
- * Sends the transaction that `contentOf` builds, and waits for its commit. An implementation may remember `step`, and
- * return the earlier outcome instead of sending again.
+ * Runs one step of setting up a channel: sends the transaction that `contentOf` builds, and waits for its commit. An
+ * implementation may remember the name `step`, and return the earlier outcome instead of sending again.
  */
 export type TakeStep = (
   step: string,
@@ -109,7 +109,8 @@ export function connectEnd(
 
 /**
  * Returns the constructor arguments of a `LightClient` that follows the chain `there` from block `height`, by default
- * the newest. Throws `RELAY_NOT_REPAIRABLE` if the newest block has just replaced all sealers.
+ * the newest. Throws `RELAY_NOT_REPAIRABLE` if the newest block has just replaced all sealers, because the client would
+ * refuse the next block.
  */
 export async function trustIn(
   there: RelayChain,

@@ -25,7 +25,7 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
-/** The partner's contracts or invitation are not what the command expects. */
+/** The contracts or the invitation of a partner, a member of another alliance, are not what the command expects. */
 export class PartnerDiffersError extends RelayError<
   'RELAY_PARTNER_DIFFERS',
   { readonly partner: string }
@@ -37,7 +37,7 @@ export class PartnerDiffersError extends RelayError<
   }
 }
 
-/** The channel to a partner cannot carry a transfer now. */
+/** The channel to a partner in another alliance cannot carry a token transfer now. */
 export class PartnerStoppedError extends RelayError<
   'RELAY_PARTNER_STOPPED',
   { readonly partner: string }
@@ -99,7 +99,7 @@ export class MissingEventError extends RelayError<
   }
 }
 
-/** A chain has the messenger of version 1, which is unsafe and cannot be paused or repaired. */
+/** A chain has version 1 of the messenger contract, which is unsafe and cannot be paused or repaired. */
 export class OldContractsError extends RelayError<
   'RELAY_OLD_CONTRACTS',
   { readonly chain: string; readonly messenger: string }
@@ -113,7 +113,10 @@ export class OldContractsError extends RelayError<
   }
 }
 
-/** A chain with Ethereum's rules has the messenger of version 2, which an account with code can re-enter. */
+/**
+ * A chain with Ethereum's rules has version 2 of the messenger contract, which an account with code (EIP-7702) can
+ * re-enter during a delivery.
+ */
 export class ReentrantContractsError extends RelayError<
   'RELAY_REENTRANT_CONTRACTS',
   { readonly chain: string; readonly messenger: string }
@@ -155,7 +158,7 @@ export class AccountHasRightsError extends RelayError<
   }
 }
 
-/** A guardian's command was refused, and the channel is unchanged. */
+/** A command that administers or repairs a channel was refused, and the channel is unchanged. */
 export class NotRepairableError extends RelayError<
   'RELAY_NOT_REPAIRABLE',
   { readonly channel: string }
@@ -211,7 +214,7 @@ export class ClientStoppedError extends RelayError<
   }
 }
 
-/** A guardian has paused this end of a channel, or the other end is closed or missing. */
+/** This end of a channel was paused by one of its administrators (guardians), or the other end is closed or missing. */
 export class EndNotOpenError extends RelayError<
   'RELAY_END_PAUSED' | 'RELAY_END_ALONE',
   { readonly channel: string }

@@ -37,14 +37,15 @@ export async function followCalls(
   const suite = await source.port.client.suite()
   const count = Math.min(block + 1 - height, target.port.limitsFor(suite).headers)
   const headers = await headersAfter(source.port, height, count)
-  // If the sealers change in this range, also compare with block `height`. A new light client knows only that block's
-  // sealers, so it must not skip a change that directly follows.
+  // If the sealers change among these headers, also read the header at `height`, to detect a change in the very first one. A
+  // newly deployed light client knows only the sealers of that block, so it must not skip such a change.
   const hasChanges = height > 0 && new Set(headers.map(sealersOf)).size > 1
   const known = hasChanges ? await source.port.header(height) : undefined
   let first = 0
   return headers.flatMap((last, index) => {
-    // End an update at each header with a new list of sealers, since its signatures prove the change. The next update
-    // starts with that same header.
+    // Split the headers into calls of the light client's `update`. A call ends at each header with a new list of sealers,
+    // because only a call's last header carries signatures, which prove the change. The next call starts with that same
+    // header.
     const isChange = sealersOf(last) !== sealersOf(headers[index - 1] ?? known ?? last)
     if (!isChange && index < headers.length - 1) return []
     const run = headers.slice(first, index + 1).map(({ header }) => header)
@@ -97,8 +98,9 @@ export async function followUpTo(route: HeaderRoute, block: number): Promise<Hea
 
 /**
  * Updates the target's light client even though no message is waiting, if the source's sealers have changed or the
- * client's newest header is a day old. Otherwise the target would go on trusting sealers that have left. Returns the
- * reasons of refused calls. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
+ * client's newest header is a day old. Otherwise the client would go on trusting sealers that have left, or expire.
+ * Returns the reasons of refused calls. Throws `RELAY_ACCOUNT_HAS_RIGHTS` if the relay's account has permissions on the
+ * target.
  */
 export async function refresh(route: HeaderRoute, nowMs: number): Promise<readonly string[]> {
   const { port } = route.source
@@ -114,8 +116,8 @@ export async function refresh(route: HeaderRoute, nowMs: number): Promise<readon
   // that contract would run with them.
   if (!(await route.target.port.isOld())) await route.target.port.checkAccount()
   const update = await followUpTo(route, newest).catch((error: unknown) => {
-    // We cannot send a transaction to a partner's chain to make it produce a block. So stop one block earlier, which
-    // the newest block proves.
+    // A block is proven by the next one, and we may not send a transaction to a partner's chain to make it produce that. So
+    // advance only to the block before the newest.
     if (isBcosError(error, 'RELAY_READ_ONLY')) return followUpTo(route, newest - 1)
     throw error
   })
@@ -150,7 +152,8 @@ export async function isFollowedBy(
     }
     return false
   } catch (error) {
-    // Anybody can name any address as a light client. So every failure except a lost connection means "no".
+    // Anybody can open a channel and name any address as its light client, so any call to it can fail. Treat every failure
+    // except a lost connection as "does not follow".
     if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
     return false
   }

@@ -53,9 +53,7 @@ export async function hasBlock({ client }: ChainPort, { height, hash }: Tip): Pr
   return (await client.getBlockHashByNumber(height)) === hash
 }
 
-/**
- * Reads a light client's trust level and expiry. Returns `undefined` for a client of version 1, which never expires.
- */
+/** Reads a light client's trust level and expiry. Returns `undefined` for version 1 of that contract, which never expires. */
 export async function trustOf({ port, client }: ClientPlace): Promise<Trust | undefined> {
   if (client === NO_CLIENT) return undefined
   const reader = port.reader(client, TRUST_ABI)

@@ -1,6 +1,6 @@
 /**
- * Detects deployed contracts of unsafe versions. Version 1 wrongly assumes that 2.x follows Ethereum's rules
- * (protocol/contracts-on-2x). Version 2 assumes that accounts run no code, which EIP-7702 has changed.
+ * Detects deployed messenger contracts of unsafe versions. Version 1 wrongly assumes that FISCO BCOS 2.x follows
+ * Ethereum's rules (protocol/contracts-on-2x). Version 2 assumes that accounts run no code, which EIP-7702 has changed.
  * @module
  */
 import { bareHex, bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common'
@@ -19,7 +19,7 @@ export interface DeployedMessenger {
   readonly messenger?: Address | undefined
 }
 
-/** Returns one `RELAY_OLD_CONTRACTS` error for each chain whose messenger has version 1 and is not frozen. */
+/** Returns one `RELAY_OLD_CONTRACTS` error for each chain whose messenger contract has the unsafe version 1 and is not frozen. */
 export async function findOldContracts(
   chains: readonly DeployedMessenger[],
 ): Promise<readonly OldContractsError[]> {
@@ -66,7 +66,8 @@ export async function isOldMessenger(client: Client, messenger: Address): Promis
 const VERSION = functionOf(CONTROL_ABI, 'contractVersion')
 
 /**
- * Reads a messenger's version. Version 1 lacks the function, and reverts. Returns `undefined` for a frozen messenger.
+ * Reads the version of a messenger contract. Version 1 lacks the function `contractVersion`, so a revert means 1.
+ * Returns `undefined` if the contract is frozen.
  */
 async function versionOf(client: Client, messenger: Address): Promise<number | undefined> {
   const data = encodeCall(VERSION, [], await client.suite())

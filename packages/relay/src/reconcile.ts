@@ -1,6 +1,7 @@
 /**
- * Compares the messages of a closed channel on both chains, one by one. Lists the decisions that guardians must take so
- * that no token is created or lost.
+ * After a channel between chains was closed, compares the messages that each chain has sent with those that the other
+ * has received. Lists what the channel's administrators (guardians) must decide about each message, so that no token is
+ * created or lost.
  * @module
  */
 import { bareHex, bytesToBigInt, equalBytes, toHex } from '@bcos-ts/common'
@@ -14,8 +15,10 @@ import { type ChannelEnd, linkOf, nameOf, readChannels } from './routes.ts'
 import type { MessageName } from './why.ts'
 
 /**
- * What the guardians of the sending end must do with one message: set its answer to `handled` or `failed`, or `revoke`
- * its answer. Each of these must be followed by `settle`. The action `settle` means that the answer is revoked already.
+ * What the administrators (guardians) of a closed channel must do about one message that their chain has sent.
+ * `handled` and `failed` mean: give the unanswered message that outcome. `revoke` means: take back the answer
+ * "handled", because the other chain has lost the message. After each, `settle` tells the sending contract. The action
+ * `settle` means that only this last step remains.
  */
 export interface Decision extends MessageName {
   readonly action: 'handled' | 'failed' | 'revoke' | 'settle'
@@ -25,18 +28,21 @@ export interface Decision extends MessageName {
 export interface Supply {
   /** A label for the token: its name, or its contracts such as `bank 0x12…, shop 0x34…`. */
   readonly token: string
-  /** The units that exist on both chains together, without those in flight on other channels. */
+  /** The units of the token that exist on both chains together, without those in flight on other channels. */
   readonly total: bigint
   /** The units that were issued. `undefined` for token contracts before version 4, which do not record that. */
   readonly issued: bigint | undefined
 }
 
-/** What is left to do after a channel was closed. */
+/** The result of comparing the messages of a closed channel on both chains, and what its administrators must still do. */
 export interface Reconciliation {
   /** One sentence for each message on which the chains disagree. */
   readonly differences: readonly string[]
   readonly decisions: readonly Decision[]
-  /** The supply of each token. Empty while decisions remain, because they change the totals. */
+  /**
+   * The supply of each token that has used the channel. Empty while `decisions` remain, because carrying those out
+   * refunds tokens and so changes the totals.
+   */
   readonly supplies: readonly Supply[]
 }
 
@@ -60,9 +66,10 @@ const WORD = 32
 const PAYLOAD_AT = 192
 
 /**
- * Compares the messages of a closed channel in both directions, starting at sequence number `from`, and lists what
- * guardians must decide. It only reads, and the nodes must have the blocks with those messages. Throws
- * `RELAY_NOT_REPAIRABLE` unless both chains are reachable and both ends are closed.
+ * Compares the messages of a closed channel in both directions, starting at sequence number `from`, and lists the
+ * messages whose outcome the channel's administrators (guardians) must decide. It only reads, and the nodes must have
+ * the blocks with those messages. Throws `RELAY_NOT_REPAIRABLE` unless both chains are reachable and both ends are
+ * closed.
  */
 export async function reconcileChannel(
   chains: readonly RelayChain[],
@@ -123,7 +130,9 @@ class Comparison {
   }
 
   /**
-   * Compares the messages that `source` sent with those that `target` received, and records differences and decisions.
+   * Compares the messages that the chain `source` sent with those that `target` received. Adds to `differences` each
+   * message on which the two disagree, and to `decisions` each one whose outcome the administrators of `source` must
+   * set or take back.
    */
   async add(source: Side, target: Side, from: number): Promise<void> {
     const [{ sent, answered }, { received }] = [await progressOf(source), await progressOf(target)]
@@ -155,8 +164,8 @@ class Comparison {
   }
 
   /**
-   * Records the decision, if any, that tells a message's sender the outcome which the message now has on the target
-   * chain.
+   * Compares what the sender of one message was told with what really happened on the target chain. If the sender has
+   * no answer yet, or wrongly believes that the message was handled, records the decision that corrects this.
    */
   async #decide(sent: Sent, source: Side, target: Side): Promise<void> {
     const { sequence, message, arrival } = sent
@@ -183,8 +192,8 @@ class Comparison {
   }
 
   /**
-   * Records a decision to revoke an answer, but only if the sender is a token of version 4. Other senders may lack
-   * `onRevoked`.
+   * Records that the answer "handled" to a lost message must be taken back, but only if the message's sender is a
+   * `BridgedToken` of version 4. Other contracts may lack the callback `onRevoked`, which undoes the message.
    */
   async #revoke(
     name: MessageName,
@@ -238,7 +247,8 @@ async function progressOf({ port, channel }: Side) {
 }
 
 /**
- * Whether the sending contract has not yet accepted any answer to this message, from the other chain or from guardians.
+ * Whether the contract that sent this message has not yet accepted any answer to it, neither from the other chain nor
+ * from a decision of the channel's administrators.
  */
 async function lacksAnswer({ port, channel }: ChannelEnd, sent: Sent): Promise<boolean> {
   if ((await port.messenger.call('isUnsettled', channel, sent.sequence))[0]) return true
@@ -272,8 +282,9 @@ export function surplusOf({ total, issued = total }: Supply): bigint {
 }
 
 /**
- * Reads the outcome that a message's sender was told, and when it was revoked. Returns `undefined` for a messenger
- * before version 4.
+ * Reads whether the sender of a message was told that it was handled. If that answer was taken back, `revokedAt` is the
+ * time from which the sender can be told so, and otherwise 0. Returns `undefined` for a messenger contract before
+ * version 4.
  */
 export async function outcomeOf(
   { port, channel }: ChannelEnd,

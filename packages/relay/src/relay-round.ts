@@ -28,8 +28,9 @@ const GAS_LIMIT_AT = 96
 const WORD = 32
 
 /**
- * Delivers as many waiting messages and answers as fit into one batch each. Throws `RELAY_CONTRADICTION`,
- * `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of version 1.
+ * Delivers as many waiting messages and answers as fit into one batch each. Throws `RELAY_CONTRADICTION` if the chains
+ * disagree, `RELAY_ACCOUNT_HAS_RIGHTS` if the relay's account has permissions on the target, and
+ * `RELAY_DELIVERY_UNDONE` if a messenger contract of version 1 has not recorded a delivery.
  */
 export async function relay(route: Route): Promise<RelayResult> {
   const { source, target } = route
@@ -110,7 +111,10 @@ async function provenPart({ target }: Route, range: ContentRange): Promise<Conte
   return { ...range, count: isAll ? near : await within(limits.backlog) }
 }
 
-/** Extends an empty range to all messages or answers that `heads` covers. Returns any other range unchanged. */
+/**
+ * If `range` is empty, because no earlier proof covers the waiting messages or answers, extends it to all that the
+ * newly proven event `heads` covers. Returns any other range unchanged.
+ */
 function upTo(heads: HeadsPlace | undefined, range: ContentRange): ContentRange {
   if (heads === undefined || range.count > 0) return range
   return { ...range, count: (range.isAnswers ? heads.answered : heads.sent) - range.first }
@@ -121,9 +125,9 @@ interface ProvableHeads extends HeadsPlace {
 }
 
 /**
- * Chooses the `heads` event whose receipt will prove the waiting messages and answers. That is the latest one, or an
- * earlier one if the latest covers too long a backlog. Lets the source publish a new event if the receipt is too long,
- * too old for the light client, or does not cover what is waiting.
+ * Chooses the source's `heads` event, which commits to its messages and answers so far, whose receipt will prove the
+ * waiting ones. That is the latest event, or an earlier one if the latest covers too long a backlog. Makes the source
+ * emit a new event if the receipt is too long, too old for the light client, or does not cover what is waiting.
  */
 async function headsFor(
   route: Route,
@@ -132,8 +136,8 @@ async function headsFor(
 ): Promise<ProvableHeads> {
   const { source } = route
   const { backlog, receiptBytes } = await limitsOf(route)
-  // Only a messenger of version 1 emits `heads` in the block of each message. So with later versions, only a backlog of
-  // answers can be shortened by choosing an earlier block.
+  // A long backlog can be shortened by proving the `heads` event of an earlier block. Every block with an answer has such an
+  // event, but blocks with a sent message have one only if the messenger contract has version 1.
   const isOld = await source.port.isOld()
   const long = waiting.filter(({ isAnswers, count }) => count > backlog && (isAnswers || isOld))
   const blocks = await Promise.all(
@@ -171,7 +175,10 @@ interface Plan extends Part {
    * Calls that split a long backlog into sections. They must run before the other calls, each in its own transaction.
    */
   readonly dividers: readonly ContractCall[]
-  /** Calls that prove the hash-chain head after `contents`, when only part of a proven section is delivered. */
+  /**
+   * Calls that are needed if `contents` are only the first part of the proven messages or answers: they prove the head
+   * of the hash chain at that point.
+   */
   readonly splits: readonly ContractCall[]
 }
 
@@ -194,8 +201,8 @@ async function planPart({ source, target }: Route, range: ContentRange): Promise
 }
 
 /**
- * Sends the proofs, and then the deliveries. Stops at the first proof transaction with a refused call. Returns the
- * reasons of the refusals.
+ * Sends the calls that prove the waiting messages and answers, and then delivers them. Stops at the first proof
+ * transaction with a refused call. Returns the reasons of the refusals.
  */
 async function runPlans(
   route: Route,

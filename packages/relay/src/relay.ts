@@ -68,12 +68,13 @@ export class Relay {
 
   /** Relays until `signal` is aborted. */
   async run(signal: AbortSignal): Promise<void> {
-    // Every sleeping carrier listens to the signal, and Node.js would warn about more than ten listeners.
+    // The loop of every channel end listens to this signal while it sleeps, and Node.js would warn about more than ten
+    // listeners.
     setMaxListeners(Infinity, signal)
     const known = this.#ports.map((port): ChainChannels => ({ port, ends: undefined }))
     const reads = this.#ports.map((port) => this.#read(port, known))
-    // Give all chains a moment to answer before starting. A carrier that cannot find its other chain sleeps for
-    // seconds.
+    // Give all chains a moment to answer before starting. If the loop for a channel end (`Carrier`) cannot find the other
+    // chain at first, it sleeps for seconds.
     const together = Promise.race([Promise.all(reads), sleep(this.#parts.timers, POLL_MS, signal)])
     await Promise.all([
       ...this.#chains.map((chain) => this.#warn(chain, signal)),
@@ -124,8 +125,8 @@ export class Relay {
   }
 
   /**
-   * Logs a warning if a chain has unsafe contracts, or if the relay's account manages the messenger. Retries until the
-   * chain is reachable.
+   * Logs a warning if a chain has unsafe contracts, or if the relay's account is allowed to freeze the messenger
+   * contract. Retries until the chain is reachable.
    */
   async #warn(chain: RelayChain | EthereumChain, signal: AbortSignal): Promise<void> {
     const { logger, timers } = this.#parts

@@ -8,8 +8,8 @@ export interface ContractCall {
   readonly to: Address
   readonly data: Uint8Array
   /**
-   * Whether the call needs its own transaction. Since version 2, the messenger refuses such calls if they come through
-   * `Courier`.
+   * Whether the call needs its own transaction, instead of being batched through the contract `Courier`. Since version
+   * 2, the messenger contract accepts deliveries and similar calls only directly from an account.
    */
   readonly isDirect?: boolean
 }
@@ -18,8 +18,8 @@ const DIRECT = /^(?:deliver|acknowledge|skip|settle|publish)/
 const PHASES = ['open', 'paused', 'closed'] as const
 
 /**
- * The control state of a channel end, which messengers have since version 2. Times are milliseconds since 1970, or 0 if
- * unset.
+ * Whether an end of a channel is open, paused or closed, and its timers. Messenger contracts have this state since
+ * version 2. Times are milliseconds since 1970, or 0 if unset.
  */
 export interface ChannelState {
   readonly phase: (typeof PHASES)[number]
@@ -66,7 +66,7 @@ export abstract class TargetPort {
 
   abstract reader<TAbi extends readonly AbiItem[]>(address: Address, abi: TAbi): Reader<TAbi>
 
-  /** Whether the messenger has version 1. */
+  /** Whether the chain's messenger contract has the oldest version, 1, which cannot be paused or repaired. */
   abstract isOld(): Promise<boolean>
 
   /** Sends `calls` in order. Returns the failure reasons of those that failed. */
@@ -79,7 +79,8 @@ export abstract class TargetPort {
   abstract refusalOf(call: ContractCall): Promise<string | undefined>
 
   /**
-   * Reads the answer to a received message, and the number of the block that handled it. Throws `RELAY_MISSING_EVENT`.
+   * Reads the answer to a received message, and the number of the block that handled it. Throws `RELAY_MISSING_EVENT`
+   * if the node lacks the answer's event.
    */
   abstract answerTo(channel: number, sequence: number): Promise<readonly [number, Uint8Array]>
 

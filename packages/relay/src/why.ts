@@ -37,7 +37,8 @@ export async function explainMessage(
     .find(({ channel }) => channel === name.channel)
   const { problems = [] } = (end && (await verdictOf(end, all, systemClock.nowMs()))) ?? {}
   const lines = problems.filter(isNoPause).map(lineOf)
-  // After a contradiction, do not trace the message: the other chain may have a different one under this number.
+  // If the two chains contradict each other, as after a restore, do not trace the message: the other chain may have a
+  // different one under this number.
   if (problems.some(({ code }) => code === 'RELAY_CONTRADICTION')) return lines
   return [...(await whereIs(all, name)), ...lines]
 }

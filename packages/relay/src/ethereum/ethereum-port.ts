@@ -21,8 +21,9 @@ export interface EthereumChain extends EthereumAccess {
 const REASON = /\b(?:CALL|LIGHT|MESSENGER|RLP)_[A-Z_]+/
 
 /**
- * Tighter limits for a source chain with national cryptography. Ethereum computes SM2 and SM3 in Solidity, which is
- * expensive, and one transaction must verify all headers of an update and all signatures of the last header.
+ * Tighter limits for a source chain with national cryptography. Ethereum must compute SM2 and SM3 in Solidity, which is
+ * expensive, and one transaction must verify all headers that it adds to the light client, and all signatures of the
+ * last one.
  */
 export const NATIONAL_LIMITS = { sealers: 13, headers: 4, receiptBytes: 4000 } as const
 

@@ -34,7 +34,7 @@ async function faultsOf(partner: Partner): Promise<readonly Fault[]> {
   return (await verdictOf(end, [here, there], systemClock.nowMs())).faults
 }
 
-/** Throws `RELAY_PARTNER_STOPPED` unless the channel is open, or in a `tolerated` state. */
+/** Throws `RELAY_PARTNER_STOPPED` unless the channel to the partner works, or all its faults are among the `tolerated` states. */
 export async function requireWorking(
   partner: Partner,
   tolerated: readonly Fault['state'][] = [],

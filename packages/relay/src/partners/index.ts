@@ -1,6 +1,6 @@
 /**
- * A member's channels to partners (members of other alliances), and the settings of its managed relay. Only for the
- * other packages of bcos-ts: this entry can change in any release.
+ * A member's channels to partners (members of other alliances), and the settings of the relay that runs together with
+ * the member. Only for the other packages of bcos-ts: this entry can change in any release.
  * @module
  */
 export { findProblemsAndPauses } from '../channel-problems.ts'

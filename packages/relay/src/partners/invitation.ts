@@ -26,7 +26,7 @@ export interface PartnerInvitation {
   /** The certificate authority of the node, as PEM. */
   readonly ca?: string | undefined
   readonly group: number
-  /** The sender's account that deploys its end of the channel, is its guardian, and holds the tokens. */
+  /** The account of the invitation's sender that deploys and administers its end of the channel, and holds the tokens. */
   readonly account: string
   /** The hash of the transaction that has deployed the messenger. */
   readonly deployment: string

@@ -49,8 +49,9 @@ export interface OwnEnd {
 }
 
 /**
- * Creates the member's keys for this partner, and deploys its messenger and courier contracts. Resolves with the
- * invitation to send to the partner. Throws `CLI_USAGE`, and errors of the chain.
+ * The first step of opening a channel to a partner in another alliance: creates this member's keys for that partner,
+ * and deploys the contracts `Messenger` and `Courier`. Resolves with the invitation to send to the partner. Throws
+ * `CLI_USAGE` for missing or conflicting options.
  */
 export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string> {
   const { member, name, state } = partner
@@ -134,16 +135,16 @@ async function registerAccounts(
   for (const account of [here.account, await relayAccountOf(own, file)]) {
     const { owner } = await member.register(account.address, own.group)
     if (owner !== undefined) await acceptOwner({ client: here.client, account }, owner)
-    // In a group with a committee, registration makes an account an operator. So do not register the relay's account
-    // there: it must have no permissions, and can write without registration.
+    // In a group with a committee, registering an account gives it permissions, as the first account now shows. Stop before
+    // registering the relay's account: it must have no permissions, and can write there without registration.
     if ((await systemRightsOf(here)).length > 0) return
   }
 }
 
 /**
- * Checks a partner's invitation against the partner's chain, and saves it. The caller must have checked the
- * verification phrase. A later invitation may change only how the node is reached, not the account or the messenger.
- * Throws `RELAY_PARTNER_DIFFERS`.
+ * Checks a partner's invitation against the partner's chain, and saves it. The user must already have compared its
+ * verification phrase with the partner. A later invitation may change only how the partner's node is reached. Throws
+ * `RELAY_PARTNER_DIFFERS` if it names another account or messenger contract, or if that contract is not this release's.
  */
 export async function acceptInvitation(
   partner: Partner,
@@ -185,8 +186,8 @@ export async function acceptInvitation(
 }
 
 /**
- * Revokes the partner's access token, and forgets the partner's node. Keys, contracts and tokens stay, so linking again
- * resumes the same channel. Throws `CLI_USAGE`.
+ * Revokes the access token with which the partner reads our node, and forgets the partner's node. Keys, contracts and
+ * tokens stay, so linking again resumes the same channel. Throws `CLI_USAGE` for an unknown partner.
  */
 export async function endLink(partner: Partner): Promise<void> {
   const { chains, ownLine } = partner.state
@@ -271,8 +272,9 @@ export async function openPair(
 }
 
 /**
- * The key under which a setup step is recorded. A replacement channel adds the old channel's number, so that its steps
- * are not mistaken for those already done.
+ * Returns the key under which a step of setting up a channel is recorded in the partner's file. When a repair opens a
+ * replacement channel, the key includes the old channel's number, so that its steps are not mistaken for those already
+ * done.
  */
 export function stepOf({ state: { channels } }: Partner, name: string): string {
   return channels === undefined ? name : `${name} after ${channels[0]}`

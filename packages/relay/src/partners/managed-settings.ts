@@ -15,8 +15,8 @@ import { type Member, writePrivate } from './member.ts'
 import { Partner, partnerFile, partnerNames } from './partner.ts'
 
 /**
- * Lists the settings files of the managed relay: the member's copy of a `relay.json`, and one file for each partner.
- * Files that do not name at least two chains are left out.
+ * Lists the settings files of the relay that runs together with a member: the member's copy of a `relay.json`, and one
+ * file for each partner. Files that do not name at least two chains are left out.
  */
 export async function managedRelayFiles(folder: string): Promise<readonly string[]> {
   const files: string[] = []
@@ -34,8 +34,8 @@ async function hasTwoChains(file: string): Promise<boolean> {
 }
 
 /**
- * Opens the chains in each settings file of the managed relay. A file that cannot be opened is passed to `onProblem`,
- * and does not stop the others.
+ * Opens the chains in each settings file of the relay that runs together with a member. A file that cannot be opened is
+ * passed to `onProblem`, and does not stop the others.
  */
 export async function openManagedRelays(
   member: Member,
@@ -74,7 +74,8 @@ export async function copyRelaySettings(member: Member, file: string): Promise<v
   const chains = []
   for (const chain of settings.chains) {
     const relayAccount = await copy(chain.relayAccount ?? chain.account, 'key')
-    // Settings copied from another member name an `account` whose key file is not here. Use the relay's key instead.
+    // If the settings come from another member, the key file of their `account` is missing here. Use the relay's own key for
+    // it instead.
     const hasAccount = existsSync(resolve(dirname(file), chain.account))
     const account = hasAccount ? await copy(chain.account, 'key') : relayAccount
     chains.push({ ...chain, ...(await copyAuthority(chain)), account, relayAccount })

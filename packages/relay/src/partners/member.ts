@@ -13,7 +13,7 @@ export interface Member {
    * accept.
    */
   register(account: string, group: number): Promise<{ readonly owner?: string }>
-  /** Backs up keys and settings now, if the member has backups. Throws `RECOVERY_KEY_NOT_BACKED_UP`. */
+  /** Backs up keys and settings now, if the member has backups. Throws `RECOVERY_KEY_NOT_BACKED_UP` if the backup fails. */
   backUp(): Promise<unknown>
   /** Returns the access token `known` if the node still accepts it, and otherwise creates a new one. */
   accessToken(request: TokenRequest, known: string | undefined): string
@@ -31,7 +31,7 @@ export interface TokenRequest {
 
 /**
  * Writes a file durably, readable only by its owner. Encrypts the content if the member's folder is encrypted and the
- * file is a secret. Throws `CLI_MEMBER_LOCKED`.
+ * file is a secret. Throws `CLI_MEMBER_LOCKED` if the key for that is unavailable.
  */
 export async function writePrivate(file: string, content: string | Uint8Array): Promise<void> {
   makeFolder(dirname(file))

@@ -33,16 +33,20 @@ export interface PartnerState {
   readonly chains: readonly RelayChainSetting[]
   readonly ownLine?: PartnerInvitation
   /**
-   * The partner's invitation, saved once its verification phrase has matched. `ownLine` is this member's invitation.
+   * The partner's invitation, saved once the user has confirmed its verification phrase with the partner. `ownLine` is
+   * this member's invitation.
    */
   readonly line?: PartnerInvitation
   /** The current channel. Set once both ends are connected and checked. */
   readonly channels?: ChannelPair
   /** The replacement channel that a repair has opened. It moves to `channels` when the tokens have switched to it. */
   readonly successors?: ChannelPair | undefined
-  /** The number of the replacement channel that this member named when it closed its old end. */
+  /** During a repair: the number of the replacement channel that this member named when it closed its end of the old one. */
   readonly closedFor?: number
-  /** The recorded transactions, by step name: the signed bytes while the outcome is unknown, and then the outcome. */
+  /**
+   * The transactions that commands have sent for this partner, by step name, so that an interrupted command can resume.
+   * Each entry has the signed bytes while the outcome is unknown, and then the outcome.
+   */
   readonly steps: Readonly<Record<string, { readonly raw: string } | DoneStep>>
   readonly tokens: Readonly<Record<string, SharedToken>>
 }
@@ -95,7 +99,7 @@ export class Partner {
 
   /**
    * Loads a partner's file without locking it, so only for reading. An unknown partner gets an empty state. Throws
-   * `RELAY_INVALID_SETTINGS` and `CLI_USAGE`.
+   * `CLI_USAGE` for an invalid name, and `RELAY_INVALID_SETTINGS` for an invalid file.
    */
   static async read(member: Member, name: string): Promise<Partner> {
     requireName(name)

@@ -1,8 +1,8 @@
 /**
- * Replaces a stopped or expired channel between two partners (ADR 0057). Each partner acts as the guardian of the end
- * on its own chain.
- * Invariant: the outcome of a message is decided only after both ends are closed. A node that shows the closing has all
- * earlier blocks. So if a node was only lagging, the needless repair costs a day of waiting, but no tokens.
+ * Replaces a stopped or expired channel between two partners (ADR 0057). Each partner administers the end on its own
+ * chain. Invariant: the outcome of a message is decided only after both ends are closed. A node that shows the closing
+ * has all earlier blocks, so the decision is based on every message. If the repair was started only because a node was
+ * lagging, it therefore costs a day of waiting, but no tokens.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
@@ -29,15 +29,22 @@ const VOTE = 'Your vote is counted. The other guardians of your end must vote to
 export interface Repair {
   /** A sentence that says what the repair is waiting for. `undefined` when the repair is complete. */
   readonly waitsFor: string | undefined
-  /** True if the channel was healthy and stays, and the repair only removed lost tokens from the partner's file. */
+  /**
+   * True if the channel was healthy and is not replaced. The repair has then only forgotten tokens whose contract this
+   * member's chain has lost.
+   */
   readonly keepsChannel?: boolean
-  /** One sentence for each lost token, each message on which the chains disagree, and each transfer that no command has reported. */
+  /**
+   * Sentences for the user: one for each token whose contract was lost, each message on which the two chains disagree,
+   * and each token transfer whose outcome no command has shown yet.
+   */
   readonly findings: readonly string[]
 }
 
 /**
  * Repairs the channel to a partner as far as possible now. Calling it again resumes the repair. Throws
- * `RELAY_NOT_REPAIRABLE`, `RELAY_PARTNER_DIFFERS`, and errors of the chains.
+ * `RELAY_NOT_REPAIRABLE` if the channel needs no repair or a chain cannot be used, and `RELAY_PARTNER_DIFFERS` if the
+ * partner's new end is not as expected.
  */
 export async function repairChannel(partner: Partner, waiting: WaitOptions): Promise<Repair> {
   const [own] = partner.linked().channels
@@ -88,7 +95,8 @@ async function closeEnds(partner: Partner, waiting: WaitOptions): Promise<string
     (await isLost(partner, stepOf(partner, 'connect')))
   ) {
     if ((await phaseOf(here, own)) === 'open') await control.pause()
-    // Resolve transfers that are signed but unconfirmed now, before they could be sent through the new channel.
+    // Find out now what became of token transfers that were signed but not confirmed. Later, such a transfer could be sent
+    // through the new channel.
     await endOpenTransfers(partner)
     // If the partner has just replaced its sealers, wait for a block that they have signed, because the new light
     // client must start from one. The partner's own repair produces such a block.
@@ -128,8 +136,9 @@ async function trustAt(chain: RelayChain, channel: number): Promise<TrustOptions
 }
 
 /**
- * Decides the outcome of the closed channel's messages. Once none is left, switches the tokens to the new channel. Only
- * messages of the shared tokens are considered, so that no other contract can hold up the repair.
+ * Decides for each message of the closed channel whether it counts as handled or failed. Once none is left, switches
+ * the tokens to the new channel. Only messages of the tokens shared with the partner are considered, so that no other
+ * contract can hold up the repair.
  */
 async function decideMessages(partner: Partner): Promise<Repair> {
   const { name, state } = partner
@@ -164,8 +173,8 @@ async function decideMessages(partner: Partner): Promise<Repair> {
 }
 
 /**
- * Votes for one decision as a guardian, and passes the outcome to the sender if that is already allowed. Resolves with
- * `false` if more guardians must vote.
+ * Votes, as an administrator (guardian) of our end, on the outcome of one message of the closed channel, and tells the
+ * sending contract if that is already allowed. Resolves with `false` if more guardians must vote.
  */
 async function decide(
   here: RelayChain,

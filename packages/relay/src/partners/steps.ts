@@ -11,9 +11,9 @@ import { type DoneStep, doneStepOf, type TakeStep } from '../end-steps.ts'
 import type { Partner } from './partner.ts'
 
 /**
- * Commits the transaction of `step`, or returns its outcome if it is committed already. `contentOf` is called only when
- * a new transaction must be signed, which includes replacing one that the chain has lost. Throws the errors of
- * `Client.send`, and `RECOVERY_KEY_NOT_BACKED_UP`.
+ * Sends the transaction of `step` exactly once, and returns its outcome, even if an earlier run has already committed
+ * it. `contentOf` is called only when a new transaction must be signed, which includes replacing one that the chain has
+ * lost. Throws if sending fails, or if the partner's file cannot be backed up first.
  */
 export async function once(
   partner: Partner,
@@ -68,8 +68,9 @@ export async function committedStep(partner: Partner, step: string): Promise<Don
 }
 
 /**
- * Whether the chain has lost a step that is recorded as committed. A node that is only lagging lacks the receipt too.
- * So this first sends an empty transaction: once the node has committed that, it has all earlier blocks.
+ * Whether the chain has lost a transaction that the partner's file records as committed. A node that is only lagging
+ * lacks the receipt too. So this first sends an empty transaction: once the node has committed that, it has all earlier
+ * blocks.
  */
 export async function isLost(partner: Partner, step: string): Promise<boolean> {
   if (!wasCommitted(partner, step) || (await committedStep(partner, step))) return false

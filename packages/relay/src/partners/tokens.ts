@@ -55,8 +55,9 @@ function tokenNamed({ state }: Partner, name: string): SharedToken | undefined {
 }
 
 /**
- * Deploys this member's contract for a shared token, and connects it to the partner's. Resolves with whether both were
- * connected before the timeout. Throws `RELAY_PARTNER_DIFFERS`, `CLI_USAGE`, and errors of the chains.
+ * Deploys this member's contract for a token that it shares with a partner, and connects it to the partner's contract.
+ * Resolves with whether both were connected before the timeout. Throws `RELAY_PARTNER_DIFFERS` if the partner's
+ * contract does not match, and `CLI_USAGE` if the terms differ from an earlier run.
  */
 export async function shareToken(
   partner: Partner,
@@ -76,8 +77,8 @@ export async function shareToken(
   if (await isLost(partner, `token ${terms.name}`)) throw lostToken(partner, terms.name)
   const own = known?.address && (await ownAddressOf(partner, terms.name))
   if (own) await setLimit(await partner.here(), own, terms)
-  // If the partner's node is unreachable, treat a finished token as ready, so that the member can still lower its
-  // limit.
+  // If the partner's node is unreachable, assume that a token whose setup was completed is still connected, so that the
+  // member can lower its daily limit anyway.
   const isReady = await contractsNamed(partner, terms.name).then(
     (found) => found?.there !== undefined,
     () => Boolean(own),
@@ -148,7 +149,8 @@ async function connectContracts(
   // The token's setup was completed before, so the partner's contract existed. If it is missing now, it was lost.
   if (tokenNamed(partner, name)?.address !== undefined && (await findPeer()) === undefined)
     throw new PartnerDiffersError(partner.name, `its chain has lost the token ${name}`)
-  // Check the partner's contract before deploying ours, because a deployment with mismatched terms uses up the name.
+  // Check the partner's token contract before deploying ours. Contracts cannot be changed, so after a deployment with a
+  // mismatched supply, this token name could not be used again.
   const early = isIssuer ? await findPeer() : await waitFor(waiting, what, findPeer)
   if (!isIssuer && early === undefined) return undefined
   // The partner's contract is connected although we have no record of ours, so ours was lost. Do not deploy again: the

@@ -41,9 +41,10 @@ export interface TransferReport {
 }
 
 /**
- * Sends tokens to the partner, and waits for the answer. Calls `report` before it removes a delivered transfer from the
- * file, so that an interruption cannot hide a delivery from the user. Throws `RELAY_TRANSFER_RETURNED`,
- * `RELAY_PARTNER_STOPPED`, `CLI_USAGE`, and errors of the chains.
+ * Sends tokens to the partner, and waits for the answer of its chain. Calls `report` before it removes a delivered
+ * transfer from the partner's file, so that an interruption cannot hide a delivery from the user. Throws
+ * `RELAY_TRANSFER_RETURNED` if the partner's chain refuses the tokens, and `RELAY_PARTNER_STOPPED` if the channel does
+ * not work.
  */
 export async function sendTokens(
   partner: Partner,
@@ -61,7 +62,8 @@ export async function sendTokens(
   const sent = await once(partner, step, async () => {
     await requireWorking(partner)
     if (wasCommitted(partner, step)) {
-      // Our chain has lost this transfer. It cannot have arrived, or the channel would show a contradiction.
+      // The transfer was committed once, but our chain has lost it. It cannot have reached the partner: the partner would
+      // then have received more than we have sent, and `requireWorking` would have thrown.
       await forget(partner, step)
       throw new UsageError(
         `${amount} ${token}`,
@@ -114,9 +116,9 @@ export function openTransfersOf({ state }: Partner): readonly string[] {
 }
 
 /**
- * Determines the outcome of every unreported transfer during a repair. The outcomes are final once the channel is
- * closed and its messages are decided. Returns a sentence for each transfer, and the recorded steps without the
- * transfers.
+ * During a repair, determines what became of each token transfer whose outcome no command has shown yet. The outcomes
+ * are final once the channel is closed and its messages are decided. Returns a sentence for each transfer, and the
+ * partner's recorded steps without those transfers.
  */
 export async function endOpenTransfers(
   partner: Partner,
@@ -145,8 +147,8 @@ export async function endOpenTransfers(
 }
 
 /**
- * Burns tokens of this member that exist on both chains since a restore. Repeating an interrupted call does not burn
- * twice. Throws `CLI_USAGE`, and errors of the chains.
+ * Burns tokens of this member that exist on both chains since one chain was restored from a backup. Repeating an
+ * interrupted call does not burn twice. Throws `CLI_USAGE` if the amount exceeds that surplus or the member's balance.
  */
 export async function burnSurplus(partner: Partner, { token, amount }: Transfer): Promise<void> {
   const [address, here] = [await requireToken(partner, token), await partner.here()]
@@ -173,8 +175,9 @@ async function requireBalance(
 }
 
 /**
- * Whether a transfer has failed and was refunded. Both chains must say so. The partner's node alone could invent a
- * failure to be paid twice, and on our chain a refund looks the same as a payment from the partner.
+ * Whether a token transfer has failed and was refunded. Both chains must say so. The partner's node alone could invent
+ * a failure in order to be paid twice. Our chain alone is not enough either, because there a refund looks the same as a
+ * payment from the partner.
  */
 async function hasReturned(
   partner: Partner,
@@ -186,8 +189,8 @@ async function hasReturned(
     const [, answer] = await new ChainPort(await partner.there()).answerTo(remote, sent.result)
     return bytesToBigInt(answer.subarray(0, WORD)) !== 0n
   }
-  // Ask the partner first, because the search for a refund is slow on a busy chain. If the partner is unreachable,
-  // search anyway: finding no refund settles the question.
+  // Ask the partner's node first whether the transfer failed, because searching our chain for the refund is slow on a busy
+  // chain. If that node is unreachable, search anyway: if our chain has no refund, the transfer was delivered.
   if (!(await hasFailed().catch(() => true))) return false
   const here = await partner.here()
   const args = { from: `0x${ZERO_ADDRESS}`, to: `0x${here.account.address}` }

@@ -33,8 +33,8 @@ type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>> 
   Pick<ChainSetting, 'caFile'>
 
 /**
- * The folder for new relay keys. It is separate from the default accounts folder, because the console signs with the
- * first key there.
+ * The folder for new relay keys. It is separate from the default accounts folder, because the interactive console signs
+ * with the first key that it finds there, and must not use the relay's.
  */
 const RELAY_ACCOUNT_FOLDER = 'relay-account'
 /**
@@ -75,7 +75,7 @@ export interface RelaySettings {
 
 /**
  * Reads and validates a relay's settings file. Returns `undefined` if it does not exist. Throws
- * `RELAY_INVALID_SETTINGS`.
+ * `RELAY_INVALID_SETTINGS` if it is invalid.
  */
 export async function readRelayFile(file: string): Promise<RelaySettings | undefined> {
   if (!existsSync(file)) return undefined
@@ -183,7 +183,8 @@ async function createAccount(
 }
 
 /**
- * Loads the key of an Ethereum chain, and creates its transport. Throws `CLI_FILE_UNREADABLE`, and errors of key files.
+ * Loads the key for an Ethereum chain, and creates its transport. Throws if the key file is unreadable, or has no
+ * secp256k1 key.
  */
 export async function openEthereumChain(
   { name, account, ...chain }: Omit<EthereumSetting, 'messenger'>,
@@ -212,7 +213,7 @@ export async function ethereumChainsIn(file: string): Promise<readonly EthereumC
   return chains
 }
 
-/** Reads a key in PEM or DER without a password. Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+/** Reads an account's key from a PEM or DER file without a password. Throws if the file is unreadable or has no such key. */
 export async function readAccountKey(file: string): Promise<SigningAccount> {
   return accountFromPem(await readPemText(file))
 }
@@ -231,8 +232,8 @@ export async function relayChainsIn(file: string): Promise<readonly RelayChain[]
 }
 
 /**
- * Opens the chain `name` of the settings file with a guardian's key: the file `key`, or by default the chain's
- * `account`.
+ * Opens the chain `name` of the settings file with the key of a channel's administrator (guardian): the file `key`, or
+ * by default the chain's `account`.
  */
 export async function guardianIn(file: string, name: string, key?: string): Promise<RelayChain> {
   const chain = chainNamed(await settingsIn(file), name)

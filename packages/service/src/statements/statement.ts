@@ -1,5 +1,5 @@
 /**
- * Makes the statement of an account, and checks that it adds up.
+ * Builds the statement of an account, and checks that its movements lead from the opening to the closing balance.
  * @module
  */
 import { hash } from 'node:crypto'
@@ -28,7 +28,7 @@ import { Period } from './period.ts'
 const PAYMENTS_MAX = 20_000
 const INDEX_PAGE = 1000
 
-/** A movement with its amounts in smallest units. `locks` is what it adds to the locked money. */
+/** One line of a statement, with its amounts in smallest units. `locks` is what it adds to the money that is locked in offers. */
 interface Entry extends Omit<Movement, keyof Holding | 'time' | 'amount' | 'change'> {
   readonly timeMs: number
   readonly units: bigint
@@ -162,7 +162,8 @@ async function reconcile(
     locked: signedText(locked, asset),
   })
   const opening = holding()
-  // The sort is stable, so within one block an offer is locked before it is paid or released.
+  // Sort by block. The sort is stable, so within one block the line that locks an offer's money stays before the line that
+  // pays or releases it.
   const entries = [
     ...(await offerEntries(
       subject,
@@ -245,13 +246,17 @@ async function paymentEntries(
 }
 
 /**
- * Adds the role in a transfer between groups to a movement. `realParty` is set only if the other party is the issuer's link
- * account, so not on that account's own statement.
+ * Returns the fields of a statement line for a payment that is part of a transfer between groups. If the direct
+ * counterparty is the issuer's account `transfers`, which only carries the money, `realParty` names the payer or
+ * receiver in the other group.
  */
 const transferOf = (transfer: Movement['transfer'], party: Movement['party']) =>
   transfer && { transfer, realParty: isLinkAccount(party) ? transfer.party : undefined }
 
-/** Returns the other party of a movement. An issue comes from the issuer, and a redemption goes to it. */
+/**
+ * Returns the counterparty to show on a statement line. For newly issued money and for a redemption, that is the
+ * asset's issuer.
+ */
 const otherParty = (party: Movement['party'], { issuer, token }: KnownAsset): Movement['party'] =>
   party === undefined || party.address === token ? issuer : party
 

@@ -1,5 +1,6 @@
 /**
- * Replaces the plain journal of an encrypted member by an encrypted copy. It can be repeated after an interruption.
+ * Replaces the unencrypted journal of a member whose folder is encrypted by an encrypted copy. It can be repeated after
+ * an interruption.
  * @module
  */
 import { existsSync, rmSync } from 'node:fs'
@@ -37,7 +38,8 @@ export async function encryptJournal(
   if (!existsSync(folder) && !existsSync(oldFolder)) return remove(draft)
   const isCopied = await withJournal(folder, async (plain) => {
     if (plain.isEncrypted) return false
-    // Remove the old plain folder first. A half-written copy beside it would otherwise look like a finished one.
+    // Remove the leftovers of an earlier run, the old unencrypted folder first. If that folder still existed beside a
+    // half-written copy, the next start would take the copy for a finished one.
     for (const one of [oldFolder, draft]) remove(one)
     await withJournal(draft, (copy) => copyRecords(plain, copy, onCount))
     await withJournal(draft, (copy) => compare(plain, copy, draft))
@@ -47,7 +49,8 @@ export async function encryptJournal(
     moveFile(folder, oldFolder)
     moveFile(draft, folder)
   }
-  // The folders `.copy` and `.restoring` are left by an interrupted recovery.
+  // Delete the temporary folders, which may hold unencrypted data. An interrupted recovery can have left `.copy` and
+  // `.restoring`.
   for (const one of [draft, oldFolder, `${folder}.copy`, `${folder}.restoring`]) remove(one)
 }
 
@@ -64,7 +67,8 @@ async function copyRecords(
     await written
     onCount(count)
   }
-  // The copy of an original journal has everything that the service has signed, so it counts as the original too.
+  // An original journal knows every transaction that the service has signed. So does this complete copy of it, so mark it as
+  // the original too.
   await (plain.copyId === undefined ? copy.markAsOriginal() : copy.write([]))
 }
 

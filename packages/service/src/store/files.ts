@@ -24,7 +24,10 @@ export function stampOf(file: string): string {
   }
 }
 
-/** Writes or replaces a file, and encrypts a secret of an encrypted member. Throws `CLI_FILE_UNWRITABLE`. */
+/**
+ * Writes or replaces a file durably. If the file is a secret and the member's folder is encrypted, the content is
+ * encrypted. Throws `CLI_FILE_UNWRITABLE` if writing fails.
+ */
 export function writeDurably(file: string, content: string | Uint8Array): void {
   const stored = sealSecret(file, content)
   inPrivateFolder(file, () => replaceFile(file, stored, OWNER_ONLY))
@@ -39,7 +42,10 @@ export function createDurably(file: string, content: string | Uint8Array): boole
   return inPrivateFolder(file, () => createFile(file, stored, OWNER_ONLY))
 }
 
-/** Creates the folder of a file before `write` runs. Throws `CLI_FILE_UNWRITABLE`. */
+/**
+ * Creates the folder of a file, readable only by its owner, and then runs `write`. Any failure is thrown as
+ * `CLI_FILE_UNWRITABLE`.
+ */
 export function inPrivateFolder<T>(file: string, write: () => T): T {
   try {
     makePrivateFolder(dirname(file))

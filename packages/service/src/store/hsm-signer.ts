@@ -18,8 +18,8 @@ const SIGNATURE_DEADLINE_MS = 5000
 const PAUSE_FACTOR = 10
 
 /**
- * Whether the HSM has answered that it lacks the key. A missing HSM has the same error code, but does not count, because another
- * process may reach it.
+ * Whether the error means that the HSM has answered and lacks the key. An HSM that cannot be found gives the same error
+ * code, but does not count, because another process may be able to reach it.
  */
 export const isMissingKey = (error: unknown): boolean =>
   isBcosError(error, 'CRYPTO_KEY_NOT_FOUND') &&

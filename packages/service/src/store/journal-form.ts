@@ -8,9 +8,10 @@ import type { MemberCipher } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 
 /**
- * Finds the confidential part of a journal key: an amount, the number of an invoice or a row, or a digest that could be guessed.
- * Only that part is hidden, because keys must keep their order. Add a pattern for each new key of that kind. A range can cover all
- * keys before such a part, or those with the same part.
+ * Finds the confidential part of a journal key: an amount, the number of an invoice or of a payment list's row, or a
+ * digest that could be guessed. An encrypted journal hides only that part, because range queries need the rest in
+ * order. So a range can cover all keys with the same prefix before that part, or all with the same part. Add a pattern
+ * here for each new key of that kind.
  */
 const SECRET_PART = new RegExp(
   [
@@ -25,10 +26,13 @@ const MARK = '#'
 export interface JournalForm {
   /** The stored form of a key, or of the bound of a range. */
   keyOf(key: string): string
-  /** Whether this stored key has a hidden part, so that only its value contains the original key. */
+  /** Whether part of this stored key is hidden. The original key can then only be read from the encrypted value. */
   isHidden(key: string): boolean
   seal(key: string, value: string): string
-  /** Decrypts a record, given its key in original or stored form. Throws `SERVICE_DAMAGED`. */
+  /**
+   * Decrypts a record, given its key in original or stored form. Throws `SERVICE_DAMAGED` if the value does not
+   * decrypt, or belongs to another key.
+   */
   open(key: string, stored: string): readonly [key: string, value: string]
 }
 

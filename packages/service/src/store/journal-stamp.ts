@@ -1,8 +1,8 @@
 /**
- * Distinguishes a journal whose owner or file modes have changed from a copy of the journal. Both change the `ctime` of its files.
- *
- * From time to time the journal recreates the file `STAMP`, and stores its inode and birth time. A change of metadata keeps both. A
- * copy has other values, even a copy that is written over the files of a later state.
+ * Tells a copied journal from one whose owner or file modes have merely changed. Both change the `ctime` of its files,
+ * so that is not enough. From time to time the journal recreates the file `STAMP`, and stores that file's inode and
+ * birth time. A change of metadata keeps both values. A copy has other ones, even if it is written over the files of a
+ * later state.
  * @module
  */
 // oxlint-disable-next-line no-restricted-imports -- a lost stamp is harmless, so it is not worth a sync
@@ -27,8 +27,8 @@ export function renewStamp(folder: string): string | undefined {
     renameSync(`${file}.new`, file)
     return readStamp(folder)
   } catch {
-    // The error can be ignored: the next write reports a full disk, and without a stamp, a change of metadata merely counts as a
-    // copy.
+    // The error can be ignored. The journal's next write reports a full disk, and without a stamp file, a change of file
+    // modes merely makes the journal look like a copy, which is the safe side.
     return undefined
   }
 }

@@ -1,5 +1,6 @@
 /**
- * The durable records of the service, in LevelDB. Its lock lets one process at a time be the service of a folder.
+ * The journal: the durable records of the service, in LevelDB. LevelDB's lock ensures that only one process at a time
+ * runs the service of a folder.
  * @module
  */
 import { existsSync, statSync } from 'node:fs'
@@ -16,9 +17,12 @@ import { encryptedForm, type JournalForm, PLAIN } from './journal-form.ts'
 import { readStamp, renewStamp } from './journal-stamp.ts'
 
 const KEYS_AT_ONCE = 1000
-/** The journal key that stores the stamp of the folder, and the id of this copy of the journal. */
+/**
+ * The journal key that stores the identity of the file `STAMP` (see `journal-stamp.ts`), by which a copied journal is
+ * recognised, and the id of this copy.
+ */
 export const STAMP = 'stamp'
-/** A write renews the stamp if it is older than this. */
+/** A write to the journal also recreates the file `STAMP`, by which copies are recognised, if that is older than this. */
 const STAMP_MS = 1000
 // oxlint-disable-next-line no-restricted-properties -- it only limits how often a file is created
 const nowMs = (): number => monotonicClock.nowMs()
@@ -27,7 +31,7 @@ const nowMs = (): number => monotonicClock.nowMs()
  * older releases would misread. A journal without the key `format` has format 1.
  */
 const FORMAT = 2
-/** Only an encrypted journal has this key. Its value is the id of the data key. */
+/** A journal key that exists only in an encrypted journal. Its value is the id of the member's encryption key. */
 const ENCRYPTED = 'encrypted'
 const ENCRYPTED_FORMAT = '2'
 
@@ -112,8 +116,9 @@ export class Journal {
   }
 
   /**
-   * Opens a journal, or resolves with `undefined` while another process has it open. A new journal of an encrypted member is
-   * encrypted. Throws `CLI_MEMBER_LOCKED`, `PROTOCOL_NEWER_DATA`, `SERVICE_DAMAGED` and `SERVICE_UNAVAILABLE`.
+   * Opens a journal, or resolves with `undefined` while another process has it open. A new journal is encrypted if the
+   * member's folder is. Throws if the member's keys are locked, or if the journal is from a newer release, damaged or
+   * cannot be opened.
    */
   static async open(
     folder: string,
@@ -125,8 +130,8 @@ export class Journal {
     try {
       finishExchange(folder)
       makePrivateFolder(folder)
-      // Check the files for damage first. A journal that has silently lost records would still count as the original, which knows
-      // every signed transaction.
+      // Check the files for damage first. Otherwise a journal that has silently lost records would still be trusted to know
+      // every transaction that the service has signed.
       if (!(await files.check())) return undefined
       db = new ClassicLevel(folder, { maxOpenFiles: 100, cacheSize: 2 ** 21 })
       await db.open()
@@ -199,8 +204,8 @@ export class Journal {
   }
 
   async close(): Promise<void> {
-    // Renew the stamp, so that a copy made within the last second does not have the final one. A journal that was only read stays
-    // unchanged.
+    // Recreate the file `STAMP` on closing, so that a copy that was made within the last second is recognised as a copy too.
+    // A journal that was only read is left unchanged.
     const isWritten = this.#stampedAtMs > -Infinity && this.#db.status === 'open'
     if (isWritten && this.isInPlace) void this.write(this.#identity())
     await this.#last.catch(() => {})
@@ -221,8 +226,8 @@ export class Journal {
   }
 
   /**
-   * Renews the stamp, and returns the records by which the next start recognises this journal. Releases up to 0.4.0 read only
-   * `original`.
+   * Recreates the file `STAMP`, and returns the records by which the next start can tell this journal from a copy of
+   * it. Releases up to 0.4.0 read only the record `original`.
    */
   #identity(): readonly Change[] {
     const copyId = this.#copyId
@@ -295,8 +300,8 @@ export const exchangeFoldersOf = (folder: string): readonly [draft: string, plai
 ]
 
 /**
- * Completes `bcos-ts encrypt` if it was interrupted between its two renames. That is safe, because the copy was verified before the
- * first rename.
+ * Completes `bcos-ts encrypt` if it was interrupted after moving the unencrypted journal away, but before moving the
+ * encrypted copy into its place. That is safe, because the copy had been verified by then.
  */
 function finishExchange(folder: string): void {
   const [draft, plain] = exchangeFoldersOf(folder)

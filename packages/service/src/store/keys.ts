@@ -37,7 +37,10 @@ const RECOVERED_VIEWING_KEY = /-viewing\.pem$/
 interface KeyOrigin {
   /** The file of an existing key to import. */
   readonly source?: string | undefined
-  /** Set for the successor of a key in an HSM: the error message if no HSM can create the new key. */
+  /**
+   * Set if the new key replaces one in an HSM, and so must not be a plain file: the error message to throw if no HSM
+   * can create it.
+   */
   readonly refusal?: string | undefined
 }
 
@@ -51,7 +54,10 @@ export class Keys {
    */
   readonly #unsaved = new Map<string, Promise<unknown>>()
   readonly #creations = new SerialQueue()
-  /** The HSM keys that have opened once, and the stamp of the accounts' folder at the time when all of them had. */
+  /**
+   * The URIs of the HSM keys that this process has opened at least once, and the state (`stampOf`) of the accounts'
+   * folder when all its keys had been checked.
+   */
   readonly #reached = { uris: new Set<string>(), stamp: '' }
 
   constructor(init: ServiceInit) {
@@ -77,7 +83,7 @@ export class Keys {
     return this.account(name, suite).catch(unlessMissing)
   }
 
-  /** Returns the console's key files that need no password, by their addresses. */
+  /** Returns the key files of the interactive console that need no password, by their addresses. */
   async consoleFiles(suite: CryptoSuite): Promise<ReadonlyMap<string, string>> {
     const folders = ['../account', 'account', MEMBER_FOLDER.accounts.path].flatMap((folder) =>
       [SUITE_FOLDERS[suite.name], ''].map((inner) => join(this.#init.folder, folder, inner)),
@@ -109,7 +115,10 @@ export class Keys {
     return file === undefined ? undefined : this.#open(file, suite).catch(unlessMissing)
   }
 
-  /** Creates an account unless it exists, with the key of `source` or a new one. A new key for `main` is also saved for the console. */
+  /**
+   * Creates the key file of an account unless it exists, with the key in the file `source` or a new one. A new key for
+   * `main` is also saved for the interactive console.
+   */
   async createAccount(
     name: string,
     suite: CryptoSuite,
@@ -121,14 +130,16 @@ export class Keys {
         ? (await newAccountKey(this.#init.folder, suite, refusal)).text
         : readBytes(source)
     if (name !== MAIN) return this.#create(file, content)
-    // An agent or a command of 0.3.0 can create `main` at the same time. Without the lock, the console would get two keys, and could choose the unused one.
+    // The agent, or a command of release 0.3.0, can create the account `main` at the same time. Without this lock, each
+    // would save a key for the interactive console, which could then choose the one that the service does not use.
     const lock = memberPath(this.#init.folder, 'mainAccountLock')
     return inPrivateFolder(lock, () =>
       withLock(lock, async () => {
         const note = `${lock}.partial`
         const isNew = source === undefined && !existsSync(file)
         if (isNew) await this.#assertNotLost(file)
-        // Save the console's copy first, so that no other process can use the key before it is backed up.
+        // Save and back up the interactive console's copy of the key before the service's file, so that no other process can
+        // use the key before it is backed up.
         await this.#create(file, isNew ? await this.#consoleCopy(note, suite, refusal) : content)
         rmSync(note, { force: true })
       }),
@@ -136,8 +147,8 @@ export class Keys {
   }
 
   /**
-   * Creates a key in the console's folder, and resolves with its text. The file `note` keeps its address, so that the next call
-   * after a crash takes the same key.
+   * Creates a key in the interactive console's folder, and resolves with its text. The key's address is written to the
+   * file `note`, so that a call after a crash reuses that key instead of creating another.
    */
   async #consoleCopy(note: string, suite: CryptoSuite, refusal?: string): Promise<string> {
     const address = existsSync(note) ? await readText(note) : ''
@@ -149,7 +160,7 @@ export class Keys {
     return key.text
   }
 
-  /** Saves a new key where the console finds it. Resolves with its address. */
+  /** Creates a key for the interactive console, and resolves with its address. */
   async createConsoleAccount(suite: CryptoSuite, { refusal }: KeyOrigin = {}): Promise<string> {
     const key = await newAccountKey(this.#init.folder, suite, refusal)
     await this.#saveForConsole(suite, key)
@@ -190,8 +201,8 @@ export class Keys {
   }
 
   /**
-   * Returns the signing key of an account, which decrypts the references that were sent while it had no viewing key. `undefined` if
-   * the key is missing, or in an HSM.
+   * Returns the secret signing key of an account. It decrypts the reference texts of payments that the account received
+   * while it had no viewing key. `undefined` if the key is missing, or in an HSM.
    */
   async secretKeyAt(address: string, suite: CryptoSuite): Promise<Uint8Array | undefined> {
     const found = await this.accountAt(address, suite)
@@ -201,7 +212,10 @@ export class Keys {
     return file === undefined ? undefined : secretKeyIn(file, suite)
   }
 
-  /** Saves a viewing key from before a new root key. It still decrypts the earlier payments, but no new account is opened with it. */
+  /**
+   * Saves a viewing key that the member had before its root key was replaced. It still decrypts earlier payments, but
+   * no new account is opened with it.
+   */
   keepFormerViewingKey(text: string): Promise<void> {
     const name = `former-${hash('sha256', text).slice(0, 16)}.pem`
     return this.#create(join(memberPath(this.#init.folder, 'keys'), name), text)
@@ -255,8 +269,8 @@ export class Keys {
   }
 
   /**
-   * Throws `SERVICE_DAMAGED` if the backup has a file that the folder has lost. Creating a new one in its place would hide the loss
-   * from `recover`.
+   * Throws `SERVICE_DAMAGED` if this file is missing from the folder but is in the backup. It must be restored, because
+   * creating a new one in its place would hide the loss from `bcos-ts recover`.
    */
   async #assertNotLost(file: string): Promise<void> {
     if ((await this.#init.host.backUp()).includes(resolve(file)))
@@ -315,7 +329,10 @@ function unlessMissing(error: unknown): undefined {
   throw error
 }
 
-/** Reads a key file. A damaged encrypted file gives `SERVICE_DAMAGED`, because it has the same remedy as a damaged plain one. */
+/**
+ * Reads a key file. An encrypted file that does not decrypt throws `SERVICE_DAMAGED`, like a damaged unencrypted one,
+ * because both must be restored from the backup.
+ */
 async function ownText(file: string): Promise<string> {
   return readText(file).catch((error: unknown) => {
     if (isLocked(error) || !existsSync(file)) throw error

@@ -19,8 +19,8 @@ export interface NewKey {
 }
 
 /**
- * Creates a key. Pass `refusal` if the key succeeds one in an HSM, and so must not become a file: without an HSM, this then throws
- * `SERVICE_REFUSED` with that text. Throws `SERVICE_UNAVAILABLE` while the HSM is down.
+ * Creates the key of an account. Pass `refusal` if it replaces a key in an HSM, and so must not be a plain file: if no
+ * HSM can create it, this throws `SERVICE_REFUSED` with that text. Throws `SERVICE_UNAVAILABLE` while the HSM is down.
  */
 export async function newAccountKey(
   folder: string,
@@ -49,7 +49,8 @@ function generateInHsm(root: string): string | undefined {
     } catch (error) {
       if (!isBcosError(error)) throw error
       assertSigns(root)
-      // The HSM signs, but may have come back only after the failure, so try once more.
+      // Creating the key has failed, but the HSM can sign now. It may have been down only briefly, so try once more before
+      // giving up on it.
       if (isFirst) continue
       process.emitWarning(`The HSM of the root key creates no key for an account: ${error.message}`)
       return undefined

@@ -29,17 +29,23 @@ export interface Pin {
   readonly id?: string | undefined
   readonly address?: string | undefined
   readonly decimals?: number | undefined
-  /** The position in the chain of a contract that this service has deployed. */
+  /**
+   * If this service has deployed the contract: the block number and transaction index of the deployment, as one
+   * sortable text.
+   */
   readonly deployedAt?: string | undefined
 }
 
-/** What the service knows about the member's services under earlier root keys. */
+/** What the service knows about the member's earlier services, from before its root key was replaced. */
 export interface FormerService {
   readonly rootKeys: readonly string[]
-  /** The secrets of those services, in hexadecimal. */
+  /** The secrets from which the member's earlier services derived their operation ids and nonces, in hexadecimal. */
   readonly secrets: readonly string[]
   readonly senders: readonly string[]
-  /** For each group, a block by which the earlier `senders` were retired. `null` until they are. */
+  /**
+   * For each group, a block by which the accounts of the earlier services (`senders`) had been retired. `null` until
+   * they are.
+   */
   readonly heights: Readonly<Record<string, number | null>>
   /** Set if the owner of the folder has accepted that some earlier idempotency keys may be unknown. */
   readonly hasGaps?: true | undefined
@@ -52,32 +58,38 @@ export interface FormerService {
 export interface StoredVersion {
   readonly number: number
   /**
-   * The digests that this version may have in the alliance's log. There can be several, because the policy can change again before
-   * the log has this number.
+   * The digests under which the alliance's log may have this version number of the access policy. There can be several,
+   * because the policy can change again before the log has recorded the number.
    */
   readonly tags: readonly string[]
-  /** The fingerprints of the logins, by their file or folder. */
+  /** The fingerprints of the users and API tokens, by the file or folder that stores them. */
   readonly logins: Readonly<Record<string, readonly string[]>>
-  /** The last revision of each file of users that has had one. */
+  /** The last seen revision number of each file of users that has one. */
   readonly revisions: Readonly<Record<string, number>>
-  /** The fingerprints of logins that were removed or changed. */
+  /** The fingerprints of users and API tokens that were removed or changed. If one reappears, its file is an old copy. */
   readonly ended: readonly string[]
 }
 
 export interface SettingsContent {
   /** All accounts that have ever signed for the service. */
   readonly senders: readonly string[]
-  /** The pinned meanings of names, by `GROUP/asset/NAME` and `GROUP/contract/NAME`. */
+  /** What each asset or contract name meant when this member first used it, by `GROUP/asset/NAME` and `GROUP/contract/NAME`. */
   readonly pins: Readonly<Record<string, Pin>>
   /** The approval rule of each group, by group number. */
   readonly approvalRules: Readonly<Record<string, StoredRule>>
-  /** Groups without a rule of their own inherit that of the group `from`, unless they are in `except`. */
+  /** Groups without an approval rule of their own inherit that of the group `from`, unless they are in `except`. */
   readonly inheritance?: { readonly from: number; readonly except: readonly number[] } | undefined
-  /** The fingerprints of secrets that are lost for good. */
+  /**
+   * The fingerprints of service secrets that the operator has declared lost for good. Transactions that were made with
+   * them are ignored.
+   */
   readonly lostSecrets: readonly string[]
-  /** Set until it is certain that no earlier folder of the member has idempotency keys or rules that this one lacks. */
+  /**
+   * Set in a new folder until it is certain that no earlier folder of the member has idempotency keys or approval rules
+   * that this one lacks.
+   */
   readonly isNew?: true | undefined
-  /** What was taken over from the folders of earlier root keys. */
+  /** What this folder has inherited from the member's services before a change of the root key. */
   readonly former?: FormerService | undefined
   readonly version?: StoredVersion | undefined
 }
@@ -186,8 +198,8 @@ export class Settings {
   }
 
   /**
-   * Returns the approval rule of a group. A new group inherits the people of the first rule until it gets its own. It inherits no
-   * limits, because those belong to the assets of one group.
+   * Returns the approval rule of a group. A group that was created later inherits the people of the member's first rule
+   * until it gets its own. It inherits no limits, because those refer to the assets of one group.
    */
   ruleOf(group: number): StoredRule | undefined {
     const { approvalRules, inheritance } = this.#content
@@ -197,7 +209,10 @@ export class Settings {
     return first && { ...first, limits: [] }
   }
 
-  /** Sets the approval rule of a group. A rule without people removes it. No other `hosted` group gains or loses a rule by this. */
+  /**
+   * Sets the approval rule of a group, or removes it if the rule has no people. The member's other groups (`hosted`)
+   * keep their present rule or lack of one, even if they had inherited it.
+   */
   setRule(group: number, rule: StoredRule | undefined, hosted: readonly number[]): void {
     const { from: before = group, except = [] } = this.#content.inheritance ?? {}
     const { [group]: _, ...approvalRules }: Record<string, StoredRule> = this.#content.approvalRules
@@ -208,8 +223,8 @@ export class Settings {
       if (present === undefined) free.add(number)
       else if (!(before in approvalRules)) approvalRules[number] = present
     }
-    // Keep inheriting from the same group. A single administrator sets the first rule of a group, so that rule must not spread to
-    // other groups.
+    // Keep the group whose approval rule new groups inherit, as long as it has one. One administrator alone can set a
+    // group's first rule, so that rule must not spread to other groups.
     const from = before in approvalRules ? before : Number(Object.keys(approvalRules)[0] ?? group)
     const inheritance = { from, except: [...free].filter((one) => !(one in approvalRules)) }
     this.change({ approvalRules, inheritance })
@@ -229,8 +244,8 @@ export class Settings {
   }
 
   /**
-   * Adds `inheritance` to settings of release 0.2.0, which do not say which groups existed when the rules were set. The present
-   * groups without a rule stay without one.
+   * Adds `inheritance` to settings of release 0.2.0, which did not record which groups existed when the approval rules
+   * were set. The present groups without a rule stay without one, and only later groups inherit.
    */
   async noteGroups(hosted: () => Promise<readonly number[]>): Promise<void> {
     const [first] = Object.keys(this.#content.approvalRules)

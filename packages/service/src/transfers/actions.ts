@@ -1,5 +1,6 @@
 /**
- * The operations for transfers between groups: link an asset, order a transfer, and end a stuck transfer by the decision of people.
+ * The operations for transfers between groups: the issuer links an asset to another group, a payer orders a transfer,
+ * and the issuer's people end a stuck transfer by hand.
  * @module
  */
 import { publishedData } from '@bcos-ts/sdk'
@@ -61,8 +62,8 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
 }
 
 /**
- * Finds the open link to a group, and tries once more with fresh names before it refuses. Names of accounts are cached for a
- * moment, in which the issuer may have created the link.
+ * Finds the issuer's open link that allows transfers of this asset to another group. If there is none, it drops the
+ * cached names and tries again, because the issuer may have created its account and the link a moment ago.
  */
 function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name = text) {
   return knownLink(scope, asset, text, name).catch(async (error: unknown) => {
@@ -74,8 +75,9 @@ function requiredLink(scope: ActionScope, asset: KnownAsset, text: string, name 
 }
 
 /**
- * Finds the open link of an asset to a group, given by name or number. For a group that this member is not in, the name is the one
- * that the issuer has written into the link.
+ * Finds the issuer's open link that allows transfers of this asset to another group, which is given by name or number.
+ * If this member is not in that group, the name is compared with the one that the issuer has written into the link
+ * contract.
  */
 async function knownLink(scope: ActionScope, asset: KnownAsset, text: string, name: string) {
   const known = (await scope.otherScope(text))?.group.number
@@ -152,8 +154,8 @@ async function planLink(step: Step): Promise<Plan | undefined> {
 }
 
 /**
- * Checks the receiver of a transfer, and returns its name or address. A member of the other group looks the account up there. Any
- * other member can check only the member's name.
+ * Validates the receiver of a transfer between groups, and returns its name or address. If this member is in the target
+ * group too, the account is looked up there. Otherwise only the name of the receiver's member can be checked.
  */
 async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string): Promise<string> {
   const there = await scope.otherScope(String(link.otherGroup))
@@ -166,7 +168,10 @@ async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string
   return [member.name, ...rest].join('/')
 }
 
-/** Throws unless the amount is within the link's daily limit, and the link's account can receive the asset. */
+/**
+ * Throws unless the issuer can take this transfer between groups: the amount must be within its daily limit, and its
+ * account `transfers` must be able to receive the asset.
+ */
 async function assertTakes(scope: ActionScope, link: CurrentLink, units: bigint): Promise<void> {
   const { asset, limit, account } = link
   if (units > limit)
@@ -203,8 +208,8 @@ async function checkOrder(request: Requests['transfer'], scope: ActionScope): Pr
 }
 
 /**
- * Checks an order against the receiver's invoices in the other group. A refusal omits the number of the receivable, which would
- * mean another one in this group.
+ * Checks a transfer between groups against the invoices that this member owes the receiver in the target group. A
+ * refusal omits the receivable's number, because in the payer's group that number means another receivable.
  */
 async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: Terms) {
   const there = await scope.otherScope(String(link.otherGroup))
@@ -222,7 +227,10 @@ async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: 
   )
 }
 
-/** Plans the payment of an order. The link is checked again, because it can have changed while the order was waiting for approval. */
+/**
+ * Builds the payer's payment to the issuer, which starts a transfer between groups. The issuer's link to the target
+ * group is checked again, because it can have been closed or changed while the operation awaited approval.
+ */
 async function planOrder(step: Step): Promise<Plan> {
   const { terms } = step
   const { group = 0 } = terms.transfer ?? {}

@@ -1,5 +1,7 @@
 /**
- * The background task of an issuer's service that delivers or returns the transfers of its links, without a request from a person.
+ * The background task of an issuer's service that carries transfers between groups. For each payment to its account
+ * `transfers` (an *order*), it pays the receiver in the other group or refunds the payer, without a request from a
+ * person.
  * @module
  */
 import { every, messageOf } from '@bcos-ts/common'
@@ -21,10 +23,13 @@ import { findPart } from './status.ts'
 import { type ScannedLinks, type Spender, Stock } from './stock.ts'
 
 const POLL_MS = 250
-/** How often links and groups are read while nothing happens. */
+/** How often the issuer's groups are checked for new links between groups and new transfers while none is in progress. */
 const IDLE_MS = 10_000
 const RETRY_MS = 2000
-/** How long the result of comparing two groups is cached, so that the orders of one moment share it. */
+/**
+ * How long the check that neither of two linked groups has lost a transfer's transaction is cached, so that
+ * simultaneous transfers share one check.
+ */
 const COMPARED_MS = 1000
 
 /** When a periodic task is due next, and its current run. */
@@ -34,7 +39,7 @@ interface Schedule {
 }
 
 interface WatchedGroup extends Schedule {
-  /** When the group is next searched for new links. */
+  /** When the group is next searched for new contracts that link this member's assets to other groups. */
   searchMs: number
   readonly links: Map<string, WatchedLink>
   readonly scans: SerialQueue
@@ -43,15 +48,18 @@ interface WatchedGroup extends Schedule {
 
 interface WatchedLink extends Schedule {
   readonly clearing: LinkClearing
-  /** The periodic task that compares the link's two groups and reads its stock, with its latest result. */
+  /**
+   * The periodic task that checks whether either of the two linked groups has lost a transfer's transaction (`lost`),
+   * and whether the issuer's money for payouts is low, with its latest results.
+   */
   readonly inspection: Schedule & { lost: readonly LostHalf[]; isLow: boolean }
 }
 
 const pairOf = ({ asset, otherGroup }: Link): string => `${assetIdOf(asset)} ${otherGroup}`
 
 /**
- * Returns the latest link for each asset and other group. Only those are compared, because a new link declares that people have
- * corrected the transfers of the earlier ones.
+ * Returns the latest link contract for each pair of asset and target group. Only those are checked for lost
+ * transactions: by creating a new link, the issuer declares that it has corrected the transfers of the earlier ones.
  */
 function latestOf(links: readonly Link[]): readonly Link[] {
   const inOrder = links.toSorted((a, b) => a.creation.blockNumber - b.creation.blockNumber)
@@ -75,7 +83,7 @@ export class Clearing {
   #awakeUntilMs = -Infinity
   #isStopped = false
 
-  /** Starts polling at once. */
+  /** Starts polling the member's groups for transfers between groups at once. */
   constructor(connection: Connection, parts: ClearingParts) {
     this.#connection = connection
     this.#parts = parts
@@ -88,7 +96,10 @@ export class Clearing {
     this.#cancel()
   }
 
-  /** Polls more often for a while. Call this when a link may have been created, because the index shows it only a moment later. */
+  /**
+   * Polls more often for a while. Call this when this member may have linked an asset to another group, because the
+   * node's index shows the new link contract only a moment later.
+   */
   wake(): void {
     this.#awakeUntilMs = this.#connection.clock.nowMs() + IDLE_MS
     for (const schedule of [this.#survey, ...this.#groups.values()]) schedule.dueMs = 0
@@ -104,8 +115,9 @@ export class Clearing {
   }
 
   /**
-   * Throws `SERVICE_REFUSED` if a request would spend money that is reserved for open orders, or would use a link of this member
-   * that is stopped.
+   * Checks a request of an issuer. Throws `SERVICE_REFUSED` if it would spend money that is reserved for refunding open
+   * transfers between groups, or would use a link between groups that is stopped because a group has lost a
+   * transaction.
    */
   async check(here: GroupContext, request: Spender): Promise<void> {
     const { account, asset = '', transfer } = request.terms
@@ -119,8 +131,9 @@ export class Clearing {
   }
 
   /**
-   * Refuses a new link while the earlier one is stopped in either direction, unless people have corrected its transfers. A new link
-   * would end the comparison that shows them.
+   * Refuses to link an asset to another group again while the earlier link is stopped, in either direction, because a
+   * group has lost a transfer's transaction. Only the latest link is checked for such losses, so a new one would hide
+   * them. `isCorrected` declares that people have corrected those transfers.
    */
   async #checkNewLink(here: GroupContext, terms: Terms): Promise<void> {
     const { asset = '', limit = '', transfer, isCorrected } = terms
@@ -142,14 +155,17 @@ export class Clearing {
     return (await this.#lostHalvesOf(scope, link)).map((one) => lostHalfText(one, link, name))
   }
 
-  /** Claims the amount of an operation from the stock if the account `transfers` pays it. See {@link Stock.claim}. */
+  /**
+   * If the issuer's account `transfers` pays this operation, reserves the amount from that account's free money. See
+   * {@link Stock.claim}.
+   */
   async claimStock(here: GroupContext, record: OperationRecord): Promise<void> {
     if (record.terms.account === LINK_ACCOUNT) await this.#stockOf(here).claim(record)
   }
 
   /**
-   * Returns a message for each lost transaction that stops one of this member's links in the group, or the link in the opposite
-   * direction. Links that cannot be compared now are left out.
+   * Returns a message for each transfer between groups of which one group has lost a transaction. Such a loss stops
+   * this issuer's link between the two groups, in both directions. Links that cannot be checked now are left out.
    */
   async stopsIn(
     here: GroupContext,
@@ -170,8 +186,8 @@ export class Clearing {
   }
 
   /**
-   * Hands a transfer over to people, who end it by hand. Throws `SERVICE_REFUSED` if the service can end it itself, or if
-   * `deliveredBy` cannot be its delivery.
+   * Prepares a transfer between groups to be ended by hand by the issuer's people. Throws `SERVICE_REFUSED` if the
+   * service can end it itself, or if the transaction `deliveredBy` cannot be the payment to its receiver.
    */
   async handOver(group: number, transfer: string, deliveredBy: string | undefined): Promise<void> {
     const { link, part } = await findPart(await this.#parts.contextOf(group), transfer)
@@ -199,8 +215,8 @@ export class Clearing {
   }
 
   /**
-   * Compares the two groups of a link, and checks whether its stock is low. A stock is low when it cannot cover one day's limits of
-   * all links of the asset.
+   * Runs the periodic checks of one link between groups: whether a group has lost a transfer's transaction, and whether
+   * the issuer's money for payouts is low. It is low when it cannot cover the daily limits of all links of the asset.
    */
   async #inspect(number: number, watched: WatchedGroup, { clearing, inspection }: WatchedLink) {
     const { link } = clearing
@@ -212,7 +228,7 @@ export class Clearing {
       const { isOpen, limit } = await stateOf(here.group, one)
       if (isOpen) limits += limit
     }
-    // A failure keeps the last result, and the next inspection tries again.
+    // If one of the two checks fails, its previous result stays, and the next periodic run tries again.
     await Promise.allSettled([
       this.#stockOf(here)
         .isBelow(link.asset, limits)
@@ -222,7 +238,10 @@ export class Clearing {
     return this.#publish()
   }
 
-  /** Writes the alarms of all links into the status file that `doctor` and the metrics read. */
+  /**
+   * Writes the alarms of all this issuer's links between groups into the status file that `bcos-ts doctor` and the
+   * metrics read.
+   */
   async #publish(): Promise<void> {
     const hosted = await this.#connection.hostedGroups()
     const alarms = hosted.flatMap(({ number, name }) =>
@@ -234,8 +253,8 @@ export class Clearing {
   }
 
   /**
-   * Returns the transfers of a link whose order or delivery the other group has lost. Returns none if this member has left that
-   * group, and so cannot read it.
+   * Returns the transfers over a link between groups for which the other group has lost its transaction: the payer's
+   * payment, or the payout to the receiver. Returns none if this member has left that group, and so cannot read it.
    */
   #lostHalvesOf(here: GroupContext, link: Link): Promise<readonly LostHalf[]> {
     return this.#comparisons.get(`${here.group.number} ${link.address}`, async () => {
@@ -280,7 +299,10 @@ export class Clearing {
     return group
   }
 
-  /** Updates the set of watched groups. A member that has never linked an asset lacks the account `transfers`, and skips this. */
+  /**
+   * Updates the set of groups that are watched for transfers. A member that has never linked an asset to another group
+   * lacks the account `transfers`, and watches none.
+   */
   async #findGroups(): Promise<void> {
     if (!this.#hasAccount) return
     const hosted = (await this.#connection.hostedGroups()).map(({ number }) => number)
@@ -302,7 +324,8 @@ export class Clearing {
     if (mustSearch || this.#isAwake || nowMs >= watched.searchMs) {
       for (const link of await linksOf(here, await group.parties.self())) {
         if (watched.links.has(link.address)) continue
-        // Skip a link whose key the service does not hold. A key outside the service can have the label `transfers` too.
+        // Skip a link contract if this service lacks the key of the account that created it. A key outside the service can
+        // have the account name `transfers` too.
         const holder = (await successionOf(group, link.account)).at(-1) ?? ''
         if ((await group.keys.accountAt(holder, group.suite)) === undefined) continue
         const parts = { ...this.#parts, lostHalvesOf: this.#lostHalvesOf.bind(this) }

@@ -1,6 +1,8 @@
 /**
- * Compares the two groups of a link. A recovery or a restore can remove blocks from one group and leave the other as it is. Each
- * delivery names its order, and each report names its delivery, so the surviving half of a transfer reveals the lost one.
+ * Detects that one of two linked groups has lost part of a transfer between them. A recovery or a restore can remove
+ * blocks from one group and leave the other as it is. The payout to the receiver (*delivery*) names the payer's payment
+ * (*order*), and the issuer's report in the payer's group names the delivery. So the surviving half of a transfer
+ * reveals the lost one.
  * @module
  */
 import { everyItem } from '@bcos-ts/sdk'
@@ -11,8 +13,8 @@ import { type Link, reportOf, TRANSFER_ENDED } from './links.ts'
 import { deliveryKey, returnKey } from './payouts.ts'
 
 /**
- * A transfer whose order or delivery, the transaction `hash`, is missing in the other group, while the link's own group has the
- * other half.
+ * A transfer between groups that is only half on the chains. The other group lacks the transaction `hash`: the payer's
+ * payment to the issuer (`order`), or the issuer's payment to the receiver (`delivery`).
  */
 export interface LostHalf {
   readonly transfer: string
@@ -22,7 +24,10 @@ export interface LostHalf {
 
 type Block = readonly [number: number, hash: string]
 
-/** The stored result of the last comparison. It is valid only while both groups still have the block that it names. */
+/**
+ * The stored result of the last search for transfers of which one group has lost a transaction. It is valid only while
+ * both groups still have the blocks `here` and `there`.
+ */
 interface Compared {
   readonly here: Block
   readonly there: Block
@@ -50,7 +55,10 @@ function succeeded({ store, operations }: GroupContext, key: string) {
   return record?.state === 'succeeded' ? record : undefined
 }
 
-/** Yields the orders that the link's deliveries in these blocks refer to. */
+/**
+ * For each transfer that the issuer has paid out over this link in these blocks, yields the payer's transaction, which
+ * the other group must have.
+ */
 async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
   const filter = { ...blocks, from: link.account, order: 'oldest', limit: 1000 } as const
   for await (const one of everyItem(here.group.client.index.transfers, filter)) {
@@ -66,8 +74,9 @@ async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
 }
 
 /**
- * Yields the deliveries that the link's reports in these blocks refer to. Payments that the journal has as succeeded are skipped,
- * because the scanner already checks them against the chain.
+ * For each transfer that the issuer has reported as delivered in these blocks, yields the payout transaction, which the
+ * other group must have. Transfers whose payout or refund the journal has as succeeded are skipped, because the scanner
+ * already checks those against the chain.
  */
 async function* namedDeliveries(
   here: GroupContext,
@@ -86,8 +95,8 @@ async function* namedDeliveries(
 }
 
 /**
- * Returns the transfers of a link that have lost one half. Reads only the blocks since the last comparison. The caller must make
- * sure that the node is up to date in both groups.
+ * Returns the transfers over a link between groups for which the other group has lost its transaction. Reads only the
+ * blocks since the last call. The caller must make sure that the node is up to date in both groups.
  */
 export async function lostHalvesOf(
   here: GroupContext,
@@ -126,7 +135,10 @@ export async function lostHalvesOf(
   return lost
 }
 
-/** Explains why a link is stopped, and how to correct the transfer. `group` is the name of the link's group. */
+/**
+ * Explains to the user that a link between groups is stopped because one group has lost a transfer's transaction, and
+ * how to correct that transfer. `group` is the name of the group that has the link contract.
+ */
 export function lostHalfText({ transfer, lost }: LostHalf, link: Link, group: string): string {
   const { asset, otherGroupName: other } = link
   const correction =

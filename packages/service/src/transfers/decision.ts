@@ -1,8 +1,8 @@
 /**
- * Decides what an issuer does next with a transfer between groups, as a pure function (ADR 0056).
- *
- * Invariant: money is returned only when no block can contain its delivery. The nonce of the delivery proves that, because the
- * other group executes either the payment or its cancellation. So every copy of the service, however old, reaches the same result.
+ * Decides, as a pure function, what an issuer does next with a transfer between groups (ADR 0056). Invariant: the payer
+ * is refunded only when no block can contain the payout to the receiver (the *delivery*) any more. The delivery's nonce
+ * proves that, because the other group executes either the payout or a cancellation with the same nonce. So every copy
+ * of the service, however old, reaches the same result.
  * @module
  */
 import { assert } from '@bcos-ts/common'
@@ -12,15 +12,18 @@ import { isFinished, mayTakeEffect, type OperationRecord } from '../operations/r
 export interface Situation {
   /** The operation that pays the receiver in the other group. */
   readonly delivery: OperationRecord | undefined
-  /** The operation that returns the money, or by which people end the transfer. */
+  /** The operation that refunds the payer, or by which the issuer's people end the transfer by hand. */
   readonly ending: OperationRecord | undefined
   /**
-   * False if the link was created with a secret that the service has lost. The service then cannot find the delivery or the return
-   * by their idempotency keys.
+   * False if the service has lost the secret that it had when it linked the two groups. Operation ids are derived from
+   * that secret, so it then cannot find an earlier payout or refund of this transfer.
    */
   readonly knowsKeys: boolean
   readonly writesInOtherGroup: boolean
-  /** Whether a lost journal may have signed a delivery that this journal lacks, or a retry of a failed one. */
+  /**
+   * Whether a journal that was lost since may have signed a payout to the receiver that this journal does not know, or
+   * a retry of a failed one.
+   */
   readonly mayLackDelivery: boolean
 }
 
@@ -47,8 +50,9 @@ function afterEnding(ending: OperationRecord): NextStep {
 }
 
 /**
- * Returns the next step, and asserts that the service never both delivers and returns a transfer. The assertions are about the step
- * and not about the situation, because a wrong decision of people or a restored chain can leave both payments in the journal.
+ * Returns the issuer's next step for a transfer between groups, and asserts that the service never both pays the
+ * receiver and refunds the payer. It asserts this only of its own step. The journal can still contain both payments,
+ * after a wrong manual decision or a restored chain.
  */
 export function nextStep(situation: Situation): NextStep {
   const next = chooseStep(situation)

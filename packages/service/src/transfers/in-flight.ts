@@ -1,5 +1,6 @@
 /**
- * Finds the transfers that a statement shows as in flight, and builds the messages about transfers that have ended.
+ * Finds the transfers between groups that an account statement shows as in flight, and builds the messages about
+ * transfers that have ended.
  * @module
  */
 import { everyItem } from '@bcos-ts/sdk'
@@ -21,8 +22,8 @@ interface Holder extends Scope {
 }
 
 /**
- * Returns the payments to the links that have no report by this block. It continues from the cached result of the last statement
- * for these addresses.
+ * Returns the payments to an issuer for transfers between groups that the issuer has not reported as delivered or
+ * refunded by this block. It continues from the cached result of the last statement for the same addresses.
  */
 async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: number) {
   const { group, asset, addresses } = holder
@@ -55,7 +56,10 @@ async function unreportedAt(holder: Holder, links: readonly Link[], toBlock: num
   return open
 }
 
-/** Returns the transfers from or to these addresses whose end the issuer had not reported by this block, the oldest first. */
+/**
+ * Returns the transfers between groups, from or to these addresses, that the issuer had not reported as delivered or
+ * refunded by this block. The oldest comes first.
+ */
 export async function inFlightAt(holder: Holder, toBlock: number): Promise<readonly Transfer[]> {
   const { group, asset, reader } = holder
   const issuer = await group.parties.presentOrFormer(memberOf(asset.issuer)).catch(unlessOutage)
@@ -72,7 +76,10 @@ export async function inFlightAt(holder: Holder, toBlock: number): Promise<reado
   return found
 }
 
-/** Yields a message entry for each transfer of this member whose end the issuer has reported in these blocks. */
+/**
+ * Yields an entry for the message feed for each transfer between groups that this member has ordered, and that the
+ * issuer has reported as delivered or refunded in these blocks.
+ */
 export async function* transferNews(
   scope: TransferScope,
   blocks: { readonly fromBlock: number; readonly toBlock: number },

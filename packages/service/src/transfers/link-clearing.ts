@@ -1,6 +1,7 @@
 /**
- * Finds the orders of one of this member's links, and drives each until it is delivered or returned, and reported in the link
- * contract. `decision.ts` has the rules.
+ * Carries the transfers over one *link*, a contract by which this member, as an issuer, connects an asset to another
+ * group. It finds the payers' payments (*orders*), and works on each until the receiver is paid (*delivery*) or the
+ * payer is refunded (*return*), and the result is reported in the link contract. `decision.ts` has the rules.
  * @module
  */
 import { assert, messageOf } from '@bcos-ts/common'
@@ -25,12 +26,12 @@ import { sealedNoteOf } from './notes.ts'
 import { deliveryKey, deliveryOf, isUnpayable, returnKey, returnTermsOf } from './payouts.ts'
 import { checkReport, indexedPaymentsOf, OVERDUE_MS, type PartPayment } from './status.ts'
 
-/** The most orders that one round works on. Orders that are pausing after a failure do not count. */
+/** The most transfers between groups that one call of `advance` works on. Those that pause after a failure do not count. */
 const ACTIVE_MAX = 200
 const AT_ONCE = 16
 const BACKOFF = { firstMs: 1000, maxMs: 60_000 }
 
-/** What the clearing of links needs from the service. */
+/** What the issuer's background task for transfers between groups needs from the service. */
 export interface ClearingParts {
   contextOf(group: number): Promise<GroupContext>
   writesIn(group: number): Promise<boolean>
@@ -39,35 +40,41 @@ export interface ClearingParts {
 }
 
 interface LinkParts extends ClearingParts {
-  /** Returns the transfers of a link whose order or delivery the other group has lost. */
+  /** Returns the transfers over a link between groups for which the other group has lost its transaction. */
   lostHalvesOf(context: GroupContext, link: Link): Promise<readonly LostHalf[]>
 }
 
-/** An order whose money the issuer may have to return. */
+/** A transfer between groups that has not ended, so that the issuer may still have to refund its amount. */
 interface OwedOrder {
   readonly units: bigint
-  /** Whether the return of the order is signed, so that its money may already have left the balance. */
+  /** Whether the refund of this transfer is signed, so that its money may already have left the issuer's balance. */
   isBeingReturned(): boolean
 }
 
-/** A payment to the link's account for which the link contract has no report yet. */
+/**
+ * A payment to the issuer's account `transfers` that may order a transfer between groups, and whose result the issuer
+ * has not yet reported in the link contract.
+ */
 interface OpenOrder {
   readonly id: string
   readonly key: string
   readonly block: number
   readonly payer: string
-  /** The time of the order's block. An order that release 0.4.0 has stored has none, and gets the time at which the service started. */
+  /**
+   * The time of the block with the payer's payment. Release 0.4.0 did not store it, so its entries get the time at
+   * which the service started.
+   */
   readonly timeMs: number
   /** The amount in smallest units. It is set once the payment has been read. */
   units?: bigint
-  /** Set once the service has checked, since its start, that the link contract has no report on this order. */
+  /** Set once this process has checked that the link contract has no report yet that this transfer was delivered or refunded. */
   isUnreported?: true
   problem?: string | undefined
   backoff?: Backoff
   dueMs?: number
 }
 
-/** The state that all orders share during one round, which is one call of `advance`. */
+/** The state that all transfers share during one call of `advance`. */
 interface Round {
   readonly state: LinkState
   readonly there: GroupContext
@@ -76,7 +83,10 @@ interface Round {
   readonly ended: (readonly [OpenOrder, Report])[]
 }
 
-/** Sorts orders so that their payers take turns. A flood of orders from one payer then delays no other. */
+/**
+ * Sorts the waiting transfers so that their payers take turns. A flood of transfers from one payer then delays no other
+ * payer.
+ */
 function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
   const counts = new Map<string, number>()
   const ranked = orders.map((order) => {
@@ -89,9 +99,9 @@ function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
 
 export class LinkClearing {
   readonly link: Link
-  /** False once a round has found that the link is closed. */
+  /** False once `advance` has found that this link between groups is closed. */
   isOpen = true
-  /** The error message of the last round, if it has failed. */
+  /** The error message of the last call of `advance`, if it has failed. */
   problem: string | undefined
   readonly #parts: LinkParts
   readonly #here: GroupContext
@@ -125,7 +135,7 @@ export class LinkClearing {
     return order && (this.problem ?? order.problem)
   }
 
-  /** Returns the ids of the orders that have waited longer than a working issuer would need to end them. */
+  /** Returns the ids of the transfers between groups that have waited longer than a working issuer needs to end them. */
   overdueOrders(): readonly string[] {
     const dueMs = this.#here.group.nowMs() - OVERDUE_MS
     return [...this.#open.values()]
@@ -133,7 +143,10 @@ export class LinkClearing {
       .map(({ id }) => id)
   }
 
-  /** Returns the orders up to this block that are neither delivered nor returned. Works even while the other group is down. */
+  /**
+   * Returns the transfers ordered up to this block that are neither paid out nor refunded. Works even while the other
+   * group is down.
+   */
   async owedOrders(toBlock: number): Promise<readonly OwedOrder[]> {
     const there = await this.#parts.contextOf(this.link.otherGroup).catch(() => {})
     const reader = new PaymentReader(this.#here)
@@ -143,11 +156,13 @@ export class LinkClearing {
       const delivery = there?.store.get(this.#deliveryId({ there }, id))
       if (delivery?.state === 'succeeded' || this.#endingOf(id)?.state === 'succeeded') return
       if (!(await this.#isUnreported(order))) return
-      // Read the amount only if the chain still has the order. A restored chain that has lost an order has lost its money too.
+      // Read the transfer's amount only if the chain still has the payer's payment. If a restored chain has lost it, the
+      // issuer no longer has that money either.
       if (order.units === undefined && (await this.#here.group.client.getTransactionReceipt(id)))
         if ((await this.#read(order, { reader })) === undefined) return this.#drop(order)
       const isBeingReturned = () => ['sent', 'succeeded'].includes(this.#endingOf(id)?.state ?? '')
-      // An order whose amount is unreadable reserves nothing, because no service can pay it.
+      // Reserve nothing for a transfer whose hidden amount cannot be decrypted, because the service can neither pay out nor
+      // refund it.
       owed.push({ units: order.units ?? 0n, isBeingReturned })
     }
     const orders = [...this.#open.values()].filter(({ block }) => block <= toBlock)
@@ -157,8 +172,8 @@ export class LinkClearing {
   }
 
   /**
-   * Compares the link's two groups, and closes the link if a transfer has lost its order or its delivery. Resolves with those
-   * transfers.
+   * Looks for transfers of which the other group has lost a transaction, and closes the link between the groups if
+   * there are any. Resolves with those transfers.
    */
   async compare(): Promise<readonly LostHalf[]> {
     const lost = await this.#parts.lostHalvesOf(this.#here, this.link)
@@ -166,7 +181,10 @@ export class LinkClearing {
     return lost
   }
 
-  /** Stores as open orders the payments that the link's account has received up to this block. */
+  /**
+   * Finds the payments that the issuer's account `transfers` has received up to this block, and stores them as
+   * transfers to carry out.
+   */
   async scan(toBlock: number): Promise<void> {
     const { group, store, journal } = this.#here
     const { account: to, asset, creation } = this.link
@@ -190,7 +208,10 @@ export class LinkClearing {
     store.setCounter(this.#cursor, toBlock)
   }
 
-  /** Runs one round: closes the link if it cannot work, takes the next step of each order, and reports the orders that have ended. */
+  /**
+   * Takes the next step of each open transfer between groups, and reports the ended ones in the link contract. If the
+   * service can no longer pay out in the other group, it closes the link instead.
+   */
   async advance(): Promise<void> {
     const nowMs = this.#here.group.clock.nowMs()
     const due = [...this.#open.values()].filter(({ dueMs = 0 }) => dueMs <= nowMs)
@@ -205,8 +226,8 @@ export class LinkClearing {
   }
 
   /**
-   * Hands a transfer over to people: the service no longer sends its delivery. Throws `SERVICE_REFUSED` if the service can end the
-   * transfer itself.
+   * Stops sending the payout of a transfer between groups, so that the issuer's people can end it by hand. Throws
+   * `SERVICE_REFUSED` if the service can end the transfer itself.
    */
   async handOver(id: string, deliveredBy: string | undefined): Promise<void> {
     const order = this.#open.get(id) ?? fail('SERVICE_REFUSED', 'the transfer has ended')
@@ -219,8 +240,9 @@ export class LinkClearing {
   }
 
   /**
-   * Refuses a transaction that cannot be the delivery of this order, because a report cannot be corrected later. If the other group
-   * is unreadable, the transaction is checked against those that the journal has signed.
+   * Throws if the transaction `payment`, which a person has named, cannot be the payout of this transfer. The report in
+   * the link contract cannot be corrected later. If the other group is unreadable, the hash is compared with the
+   * payouts that this journal has signed.
    */
   async #assertDeliveredBy(payment: string, order: OpenOrder, round: Round): Promise<void> {
     const here = this.#here
@@ -260,8 +282,8 @@ export class LinkClearing {
   }
 
   /**
-   * Orders the closing of the link, without waiting for its block. Payers then refuse new orders, and no later copy of the service
-   * delivers the open ones.
+   * Starts an operation that closes the link between the two groups, without waiting for its block. Payers' services
+   * then refuse new transfers, and no later copy of this service pays out the open ones.
    */
   async #close(): Promise<void> {
     const { address, asset, otherGroup: group, otherGroupName: toGroup } = this.link
@@ -282,8 +304,8 @@ export class LinkClearing {
   }
 
   /**
-   * Whether the service still has the secret with which it created the link. Only then can it find earlier deliveries and returns
-   * by their idempotency keys.
+   * Whether the service still has the secret that it had when it created the link contract. Operation ids are derived
+   * from the secret, so only then can it find the earlier payouts and refunds of transfers.
    */
   #knowsKeys(): boolean {
     const { store, operations } = this.#here
@@ -321,7 +343,7 @@ export class LinkClearing {
     })
   }
 
-  /** Takes the next step of one order. If that fails, the order pauses, so that it delays no other. */
+  /** Takes the next step of one transfer between groups. If that fails, the transfer pauses, so that it delays no other. */
   async #advanceOne(order: OpenOrder, round: Round): Promise<void> {
     try {
       if (await this.#isUnreported(order))
@@ -331,7 +353,10 @@ export class LinkClearing {
     }
   }
 
-  /** Whether the link contract has no report on the order yet. An order with a report is dropped from the open ones. */
+  /**
+   * Whether the link contract has no report yet that this transfer was delivered or refunded. If it has one, the
+   * transfer is removed from the open ones.
+   */
   async #isUnreported(order: OpenOrder): Promise<boolean> {
     if (order.isUnreported === true) return true
     const { state } = await reportOf(this.#here.group, this.link, order.id)
@@ -363,13 +388,15 @@ export class LinkClearing {
     if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
     const id = this.#deliveryId(round, order.id)
     const reopened = await round.there.operations.checkEndings([id], 'all')
-    // If nothing was reopened, all transactions that the lost journal may have signed have expired, so the money can be returned.
+    // If no cancellation of the payout was needed, every retry that a lost journal may have signed has expired. The receiver
+    // can then no longer be paid, so refund the payer.
     return reopened.has(id) ? undefined : this.#return(found, 'unpaid', round)
   }
 
   /**
-   * Reads an order from the chain again, because a restored chain can have lost it. Returns `undefined` for a payment that is not
-   * an order. The caller then drops it for good, so a read that finds nothing throws instead.
+   * Reads the payer's payment for a transfer from the chain again, because a restored chain can have lost it. Returns
+   * `undefined` only if the payment certainly orders no transfer, because the caller then forgets it for good. If it
+   * cannot be read now, this throws.
    */
   async #read(
     order: OpenOrder,
@@ -379,7 +406,7 @@ export class LinkClearing {
     if (indexed === undefined) fail('SERVICE_UNAVAILABLE', 'the node lacks the order')
     const { link } = this
     if ((await sealedNoteOf(this.#here.group, indexed))?.link !== link.address) return undefined
-    // A payment of the account to itself is never read as an order.
+    // A payment from the issuer's account `transfers` to itself never orders a transfer.
     if (indexed.from === indexed.to) return undefined
     const payment = await reader.show(indexed)
     if (payment?.smallestUnits === '0') return undefined
@@ -397,12 +424,12 @@ export class LinkClearing {
       ...(await this.#parts.lostHalvesOf(this.#here, this.link)),
       ...(back === undefined ? [] : await this.#parts.lostHalvesOf(there, back)),
     ]
-    // Remember the order's block. If a restored chain later lacks this paid order, the service stops, as it does for a lost
-    // operation.
+    // Before paying the receiver, remember the block with the payer's payment. If a restored chain later lacks that block,
+    // the service notices and stops, as it does when the chain has lost one of its own operations.
     this.#here.operations.scanner.seenBlocks.note(await receiptOf(this.#here.group, order.part.id))
     const key = deliveryKey(this.#here.group.number, order.part.id)
     const timeMs = there.group.nowMs()
-    // Nothing is awaited from here on, so that two orders cannot both take the rest of the limit.
+    // Nothing is awaited until the payout is stored, so that two transfers cannot both take the rest of the daily limit.
     const counted = back && dayCountOf({ terms, timeMs }, back.asset)
     const isAbove =
       counted !== undefined &&
@@ -429,8 +456,8 @@ export class LinkClearing {
   }
 
   /**
-   * Retries a return that has failed, with fresh terms. The issuer may have had too little money, or the payer may have a new key
-   * by now.
+   * Retries the failed refund of a transfer between groups, with the payment built anew. The issuer may have had too
+   * little money, or the payer may have a new key by now.
    */
   async #repeatEnding(order: OpenOrder, found: PartPayment): Promise<void> {
     const ending = this.#endingOf(order.id)
@@ -443,8 +470,8 @@ export class LinkClearing {
   }
 
   /**
-   * Writes the reports of ended transfers into the link contract. Repeating a report is harmless, so it needs no operation in the
-   * journal.
+   * Records in the link contract which transfers were delivered or refunded. Repeating that is harmless, so it needs no
+   * operation in the journal.
    */
   async #report(ended: Round['ended']): Promise<void> {
     const { group } = this.#here

@@ -18,7 +18,7 @@ import { creationOf, inputOf } from '../business/shipped.ts'
 import { unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT, type NamedMember } from '../host.ts'
 
-/** How many of the latest links of another member are read. */
+/** How many of another member's latest link contracts, which connect its assets to other groups, are read. */
 const LINKS_MAX = 200
 const TERMS = ['string', 'uint32', 'string', 'string', 'uint256', 'uint64']
 export const TRANSFER_ENDED = 'TransferEnded(bytes32,address)'
@@ -27,7 +27,7 @@ const STATES = ['waiting', 'delivered', 'returned'] as const
 export interface Link {
   readonly address: string
   readonly creation: ChainPosition
-  /** The address of the issuer's account `transfers`, which orders must pay. */
+  /** The address of the issuer's account `transfers`, which a payer pays to order a transfer to the other group. */
   readonly account: string
   readonly asset: KnownAsset
   readonly otherGroup: number
@@ -40,15 +40,18 @@ export interface LinkState {
   readonly limit: bigint
   readonly closedInBlock: number | undefined
   /**
-   * False if the link is closed, or if its account is retired. A thief may have signed with a retired key, so the link ends with
-   * that key.
+   * Whether the link accepts transfers to the other group. False if the issuer has closed it, or has retired the
+   * account that created it, because a thief may have used that key.
    */
   readonly isOpen: boolean
 }
 
 export type CurrentLink = Link & LinkState
 
-/** What the issuer has written into the link contract about a transfer: its state, and the hash of the payment that ended it. */
+/**
+ * What the issuer has recorded in the link contract about a transfer between groups: its state, and the hash of the
+ * payout or refund.
+ */
 export interface Report {
   readonly state: (typeof STATES)[number]
   readonly payment: string
@@ -57,7 +60,10 @@ export interface Report {
 export const isLinkAccount = (party: Party | undefined): party is Party =>
   party?.name.endsWith(`/${LINK_ACCOUNT}`) === true
 
-/** Returns the present and earlier addresses of these members' accounts `transfers` in the group. */
+/**
+ * Returns the present and earlier addresses of the accounts named `transfers`, with which these members carry transfers
+ * between groups.
+ */
 export function linkAccountsOf(group: Group, members: readonly NamedMember[]): readonly string[] {
   return members.flatMap(({ accounts }) =>
     accounts
@@ -82,7 +88,10 @@ async function originOf(group: Group, address: string): Promise<LinkOrigin | und
   return origin
 }
 
-/** Reads the link at an address. `undefined` unless it is a link contract that the asset's issuer has created. */
+/**
+ * Reads the contract at `address` as a link, which connects an asset to another group. `undefined` unless it has the
+ * code of `AssetLink`, and the asset's issuer has created it.
+ */
 export async function linkAt({ group, names }: Scope, address: string): Promise<Link | undefined> {
   const origin = await originOf(group, address).catch(unlessOutage)
   if (origin === undefined) return undefined
@@ -107,7 +116,7 @@ export async function stateOf(group: Group, { address, account }: Link): Promise
   return { limit: BigInt(String(terms[4])), closedInBlock, isOpen }
 }
 
-/** The links of a member, the newest first. */
+/** Returns the link contracts with which a member has connected its assets to other groups, the newest first. */
 export async function linksOf(scope: Scope, member: NamedMember): Promise<readonly Link[]> {
   const sender = linkAccountsOf(scope.group, [member])
   const filter = { event: 'AssetLinked()', sender }
@@ -123,7 +132,7 @@ export async function linksOf(scope: Scope, member: NamedMember): Promise<readon
   return links
 }
 
-/** The open links of an asset, the newest first. */
+/** Returns the open link contracts, which allow transfers of this asset to other groups, the newest first. */
 export async function openLinksOf(scope: Scope, asset: KnownAsset): Promise<CurrentLink[]> {
   const { group } = scope
   const issuer = await group.parties.member(memberOf(asset.issuer)).catch(unlessOutage)
@@ -147,7 +156,7 @@ export async function reportOf(group: Group, link: Link, transfer: string): Prom
   }
 }
 
-/** Builds the contract call by which the link's account reports how transfers have ended. */
+/** Builds the call by which an issuer records in its link contract that transfers between groups were delivered or refunded. */
 export function reportCall(
   ended: readonly (Report & Record<'id' | 'payer', string>)[],
 ): NativeCall {
@@ -162,7 +171,7 @@ export function reportCall(
   }
 }
 
-/** Lists the latest link of each asset to each other group. */
+/** Lists which assets can be transferred to which other groups, by the latest link contract for each such pair. */
 export async function listLinks(scope: Scope): Promise<Page<AssetLink>> {
   const { group } = scope
   const members = await group.parties.presentMembers()

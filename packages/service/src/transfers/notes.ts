@@ -1,6 +1,7 @@
 /**
- * Reads the note that marks a payment as the order, the delivery or the return of a transfer (protocol/service §10). The note is
- * encrypted in the same way as a reference.
+ * Reads the *note* that makes a payment part of a transfer between groups: the payer's order, the issuer's delivery to
+ * the receiver, or its return to the payer (protocol/service §10). The note is encrypted in the same way as a payment's
+ * reference text.
  * @module
  */
 import { bareHex, equalBytes, fromUtf8, recordOf } from '@bcos-ts/common'
@@ -29,14 +30,16 @@ function membersIn(extraData: Uint8Array): Readonly<Record<string, unknown>> {
   try {
     return extraData.length > EXTRA_BYTES_MAX ? {} : recordOf(JSON.parse(fromUtf8(extraData)))
   } catch {
-    // A payer can write any bytes into `extraData`, so invalid JSON just means that there is no note.
+    // A payer can write any bytes into `extraData`, so invalid JSON just means that the payment is not part of a transfer
+    // between groups.
     return {}
   }
 }
 
 /**
- * Returns the link and the encrypted note of a payment. Only a direct call of the asset can have a note, so that its transaction
- * contains exactly one payment.
+ * Reads from a payment's `extraData` what makes it part of a transfer between groups: the address of the link contract,
+ * and the encrypted note. Only a direct `transfer` call of the asset counts, because that transaction contains exactly
+ * one payment.
  */
 export async function sealedNoteOf(
   group: Group,
@@ -57,8 +60,9 @@ export async function sealedNoteOf(
 }
 
 /**
- * Works out whether a payment is the order, the delivery or the return of a transfer. Every member recognises an order, but only
- * those who can decrypt its note learn the receiver. A delivery or a return counts only if the issuer has paid it.
+ * Works out whether a payment is part of a transfer between groups: the payer's order, the issuer's delivery to the
+ * receiver, or its return to the payer. Every member recognises an order, but only those who can decrypt its note learn
+ * the receiver. A delivery or a return counts only if the issuer has paid it.
  */
 export async function partOf(
   scope: Scope,

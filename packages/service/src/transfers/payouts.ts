@@ -1,5 +1,6 @@
 /**
- * The terms and the idempotency keys of the two payments by which an issuer ends a transfer: the delivery and the return.
+ * Builds the two payments with which an issuer can end a transfer between groups, and their idempotency keys: the
+ * *delivery* to the receiver, and the *return* to the payer.
  * @module
  */
 import type { ReturnReason, Terms, TransferTerms } from '../api/types.ts'
@@ -15,7 +16,10 @@ import type { PartPayment } from './status.ts'
 
 type PayoutTerms = Terms & { readonly transfer: TransferTerms }
 
-/** The idempotency key of a delivery. Like that of a return, it contains blanks, which the key of a caller cannot. */
+/**
+ * The idempotency key of the issuer's payout of a transfer between groups. Like the key of a refund, it contains
+ * blanks. A caller's key cannot, so the two never collide.
+ */
 export const deliveryKey = (group: number, transfer: string): string =>
   `delivery ${group} ${transfer}`
 export const returnKey = (transfer: string): string => `return ${transfer}`
@@ -44,8 +48,8 @@ export async function returnTermsOf(
 }
 
 /**
- * Finds this issuer's open link in the other group that leads back to this one. A delivery needs that link, because the approval
- * rule of that group has allowed it.
+ * Finds this issuer's open link contract in the receiver's group, which points back to the payer's group. The service
+ * pays out only under such a link, because creating it is what the approval rule of the receiver's group has allowed.
  */
 async function linkBack(here: Scope, there: Scope, { link }: PartPayment) {
   const asset = await there.names.asset(link.otherAsset).catch(unlessOutage)
@@ -74,7 +78,10 @@ async function reasonAgainst(
   return to === undefined || isLinkItself ? 'receiver' : undefined
 }
 
-/** Whether the receiver of a failed delivery cannot receive money at all, for example because it was removed from the other group. */
+/**
+ * After the payout of a transfer between groups has failed: whether its receiver cannot receive money at all, for
+ * example because it was removed from that group.
+ */
 export async function isUnpayable(there: Scope, { link, part }: PartPayment): Promise<boolean> {
   const { parties } = there.group
   const asset = await there.names.asset(link.otherAsset)
@@ -87,8 +94,9 @@ export async function isUnpayable(there: Scope, { link, part }: PartPayment): Pr
 }
 
 /**
- * Builds the terms of the delivery of an order. If the delivery must not be paid, `terms.transfer.reason` says why. `back` is the
- * link in the other group, whose daily limit the delivery counts against.
+ * Builds the issuer's payment to the receiver of a transfer between groups. If the receiver must not be paid,
+ * `terms.transfer.reason` says why. `back` is the link contract in the receiver's group, whose daily limit the payment
+ * counts against.
  */
 export async function deliveryOf(
   here: Scope,

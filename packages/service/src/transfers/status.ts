@@ -1,6 +1,6 @@
 /**
- * The state of a transfer, as payer, receiver, issuer and regulator see it. A report of the issuer counts only if it fits
- * the payments that this member can read.
+ * The state of a transfer between groups, as payer, receiver, issuer and regulator see it. The issuer's report that it
+ * has delivered or refunded a transfer counts only if it fits the payments that this member can read.
  * @module
  */
 import { sleep } from '@bcos-ts/common'
@@ -19,20 +19,26 @@ import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './link
 
 const POLL_MS = 250
 const LAG_POLLS = 20
-/** A transfer that waits longer than this is overdue. A working issuer needs only a few blocks. */
+/** A transfer between groups that waits longer than this is overdue. A working issuer needs only a few blocks. */
 export const OVERDUE_MS = 20_000
 
 export interface TransferScope extends ScopeWithOperations {
   readonly freshness: Freshness
   /** Returns the scope of another group, or `undefined` if this member is not in that group. */
   otherScope(group: string): Promise<TransferScope | undefined>
-  /** Returns what keeps this member's service, as the issuer, from ending a transfer. */
+  /**
+   * For a transfer between groups that this member carries as the issuer: returns why the service can neither deliver
+   * nor refund it.
+   */
   problemOf(transfer: string): string | undefined
-  /** Returns the reasons why links of this member in this group are stopped. */
+  /** Returns the reasons why this member, as an issuer, has stopped carrying transfers between this group and others. */
   linkStops(): Promise<readonly string[]>
 }
 
-/** A payment that is the order, the delivery or the return of a transfer. */
+/**
+ * One payment of a transfer between groups: the payer's order, the issuer's delivery to the receiver, or its return to
+ * the payer.
+ */
 export interface PartPayment {
   readonly link: Link
   readonly part: TransferPart
@@ -40,8 +46,8 @@ export interface PartPayment {
 }
 
 /**
- * Returns the first payment of a transaction from the index, as a list. `undefined` while the node or its index lacks the
- * transaction.
+ * Returns the first payment of a transaction from the node's index, as an array that is empty if there is none.
+ * `undefined` while the node or its index lacks the transaction.
  */
 export async function indexedPaymentsOf(
   { group: { client } }: Scope,
@@ -60,7 +66,10 @@ async function withLink(scope: Scope, payment: Payment | undefined) {
   return payment && part && link && { payment, link, part }
 }
 
-/** Reads a payment with its link. `undefined` unless it is the order, the delivery or the return of a transfer. */
+/**
+ * Reads a payment that is part of a transfer between groups, with the issuer's link contract. `undefined` for any other
+ * payment.
+ */
 export async function readPart(
   scope: Scope,
   reader: PaymentReader,
@@ -75,8 +84,8 @@ const isSameName = (first: string, second: string): boolean =>
   partyName(first) === partyName(second)
 
 /**
- * Whether the payment that the issuer has reported has the right asset, payer and receiver. All members of its group can see these
- * three.
+ * Whether the payment that an issuer has reported as a transfer's payout or refund has the right asset, payer and
+ * receiver. Every member of that payment's group can check these three, even if the amount is hidden.
  */
 async function reachesParty(there: Scope, order: PartPayment, state: string, paid: Payment) {
   const { link, part, payment } = order
@@ -86,7 +95,8 @@ async function reachesParty(there: Scope, order: PartPayment, state: string, pai
   if (paid.assetId !== assetId || !isOfIssuer || paid.to === undefined) return false
   if (wanted === undefined) return true
   if (!isAddress(wanted)) return isSameName(paid.to.name, wanted)
-  // Compare the last successors of both addresses, because a new root key gives all old accounts one successor.
+  // The receiver's key may have been replaced, so compare the final successors of both addresses. After a change of the root
+  // key, all old accounts point directly to the newest successor.
   const [ofWanted, ofPaid] = await Promise.all(
     [wanted, paid.to.address].map((one) => successionOf(there.group, one)),
   )
@@ -94,8 +104,8 @@ async function reachesParty(there: Scope, order: PartPayment, state: string, pai
 }
 
 /**
- * Whether the reported payment has the note of this transfer. Otherwise one payment could be reported for many transfers. A member
- * that cannot decrypt the note accepts the payment.
+ * Whether the payment that an issuer has reported names this transfer in its encrypted note. Otherwise the issuer could
+ * report one payment for many transfers. A member that cannot decrypt the note accepts the payment.
  */
 function hasRightNote({ link, part }: PartPayment, paid: Payment): boolean {
   if (paid.transfer !== undefined) return paid.transfer.id === part.id
@@ -113,7 +123,10 @@ async function paymentsSoon(scope: Scope, hash: string, polls: number) {
   return payments
 }
 
-/** Reads the payment that a report names, or `undefined` if there is none. Throws if the payment is missing while the node is behind. */
+/**
+ * Reads the payment that an issuer has reported as a transfer's payout or refund, or `undefined` if the chain has none.
+ * If it is missing while the node is behind, this throws instead.
+ */
 async function reportedPayment(there: TransferScope, hash: string, polls: number) {
   const [indexed] = (await paymentsSoon(there, hash, polls)) ?? []
   if (indexed === undefined) await there.freshness.assertCurrent()
@@ -121,8 +134,8 @@ async function reportedPayment(there: TransferScope, hash: string, polls: number
 }
 
 /**
- * Checks an issuer's report against the chain, and returns the state of the transfer. The state stays `waiting` if this member can
- * see that the report is wrong.
+ * Checks an issuer's report that a transfer between groups was delivered or refunded against the chain, and returns the
+ * transfer's state. The state stays `waiting` if this member can see that the report is wrong.
  */
 export async function checkReport(
   scope: TransferScope,
@@ -138,7 +151,8 @@ export async function checkReport(
     problem: `reports it as ${state} by ${hash}, but ${text}`,
   })
   const paid = await reportedPayment(there, hash, polls).catch((error: unknown) => {
-    // The other group is down or behind on this node. That says nothing about the issuer, so the report stays unverified.
+    // If the receiver's group is down or behind on our node, that is no evidence against the issuer. So accept its report as
+    // unverified.
     if (there === scope) throw error
     return null
   })
@@ -162,7 +176,10 @@ function waitingText(scope: TransferScope, { part, payment }: PartPayment): stri
     : undefined
 }
 
-/** Describes the transfer of an order in the state `waiting`, whether or not it has ended since. */
+/**
+ * Describes a transfer between groups from the payer's payment alone. The state is always `waiting`, even if the
+ * transfer has ended since.
+ */
 export async function orderOf({ group }: Scope, found: PartPayment): Promise<Transfer> {
   const { link, part, payment } = found
   const { amount, asset, reference, time } = payment
@@ -182,8 +199,8 @@ export async function orderOf({ group }: Scope, found: PartPayment): Promise<Tra
 }
 
 /**
- * Describes the transfer of an order or a delivery, with its present state. With `awaitsNode`, the node gets a moment to receive
- * the block of a reported delivery.
+ * Describes a transfer between groups with its present state, given the payer's payment or the payout to the receiver.
+ * With `awaitsNode`, the node gets a moment to receive the block of a payout that the issuer has reported.
  */
 export async function shownTransfer(
   scope: TransferScope,
@@ -209,8 +226,8 @@ export async function shownTransfer(
 }
 
 /**
- * Finds the order or the delivery with this transaction hash. Throws `SERVICE_NOT_FOUND`, and `SERVICE_UNAVAILABLE` while the index
- * lacks the transaction.
+ * Finds the transfer between groups whose payer's payment or payout has this transaction hash. Throws
+ * `SERVICE_NOT_FOUND` for any other transaction, and `SERVICE_UNAVAILABLE` while the node's index lacks it.
  */
 export async function findPart(scope: Scope, hash: string): Promise<PartPayment> {
   const { client } = scope.group
@@ -241,7 +258,7 @@ export async function getTransfer(
   }
 }
 
-/** The transfers from and to this member, or with `all` those of all members. The newest come first. */
+/** Lists the transfers between groups from and to this member, or with `all` those of all members. The newest come first. */
 export async function listTransfers(
   scope: TransferScope,
   { all, ...paging }: { all?: boolean | undefined; cursor: string | undefined; limit: number },

@@ -1,10 +1,9 @@
 /**
- * Reserves the money of open orders, which the issuer may have to return. The *stock* of the account `transfers` is its balance
- * minus the open orders of all its links.
- *
- * Invariant: every spending of that account, except a return, claims its amount from the stock before it is signed. An order and
- * its return change the balance and the reserve alike, so only claims lower the stock. An old reading of the stock, minus the
- * claims since, is therefore never too high, and only a refusal needs a new reading.
+ * Keeps an issuer able to refund every open transfer between groups. The *stock* of its account `transfers` is the
+ * balance minus the amounts of those transfers, which are reserved. Invariant: every payment from that account, except
+ * a refund, *claims* its amount from the stock before it is signed. A new transfer and its refund change the balance
+ * and the reserve alike, so only claims lower the stock. An old reading of the stock, minus the claims since, is
+ * therefore never too high, and only a refusal needs a new reading.
  * @module
  */
 import { assert } from '@bcos-ts/common'
@@ -22,7 +21,10 @@ import { LINK_ACCOUNT } from '../host.ts'
 import { ACTIONS, isKind, type OperationRecord } from '../operations/record.ts'
 import type { LinkClearing } from './link-clearing.ts'
 
-/** How long a reading of the stock is used. It must expire, because a console can spend with the account's key too. */
+/**
+ * How long a reading of the free money in the account `transfers` is used. It must expire, because the interactive
+ * console can spend with that account's key too.
+ */
 const VALID_MS = 1000
 /** The token functions whose last argument is the whole amount that they spend. */
 const SPENDING_CALLS: ReadonlySet<string> = new Set([
@@ -30,10 +32,10 @@ const SPENDING_CALLS: ReadonlySet<string> = new Set([
   'redeem(uint256)',
 ])
 
-/** An operation, or a request for one. */
+/** An operation, or a request for one, that may spend money of the issuer's account `transfers`. */
 export type Spender = Pick<OperationRecord, 'kind' | 'terms' | 'payload'>
 
-/** This member's links in a group, whose orders have been scanned up to `block`. */
+/** This member's links from one group to others, whose incoming transfers have been read up to `block`. */
 export interface ScannedLinks {
   readonly block: number
   readonly links: readonly LinkClearing[]
@@ -45,8 +47,8 @@ interface Spending {
 }
 
 /**
- * One reading of the stock, before claims are subtracted. Blocks arrive during the reading, so the true value lies between `least`
- * and `most`.
+ * One reading of the money in the account `transfers` that is not `reserved` for refunds, before unfinished payments
+ * are subtracted. Blocks arrive during the reading, so the true value lies between `least` and `most`.
  */
 interface Reading {
   readonly least: bigint
@@ -54,18 +56,24 @@ interface Reading {
   readonly reserved: bigint
 }
 
-/** What the service knows about the stock of one asset. */
+/** What the service knows about the free money of its account `transfers` in one asset. */
 interface Holding {
-  /** The claimed amounts that the last reading may not include yet, by {@link claimKey}. */
+  /**
+   * The amounts that operations have reserved, and that the last reading of the balance may not include yet, by {@link
+   * claimKey}.
+   */
   readonly claims: Map<string, Pick<OperationRecord, 'id' | 'timeMs'> & { readonly units: bigint }>
   claimed: bigint
   readonly turns: SerialQueue
   begunReadings: number
-  /** The last reading of the stock. Its `reading` is `undefined` for an asset without a link. */
+  /** The last reading of the account's free money. `reading` is `undefined` for an asset that is not linked to another group. */
   last?: { readonly number: number; readonly atMs: number; readonly reading: Reading | undefined }
 }
 
-/** Identifies a claim. The time is included because a retry has the same id, and needs a claim of its own. */
+/**
+ * Identifies an operation's reservation of money. The request time is included because a retry has the same id, and
+ * needs its own reservation.
+ */
 const claimKey = ({ id, timeMs }: OperationRecord): string => `${id} ${timeMs}`
 
 const sum = (all: readonly { readonly units: bigint }[]): bigint =>
@@ -92,7 +100,10 @@ export class Stock {
     this.#scan = scan
   }
 
-  /** Checks a new request without claiming anything. Throws `SERVICE_REFUSED` if it would spend reserved money. */
+  /**
+   * Throws `SERVICE_REFUSED` if a new request would spend money that is needed to refund open transfers between groups.
+   * Reserves nothing.
+   */
   async check(request: Spender): Promise<void> {
     const spending = await this.#spendingOf(request)
     if (spending === undefined) return
@@ -104,8 +115,8 @@ export class Stock {
   }
 
   /**
-   * Claims the amount of an operation from the stock. Call this before signing. Throws `SERVICE_REFUSED` if the stock is too low,
-   * and `SERVICE_UNAVAILABLE` while the answer depends on payments in flight.
+   * Reserves the amount of an operation from the free money of the account `transfers`. Call this before signing.
+   * Throws `SERVICE_REFUSED` if too little is free, and `SERVICE_UNAVAILABLE` while that depends on payments in flight.
    */
   async claim(record: OperationRecord): Promise<void> {
     const spending = await this.#spendingOf(record)
@@ -123,7 +134,7 @@ export class Stock {
     this.#addClaim(holding, record, units)
   }
 
-  /** Whether the stock of a linked asset is less than this amount. */
+  /** Whether the account `transfers` has less than this amount free for payouts, in an asset that is linked to another group. */
   async isBelow(asset: KnownAsset, units: bigint): Promise<boolean> {
     const reading = await this.#readAnew(asset, this.#holdingOf(asset))
     return reading !== undefined && reading.most < units
@@ -152,26 +163,29 @@ export class Stock {
   }
 
   /**
-   * Returns what an operation takes from a stock, or `undefined` if it takes nothing. Throws `SERVICE_REFUSED` if the amount cannot
-   * be known.
+   * Returns what an operation takes from the free money of the account `transfers`, or `undefined` if it takes nothing.
+   * Throws `SERVICE_REFUSED` if the amount cannot be known.
    */
   async #spendingOf({ kind, terms, payload }: Spender): Promise<Spending | undefined> {
     const { account, transfer, asset: name = '', amount = '' } = terms
-    // Only a return and a cancelled delivery have a `reason`. The first spends its own reserve, and the second spends nothing.
+    // Skip other accounts, and payments with `transfer.reason`. Those are refunds, which spend money that is already
+    // reserved for them, and cancelled payouts, which spend nothing.
     if (account !== LINK_ACCOUNT || transfer?.reason !== undefined) return undefined
     if (kind === 'call') return this.#spendingOfCall({ kind, terms, payload })
     const spends = isKind(kind) && ACTIONS[kind].spendsOwnBalance === true
     if (!spends && kind !== 'issue') return undefined
     const asset = await this.#here.names.asset(name)
     if (spends) return asset.issuer.isOwn ? { asset, units: unitsOf(amount, asset) } : undefined
-    // Issuing a hidden asset that is backed by a token deposits that token, which may be linked.
+    // Issuing a hidden asset that is backed by a token spends that token. The token may be reserved for transfers between
+    // groups, so treat this as spending an unknown amount.
     const backing = asset.isHidden ? await findVault(this.#here.group.hidden, asset.id) : undefined
     return backing && this.#refuseUnknownAmount(`deposits for ${asset.name}`)
   }
 
   /**
-   * Returns what a contract call spends. Only the known functions of a linked token are allowed while links are open, because any
-   * other call could move the money, or let another account move it later.
+   * Returns what a contract call by the account `transfers` spends. While the account carries transfers between groups,
+   * only known functions of the transferred token are allowed. Any other call could move the reserved money, or let
+   * another account move it later.
    */
   async #spendingOfCall({ terms, payload }: Spender): Promise<Spending | undefined> {
     const { address = '', function: signature = '' } = terms
@@ -192,7 +206,10 @@ export class Stock {
     )
   }
 
-  /** Returns a reading of the stock that began after this call. Callers that wait at the same time share one reading. */
+  /**
+   * Returns a reading of the account's free money that began after this call. Callers that wait at the same time share
+   * one reading.
+   */
   #readAnew(asset: KnownAsset, holding: Holding): Promise<Reading | undefined> {
     const { store, group } = this.#here
     const tooOld = holding.begunReadings
@@ -217,7 +234,10 @@ export class Stock {
     })
   }
 
-  /** Claims the amounts of the operations that were signed before a restart, because their transactions can still reach a block. */
+  /**
+   * Reserves the amounts of the operations that were signed before a restart, because their transactions can still
+   * reach a block.
+   */
   async #claimSigned(asset: KnownAsset, holding: Holding): Promise<void> {
     for (const record of this.#here.store.unfinished()) {
       if (record.state !== 'sent' && record.signedUntil === undefined) continue
@@ -227,8 +247,9 @@ export class Stock {
   }
 
   /**
-   * Reads the stock of an asset. The orders are read before the balance, so that a return in between cannot make the stock seem too
-   * high.
+   * Reads how much of an asset the account `transfers` has beyond the amounts of open transfers. Those are read before
+   * the balance. In the other order, a refund in between would be in the balance but no longer reserved, and the result
+   * would be too high.
    */
   async #read(asset: KnownAsset): Promise<Reading | undefined> {
     const { group } = this.#here
@@ -245,8 +266,8 @@ export class Stock {
   }
 
   /**
-   * Sums what the account has received since the scanned block. The balance may include these payments, and they may be orders that
-   * are not reserved yet.
+   * Sums what the account `transfers` has received after `block`. The balance may include these payments, but they may
+   * order transfers that have not been found and reserved yet.
    */
   async #receivedAfter(block: number, asset: KnownAsset, to: string): Promise<bigint> {
     const { client } = this.#here.group

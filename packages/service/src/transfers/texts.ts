@@ -1,5 +1,6 @@
 /**
- * The texts that notes, messages, statements and commands use for a transfer.
+ * The texts that describe a transfer between groups in messages, statements and commands, and in its payments'
+ * encrypted notes.
  * @module
  */
 import type { ReturnReason, Terms, Transfer, TransferPart } from '../api/types.ts'
@@ -14,14 +15,14 @@ export const REASONS: Readonly<Record<ReturnReason, string>> = {
   decided: 'people of the issuer have decided it',
 }
 
-/** Builds the note of an order, a delivery or a return. `notes.ts` parses this text. */
+/** Builds the text of the encrypted note that makes a payment part of a transfer between groups. `notes.ts` parses this text. */
 export function noteText({ to, transfer }: Terms): string | undefined {
   if (transfer === undefined) return undefined
   const { role, id, reason = 'none', party = '' } = transfer
   return role === 'order' ? `order ${to}` : `${role} ${id} ${reason} ${party}`
 }
 
-/** Describes a delivery or a return in one sentence. `undefined` for any other payment. */
+/** Describes in one sentence an issuer's payout or refund of a transfer between groups. `undefined` for any other payment. */
 export function payoutText({
   amount,
   asset,
@@ -35,7 +36,7 @@ export function payoutText({
   )
 }
 
-/** Describes the role of a payment in a transfer, for a line of a statement. */
+/** Describes the role of a payment in a transfer between groups, for a line of an account statement. */
 export function partText({ role, group, party, reason }: TransferPart): string {
   const place = `${party === undefined ? '' : `${party} in `}the group ${group}`
   if (role === 'return')
