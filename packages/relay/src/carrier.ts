@@ -57,7 +57,8 @@ export class Carrier {
   readonly #parts: RelayParts
   readonly #record: Readonly<Record<'stopped' | 'expiry' | 'expiring', (value: number) => void>>
   /**
-   * The direction as shown in the log, such as `bank/0 → shop/0`. Only this end's name until the other end is found.
+   * The direction of this channel as shown in the log, such as `bank/0 → shop/0`. It has only this end's name until the
+   * other end is found.
    */
   #direction: string
   #route: Route | undefined
@@ -73,7 +74,10 @@ export class Carrier {
   #headerPollAt = 0
   #refusedRounds = 0
 
-  /** With `isWatched` false, the end is still served, but its health is not recorded in the metrics. */
+  /**
+   * Creates the loop for one end of a channel. With `isWatched` false, the end is still served, but its health is not
+   * recorded in the metrics.
+   */
   constructor(
     end: ChannelEnd & { readonly isWatched: boolean },
     chains: readonly ChainChannels[],

@@ -90,7 +90,7 @@ export const ANSWER: string = topicOf('answer')
 
 /** Reads the contracts of one chain, and sends transactions to them. */
 export class ChainPort extends TargetPort {
-  /** What fits into one transaction. The gas is half of a chain's default gas limit for a transaction. */
+  /** The limits of what fits into one transaction. `gas` is half of a chain's default gas limit for a transaction. */
   readonly limits: Limits = {
     headers: 300,
     backlog: 10_000,
@@ -175,7 +175,7 @@ export class ChainPort extends TargetPort {
 
   /**
    * Reads a range of the messages that this chain has received. The messenger contract does not store them, so they are
-   * decoded from the transactions that delivered them. Does not work with a messenger of version 1.
+   * decoded from the transactions that delivered them. Does not work with the oldest messenger contract, version 1.
    */
   async arrivals(
     channel: number,

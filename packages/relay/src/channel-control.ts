@@ -71,8 +71,8 @@ export class ChannelControl {
 
   /**
    * Votes for the list of trusted relay accounts. If one of them, or an administrator of this end, delivers a message
-   * whose receiver fails, that failure is final at once. Other accounts could have provoked the failure, so theirs is
-   * not.
+   * whose receiver fails, that failure is final at once. With any other account it is final only after a wait, because
+   * the receiver runs with that account's permissions, and may succeed with another.
    */
   setRelays(accounts: readonly Address[]): Promise<boolean> {
     return this.#send('setRelays', listOf(accounts))

@@ -34,7 +34,8 @@ const TOO_MUCH: ReadonlySet<string> = new Set([
 type Run = (calls: readonly ContractCall[]) => Promise<readonly string[]>
 
 /**
- * A batch of consecutive messages or answers. The target chain has a proof of the hash-chain head after the last one.
+ * A batch of consecutive messages or answers that is ready for delivery: the target chain already has a proof of the
+ * hash chain that ends with the last one.
  */
 export interface Part {
   readonly isAnswers: boolean

@@ -21,7 +21,7 @@ const TRUST_DAYS_DEFAULT = 30
 const DAY_MS = 86_400_000
 const WORD = 32
 
-/** How much a light client trusts the sealers that it knows. */
+/** Options for how readily a light client accepts a change of sealers, and how long it stays valid without new headers. */
 export interface TrustOptions {
   /**
    * How many of the known sealers must sign a header that lists other sealers: more than a third, or a quorum.
@@ -35,7 +35,7 @@ export interface TrustOptions {
   readonly trustDays?: number | undefined
 }
 
-/** The outcome of a setup step whose transaction is committed. */
+/** The outcome of a committed transaction that is one step of a longer command, such as setting up a channel. */
 export interface DoneStep {
   readonly hash: string
   readonly block: number

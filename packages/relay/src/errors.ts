@@ -144,7 +144,10 @@ export class DeliveryUndoneError extends RelayError<
   }
 }
 
-/** The relay's account has permissions on a chain, which every receiver of a message could use. */
+/**
+ * The relay's account has permissions on a chain. Every contract that receives a message runs with them, and could
+ * misuse them.
+ */
 export class AccountHasRightsError extends RelayError<
   'RELAY_ACCOUNT_HAS_RIGHTS',
   { readonly chain: string; readonly account: string }
@@ -184,9 +187,7 @@ export class ContradictionError extends RelayError<
   }
 }
 
-/**
- * An end's light client has received no header for half of its trust period (expires soon), or for all of it (expired).
- */
+/** A channel's light client has received no header for half of its trust period (expires soon), or for all of it (expired). */
 export class ClientExpiresError extends RelayError<
   'RELAY_CLIENT_EXPIRES' | 'RELAY_CLIENT_EXPIRED',
   { readonly channel: string; readonly date: string }
@@ -200,7 +201,7 @@ export class ClientExpiresError extends RelayError<
   }
 }
 
-/** The light client of an end cannot follow a change of the other chain's sealers. */
+/** A channel's light client cannot follow a change of the other chain's sealers. */
 export class ClientStoppedError extends RelayError<
   'RELAY_CLIENT_STOPPED',
   { readonly channel: string; readonly block: number }

@@ -112,8 +112,8 @@ export async function refresh(route: HeaderRoute, nowMs: number): Promise<readon
   ])
   const isStale = nowMs - Number(known.header.timestamp) > REFRESH_MS
   if (!isStale && sealersOf(known) === sealersOf(last)) return []
-  // Check the account's permissions first: anybody can open a channel and name any contract as its light client, and
-  // that contract would run with them.
+  // Make sure first that the relay's account has no permissions. Anybody can open a channel and name any contract as its
+  // light client, and that contract would run with them.
   if (!(await route.target.port.isOld())) await route.target.port.checkAccount()
   const update = await followUpTo(route, newest).catch((error: unknown) => {
     // A block is proven by the next one, and we may not send a transaction to a partner's chain to make it produce that. So

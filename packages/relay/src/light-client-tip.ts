@@ -1,5 +1,5 @@
 /**
- * Reads the state of an end's light client: its newest verified block, and when it expires.
+ * Reads the state of the light client at one end of a channel: its newest verified block, and when it expires.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -29,7 +29,10 @@ export interface Trust {
   readonly needsQuorum: boolean
   /** When the light client expires unless it gets a newer header, in milliseconds since 1970. */
   readonly expiresAt: number
-  /** When to start warning: after half of the trust period without a header. A running relay sends one each day. */
+  /**
+   * When to start warning that the light client will expire: after half of its trust period without a header. A running
+   * relay sends one each day.
+   */
   readonly warnsAt: number
 }
 

@@ -6,8 +6,8 @@ import { MESSENGER_ABI } from './abi.ts'
 import { functionOf } from './target-port.ts'
 
 /**
- * Functions by whose selectors a messenger's bytecode is recognised. Every version has them, and applications never
- * call them, so their selectors do not appear in other contracts.
+ * The functions by whose selectors the bytecode of a messenger contract is recognised. Every version has them, and
+ * applications never call them, so their selectors do not appear in other contracts.
  */
 const OWN_FUNCTIONS = ['channelCount', 'channelOf', 'progressOf', 'provenNext', 'acknowledge']
 

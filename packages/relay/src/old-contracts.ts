@@ -39,8 +39,8 @@ export interface MessengerOnEthereum {
 }
 
 /**
- * Like {@link findOldContracts}, but also returns `RELAY_REENTRANT_CONTRACTS` for each messenger of version 2 on a
- * chain with Ethereum's rules.
+ * Like {@link findOldContracts}, but also returns `RELAY_REENTRANT_CONTRACTS` for each messenger contract of version 2
+ * on a chain with Ethereum's rules, where an account with code can re-enter it.
  */
 export async function findUnsafeContracts(
   chains: readonly (DeployedMessenger | MessengerOnEthereum)[],

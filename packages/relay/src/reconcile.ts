@@ -236,8 +236,8 @@ interface Sent {
   /** Whether the sending chain has received an answer to this message. */
   readonly hasAnswer: boolean
   /**
-   * The message's delivery on the target chain. `undefined` if that chain has no message, or a different one, under
-   * this number.
+   * How the target chain received the message. `undefined` if it has received no message, or a different one, under
+   * this sequence number.
    */
   readonly arrival: Arrival | undefined
 }
@@ -276,7 +276,10 @@ export function supplyOf(token: string, contracts: readonly Token[]): Supply {
   }
 }
 
-/** How many more units exist than were issued, as can happen after a restore. Never negative. */
+/**
+ * How many more units of a token exist on both chains than were issued, as can happen after one chain was restored from
+ * a backup. Never negative.
+ */
 export function surplusOf({ total, issued = total }: Supply): bigint {
   return total > issued ? total - issued : 0n
 }

@@ -162,8 +162,8 @@ async function headsFor(
 }
 
 /**
- * Whether the target's light client can verify this receipt. A replacement client cannot verify blocks from before its
- * start.
+ * Whether the target's light client can verify this receipt. A light client that has replaced an earlier one cannot
+ * verify blocks from before the one that it started with.
  */
 async function canVerify(route: Route, { block, receipt }: ProvableHeads): Promise<boolean> {
   if (block > (await verifiedHeight(route))) return true
@@ -212,14 +212,14 @@ async function runPlans(
 ): Promise<readonly string[]> {
   const { target } = route
   const { port, channel } = target
-  // Check for a restore before each resend: the client waits out an outage, during which the target may have been
-  // restored.
+  // Before each resend of a transaction, check again that the two chains agree. The client waits out an outage, during which
+  // the target may have been restored from a backup.
   const run = (calls: readonly ContractCall[]) =>
     port.run(calls, { beforeResend: () => requireNoRestore(route) })
   const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
   const last = plans.flatMap(({ isAnswers, contents, splits }) => {
     if (state !== undefined) return splits
-    // A messenger of version 1 takes the proofs and the messages or answers in the same transaction.
+    // Version 1 of the messenger contract takes the proofs and the messages or answers in the same transaction.
     const name = isAnswers ? 'acknowledge' : 'deliver'
     return splits.concat(port.messengerCall(name, channel, encodeContents(contents)))
   })
@@ -248,8 +248,8 @@ function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Lim
 }
 
 /**
- * Builds the calls that prove `heads` to the target: the missing headers, then the receipt. No calls if `heads` is
- * `undefined`.
+ * Builds the calls that prove the source's `heads` event, which commits to its messages and answers, to the target: the
+ * missing headers, then the receipt. No calls if `heads` is `undefined`.
  */
 async function proofCalls(route: Route, heads: ProvableHeads | undefined): Promise<HeaderUpdate> {
   if (heads === undefined) return { calls: [] }

@@ -1,6 +1,6 @@
 /**
- * Finds a change of sealers that a light client cannot follow. It applies the contract's rule locally, so it needs no
- * running relay, and can look beyond the headers that fit into one transaction.
+ * Finds a change of sealers that a light client cannot follow. It applies the light client contract's rule locally, so
+ * it needs no running relay, and can look beyond the headers that fit into one transaction.
  * @module
  */
 import { type SignedHeader, step, trustedBlock, type TrustLevel } from '@bcos-ts/light-client'
@@ -17,9 +17,9 @@ import type { KnownChannel } from './routes.ts'
 const CHANGES_MAX = 8
 
 /**
- * Returns the number of the first block of `source` that the light client of `end` would refuse, if any. The binary
- * search misses sealers that left and later returned. With `readsAll`, every header is read as well, up to the number
- * that fits into one relay transaction.
+ * Returns the number of the first block of `source` that the light client of `end` would refuse because too many
+ * sealers have changed, if any. It finds changes by binary search, which misses sealers that left and later returned.
+ * With `readsAll`, it also reads each header, up to the number that fits into one relay transaction.
  */
 export async function refusedBlockOf(
   end: KnownChannel,

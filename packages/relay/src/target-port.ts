@@ -23,7 +23,7 @@ const PHASES = ['open', 'paused', 'closed'] as const
  */
 export interface ChannelState {
   readonly phase: (typeof PHASES)[number]
-  /** When the one-day delay ends that follows a replacement of the light client, or the closing of the end. */
+  /** When the one-day delay ends that begins when this end's light client is replaced, or when the end is closed. */
   readonly waitsUntil: number
   readonly messageStuckSince: number
   readonly answerStuckSince: number
@@ -49,8 +49,8 @@ export interface Limits {
   readonly part: number
   readonly gas: number
   /**
-   * The longest receipt to prove. If the receipt of a `heads` event is longer, the relay has the event published again
-   * in a short one.
+   * The longest receipt that the relay proves. If the `heads` event that commits to the messages is in a longer
+   * receipt, the relay has the contract emit it again in a short one.
    */
   readonly receiptBytes: number
 }

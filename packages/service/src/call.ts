@@ -48,7 +48,7 @@ export interface ListQuery {
   readonly hints?: readonly string[]
   readonly list?: string
   readonly cursor?: string | undefined
-  /** The id of the run of `pay --list` that relies on the answer. */
+  /** The id of the `pay --list` process that asks, and will decide from the answer which rows to pay. */
   readonly run?: string
   /** If set, the query searches nothing. It only reports that the `pay --list` command with the id `run` starts or ends. */
   readonly event?: 'start' | 'end'
@@ -101,7 +101,7 @@ export interface GuardsReview {
   readonly doubts: readonly string[]
   readonly rules: readonly { readonly group: string; readonly text: string }[]
   readonly logins: readonly { readonly name: string; readonly role: string }[]
-  /** A short digest of the reviewed policy. Sending it back confirms exactly this policy. */
+  /** A short digest of the access policy that is shown. Sending it back confirms exactly this policy. */
   readonly code: string
 }
 
@@ -113,11 +113,17 @@ export interface Greeting {
 /** Any call to the service: a request to a route of the API, or an internal call that only the member's own programs can make. */
 export type AnyCall =
   | ServiceCall
-  /** The first call of another process. The answer is a {@link Greeting}. Releases up to 0.3.0 answer with an error. */
+  /**
+   * The first call that another process makes after connecting. The answer is a {@link Greeting}. A service of release
+   * 0.3.0 or older answers with an error.
+   */
   | { readonly name: 'greet' }
   | { readonly name: 'findListed'; readonly group: number; readonly query: ListQuery }
   | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
-  /** Reviews the access policy. The answer is a {@link GuardsReview}, and a second call with its `code` confirms the policy. */
+  /**
+   * Shows an access policy (users, API tokens and approval rules) that may be an old copy. The answer is a {@link
+   * GuardsReview}, and a second call with its `code` confirms the policy.
+   */
   | { readonly name: 'reviewGuards'; readonly code: string | undefined }
   /**
    * Makes a folder with a new root key inherit the state of the member's previous folder, which is given in `guards`.
@@ -125,7 +131,7 @@ export type AnyCall =
    */
   | { readonly name: 'takeOverGuards'; readonly guards: PreviousFolderState | undefined }
 
-/** The running service of a folder. */
+/** A handle to the running service of a member's folder, in this process or another. */
 export interface RunningService {
   answer(call: AnyCall): Promise<unknown>
   close(): Promise<void>

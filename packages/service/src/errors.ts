@@ -58,8 +58,8 @@ export function fail(code: ServiceErrorCode, message: string): never {
 }
 
 /**
- * Maps the error codes of other packages that mean an invalid request or a contract's refusal. All other foreign codes count as an
- * outage.
+ * Maps those error codes of other packages that mean an invalid request or a contract's refusal to the service's codes.
+ * All other codes of other packages become `SERVICE_UNAVAILABLE`.
  */
 const FOREIGN: readonly (readonly [RegExp, ServiceErrorCode])[] = [
   [
@@ -97,8 +97,8 @@ export function unlessRefused(error: unknown): undefined {
 }
 
 /**
- * For `catch`: ignores every error except an outage. A call that the node has cancelled is no outage, because a contract of another
- * member can cause that.
+ * For `catch`: rethrows an outage, such as an unreachable node, and ignores every other error. A contract call that the
+ * node has cancelled is ignored too, because another member's contract can provoke that.
  */
 export function unlessOutage(error: unknown): undefined {
   const isCancelled = hasReason(error, 'callCancelled')

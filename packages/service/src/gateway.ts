@@ -53,13 +53,19 @@ export class ServiceGateway {
   #service: Promise<RunningService> | undefined
   /** Serialises opening and closing, so that a service opens only after the previous one has closed. */
   readonly #changes = new SerialQueue()
-  /** The last service that this process has run itself. A failed call to it is reported, and not repeated as if the service had moved. */
+  /**
+   * The last service that this process has run itself. A call that fails there is not retried, unlike one that fails
+   * because the service has moved to another process.
+   */
   #own: RunningService | undefined
   #remote: RunningService | undefined
   #isClosed = false
   #stopWatching: (() => void) | undefined
 
-  /** Does not connect yet. With `hasThread`, a service that this process runs gets a worker thread. */
+  /**
+   * Creates the gateway without connecting. With `hasThread`, the service runs on a worker thread whenever this process
+   * has to run it.
+   */
   constructor(init: ServiceInit, { hasThread }: { readonly hasThread: boolean }) {
     this.#init = { ...init, folder: resolve(init.folder) }
     this.#hasThread = hasThread
@@ -228,8 +234,8 @@ export class ServiceGateway {
   }
 
   /**
-   * Runs a write. If this process is root, the new files then go to the owner of the folder, because the service runs as that user
-   * and could not read them otherwise.
+   * Runs `write`, which creates files in the member's folder. If this process is root, the new files are then given to
+   * the folder's owner, because the service runs as that user and could not read them otherwise.
    */
   async #forOwner(write: () => Promise<void>): Promise<void> {
     const { folder } = this.#init

@@ -1,5 +1,5 @@
 /**
- * The handlers of all routes except those that submit exactly one operation.
+ * The handlers of the API's routes, except those that submit exactly one operation, which `service.ts` handles.
  * @module
  */
 import { ROUTES, WAIT_SECONDS } from './api/routes.ts'

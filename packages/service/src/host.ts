@@ -39,8 +39,8 @@ export interface MemberHost {
   members(): Promise<readonly NamedMember[]>
   groups(): Promise<readonly HostedGroup[]>
   /**
-   * Registers an account, so that it may write in a group. Resolves with the member's id in `owner` if the account has yet to
-   * accept the member as its owner.
+   * Registers an account, so that it may write in a group. If the account must still accept this member as its owner,
+   * which lets the member replace it later, `owner` in the result is the id to accept.
    */
   register(init: {
     readonly account: string
@@ -55,8 +55,8 @@ export interface MemberHost {
    */
   backUp(): Promise<readonly string[]>
   /**
-   * Reads the versions of the access policy from the alliance's log. Without this method, the service cannot tell an old copy of
-   * its policy from the newest.
+   * Reads from the alliance's log the latest recorded versions of this member's access policy (users, API tokens and
+   * approval rules). Without this method, the service cannot tell an old copy of its policy from the newest.
    */
   guardsInLog?(): Promise<GuardsInLog | undefined>
   /** Records a version of the access policy in the alliance's log, and resolves when the log has it. */
@@ -78,7 +78,10 @@ export interface ServiceInit extends MemberPlace {
   readonly host: MemberHost
   /** Whether the agent of the member runs the service or is starting it. This program then only calls that service. */
   readonly isRunByAgent?: (() => boolean) | undefined
-  /** Replaces the connection to the node and the clock. This works only for a service on the thread of its caller. */
+  /**
+   * Substitutes for the connection to the node and for the clock, as in tests. They work only if the service runs on
+   * its caller's thread.
+   */
   readonly parts?: { readonly transport?: Transport; readonly time?: Clock & Timers }
 }
 
@@ -95,7 +98,10 @@ export const LINK_ACCOUNT = 'transfers'
 /** Who has sent a request. */
 export interface Actor {
   readonly name: string
-  /** Identifies the login. It changes when the name gets another token, a password that somebody else has set, or another person. */
+  /**
+   * Identifies the user's login. It changes when the name gets a new API token, when somebody else sets its password,
+   * or when the name is given to another person.
+   */
   readonly credential: string
   /** False for an API token. Programs can request operations, but only people can approve them. */
   readonly isPerson: boolean

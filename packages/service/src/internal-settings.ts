@@ -1,5 +1,6 @@
 /**
- * The check of the settings of the service, for backups and recovery. It is no part of the public interface.
+ * The validation of the service's settings file, for use by backups and recovery. It is not part of the public
+ * interface.
  * @module
  */
 export { parseSettings } from './store/settings.ts'

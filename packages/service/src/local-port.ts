@@ -60,7 +60,7 @@ function targetOf(folder: string): Target {
   const { port, token }: { port: number; token: string } = JSON.parse(
     readFileSync(memberPath(folder, 'serviceAddress'), 'utf8'),
   )
-  // Keep-alive is safe, because the gateway repeats a call whose connection has ended.
+  // Keep-alive is safe: if the server closes a reused connection, `ServiceGateway` repeats the call.
   return { url: `http://127.0.0.1:${port}/`, authorization: token, isKeptAlive: true }
 }
 

@@ -161,7 +161,10 @@ export class Service {
       : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
   }
 
-  /** Answers the first call of a command, and drops the caches, so that the command sees what the previous one has changed. */
+  /**
+   * Answers the first call of a command that has just connected. It drops the caches, so that this command sees what
+   * the previous command has changed.
+   */
   #greet(): Greeting {
     this.#connection.refresh()
     for (const { group, names } of this.#opened) {

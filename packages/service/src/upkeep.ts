@@ -32,7 +32,10 @@ export class Upkeep {
   #isRunning = false
   #isStopped = false
 
-  /** Starts the tasks at once. `isOnlySigner` is false while another process may run the service. */
+  /**
+   * Starts the background tasks at once. `isOnlySigner` returns false while another process may run the service, and so
+   * sign with the same accounts.
+   */
   constructor(connection: Connection, logger: Logger, isOnlySigner: () => boolean) {
     this.#connection = connection
     this.#logger = logger

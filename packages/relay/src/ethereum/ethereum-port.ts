@@ -59,8 +59,9 @@ export class EthereumPort extends TargetPort {
   }
 
   /**
-   * Whether the messenger has version 1, which lacks `contractVersion`. Ethereum nodes have no standard error for a
-   * missing function, so an RPC error might be temporary. Therefore only the result `false` is cached.
+   * Whether the messenger contract has version 1, which lacks the function `contractVersion`. Ethereum nodes have no
+   * standard error for a missing function, so an RPC error might also be temporary. Therefore only the result `false`
+   * is cached.
    */
   async isOld(): Promise<boolean> {
     if (this.#isCurrent) return false

@@ -28,7 +28,7 @@ export interface PartnerInvitation {
   readonly group: number
   /** The account of the invitation's sender that deploys and administers its end of the channel, and holds the tokens. */
   readonly account: string
-  /** The hash of the transaction that has deployed the messenger. */
+  /** The hash of the transaction that has deployed the messenger contract of the invitation's sender. */
   readonly deployment: string
 }
 
@@ -84,9 +84,9 @@ export function digestOf(invitation: PartnerInvitation): string {
 }
 
 /**
- * Validates the URL at which a partner reaches a node, and returns it normalised. It must use TLS unless it is local.
- * Otherwise anybody on the network path could read the access token, and choose the block that the light client trusts.
- * Throws `CLI_USAGE`.
+ * Validates the URL at which a partner reaches a node, and returns it normalised. Throws `CLI_USAGE` unless it uses TLS
+ * or is local. Without TLS, anybody on the network path could read the access token, and choose the block that the
+ * light client trusts.
  */
 export function reachableUrl(text: string, place: string): string {
   const url = URL.canParse(text) ? new URL(text) : undefined

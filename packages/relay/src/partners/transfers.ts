@@ -108,7 +108,10 @@ export function isOpen(partner: Partner, transfer: Transfer): boolean {
   return stepOf(partner, transfer) in partner.state.steps
 }
 
-/** The transfers whose outcome no command has reported, such as `25 points to 0x…`. */
+/**
+ * Lists the token transfers to the partner that have begun, and whose outcome no command has shown to the user yet, as
+ * texts such as `25 points to 0x…`.
+ */
 export function openTransfersOf({ state }: Partner): readonly string[] {
   return Object.keys(state.steps).flatMap((step) =>
     step.startsWith(STEP) ? step.slice(STEP.length) : [],

@@ -5,7 +5,10 @@ import { checked } from './checked.ts'
 import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
 
-/** Validates a call from a program on this machine in the same way as one over HTTP. Throws `SERVICE_INVALID_REQUEST`. */
+/**
+ * Validates a call from a program on this machine in the same way as one over HTTP. Throws `SERVICE_INVALID_REQUEST`
+ * for an unknown route or invalid input.
+ */
 export function checkedCall(call: ServiceCall): ServiceCall {
   const { name, input, key = '' } = call
   if (!Object.hasOwn(ROUTES, name))

@@ -43,7 +43,7 @@ export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
 export interface ApiCaller {
   readonly actor: Actor
   readonly rights: readonly Right[]
-  /** Writes one line to the log of actions for each of the `details`. The request is refused if that fails. */
+  /** Writes one line to the audit log of user actions for each of the `details`. The request is refused if that fails. */
   note(action: string, ...details: readonly Readonly<Record<string, unknown>>[]): Promise<void>
   /** All present users and API tokens, with their rights. */
   knownActors(): Promise<readonly Actor[]>

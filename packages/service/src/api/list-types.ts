@@ -44,7 +44,10 @@ export interface ListRow extends Optional<{
   receivable: number
   invoiceNumber: string
   owner: string
-  /** Whether the row pays a part of the invoice `invoiceNumber` to `owner`. */
+  /**
+   * Whether this row of the payment list is an instalment: it pays part of the invoice `invoiceNumber` to the invoice's
+   * `owner`.
+   */
   isInstalment: boolean
   keepsInvoiceOpen: boolean
   time: string
@@ -115,7 +118,10 @@ export interface ListStop extends Optional<{ continue: string; batch: string }> 
   readonly doubtCount: number
 }
 
-/** The result of a dry run: what paying a file would do. The file can be paid if the result has a `digest`. */
+/**
+ * The result of a dry run of a payment list: what paying the uploaded file would do. The file can be paid if the result
+ * has a `digest`.
+ */
 export interface ListCheck extends Optional<{
   stop: ListStop
   digest: string
@@ -154,7 +160,7 @@ export interface BatchSummary {
   readonly totals: readonly ListTotal[]
 }
 
-/** A stored order to pay the rows of a file. Its rows never change. */
+/** A batch: a stored order to pay the rows of an uploaded payment list. Its rows never change. */
 export interface ListBatch
   extends BatchSummary, Optional<{ approvalId: string; endedBy: string; problem: Problem }> {
   readonly list: string

@@ -24,8 +24,8 @@ export interface Route {
   /** The schemas of the parameters. Those that the path does not name are in the query string. */
   readonly parameters: Readonly<Record<string, z.ZodType>>
   /**
-   * The schema of the JSON body, or `content` for an uploaded document or list. With `bodyBytesMax`, the handler gets that content
-   * in Base64.
+   * The schema of the JSON body, or `content` if the body is an uploaded document or payment list. With `bodyBytesMax`,
+   * the handler gets that upload in Base64.
    */
   readonly body?: z.ZodType | 'content'
   readonly bodyBytesMax?: number
@@ -37,7 +37,7 @@ export interface Route {
   readonly isWrite?: true | undefined
   /** Set if the HTTP status of the answer says whether the operation has succeeded. */
   readonly reportsOutcome?: true
-  /** Set for a read that is recorded in the log of actions. */
+  /** Set for a route that only reads, but is still recorded in the audit log of user actions. */
   readonly isLogged?: true
 }
 

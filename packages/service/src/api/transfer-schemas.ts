@@ -1,5 +1,5 @@
 /**
- * The schemas of transfers between groups, of their links, and of their requests.
+ * The schemas of transfers between groups, of the links by which an issuer offers them, and of their requests.
  * @module
  */
 import { z } from 'zod'

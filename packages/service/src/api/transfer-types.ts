@@ -26,15 +26,15 @@ export interface AssetLink {
 }
 
 /**
- * The role of a payment in a transfer between groups. `party` is the original payer for a delivery, and otherwise the receiver in
- * the other group.
+ * The role of a payment in a transfer between groups. If the issuer pays the receiver (`delivery`), `party` is the
+ * original payer. Otherwise it is the receiver in the other group.
  */
 export interface TransferPart extends Optional<{ party: string; reason: ReturnReason }> {
   readonly id: string
   readonly role: TransferRole
   /** The address of the issuer's link contract in this group, which connects the asset with the other group. */
   readonly link: string
-  /** The name of the other group. */
+  /** The name of the group at the other end of the transfer. */
   readonly group: string
 }
 
@@ -83,7 +83,7 @@ export interface TransferTerms extends Optional<{
    */
   payment: string
 }> {
-  /** The number of the other group. */
+  /** The number of the group at the other end of the transfer or link. */
   readonly group: number
 }
 

@@ -68,9 +68,9 @@ export interface PaidInvoice extends Optional<{ invoiceNumber: string }> {
   readonly creditor: Party
 }
 
-/** Money that has moved. Without `from` it was issued, and without `to` it was withdrawn. */
+/** A payment that has happened. Without `from`, the money was newly issued. Without `to`, it was taken out of circulation. */
 export interface Payment extends Optional<{
-  /** A `succession` moves the money of a replaced key to its successor. */
+  /** What the payment was for. A `succession` moves the money of a retired account to the account that replaces it. */
   kind: 'issue' | 'payment' | 'sale' | 'repayment' | 'redemption' | 'succession'
   reference: string
   referenceProblem: 'invalid' | 'missingKey'
@@ -161,7 +161,7 @@ export interface StatementFormat {
 export interface Document extends Optional<{ name: string; size: number; number: number }> {
   readonly id: string
   readonly sender: Party
-  /** The key that has sent the document, if that is not a named account of the sender. */
+  /** The account that has signed the sending of the document, if that is not one of the sending member's named accounts. */
   readonly signer?: Party | undefined
   readonly recipients: readonly { readonly party: Party; readonly status: string }[]
   readonly isErased: boolean
@@ -365,7 +365,7 @@ export type State =
   | 'refused'
   | 'declined'
 
-/** One write of the member. It takes effect at most once. */
+/** An operation: one write request to the member's service, such as a payment. It takes effect at most once. */
 export interface Operation extends Optional<{
   key: string
   approvalId: string

@@ -9,13 +9,13 @@ import type { NumberStore } from '../invoices/number-index.ts'
 import type { Group, Unsigned } from './group.ts'
 import type { Names } from './names.ts'
 
-/** A group, with the resolver for the names of its assets and contracts. */
+/** What most functions of the service work with: a group, and the resolver for the names of its assets and contracts. */
 export interface Scope {
   readonly group: Group
   readonly names: Names
 }
 
-/** A scope that can also cache texts in the journal. */
+/** A group and its name resolver, plus named texts (notes) in the journal, which serve as a persistent cache. */
 export interface ScopeWithNotes extends Scope {
   readonly store: {
     note(name: string): string | undefined
@@ -34,7 +34,7 @@ export interface Payload {
   readonly upload?: string | undefined
 }
 
-/** The fields of a finished or running operation that actions read. */
+/** The fields of a stored operation that the implementations of operations (`Action`) read. */
 export interface StoredOperation {
   readonly kind: string
   readonly state: State
@@ -113,13 +113,16 @@ export interface Step extends ActionScope {
   readonly terms: Terms
   readonly payload: Payload
   readonly account: SigningAccount
-  /** How often the operation's transaction has already failed in a block. */
+  /** The number of the current attempt, from 0: how many of the operation's transactions have already failed in a block. */
   readonly round: number
 }
 
 /** The unsigned transaction that carries out an operation, with what is needed to sign it. */
 export interface Plan extends Unsigned {
-  /** JSON for the `extraData`: the published name and ABI of a new contract, or an encrypted reference. */
+  /**
+   * JSON for the transaction's `extraData`: the published name and ABI of a new contract, or a payment's encrypted
+   * reference text.
+   */
   readonly description?: Uint8Array | undefined
   /** The viewing key under which the operation's details in `extraData` are encrypted. Set if the amount is hidden. */
   readonly viewingKey?: Uint8Array | undefined
@@ -144,8 +147,8 @@ export interface Action<TKind extends Kind = Kind> {
   /** Validates a request, and resolves its names and amounts, before the operation is stored. Changes nothing on the chain. */
   check(request: Requests[TKind], scope: ActionScope): Promise<Terms> | Terms
   /**
-   * Sends any preparing transactions, such as opening an account, and returns the final one. It can run any number of times, so
-   * each step must first read from the chain whether it is needed.
+   * Sends any preparing transactions, such as opening an account, and returns the operation's own transaction unsigned.
+   * It can run any number of times, so each preparing step must first read from the chain whether it is still needed.
    */
   plan(step: Step): Promise<Plan | undefined>
   /**

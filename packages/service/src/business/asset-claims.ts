@@ -21,7 +21,10 @@ import { inputOf } from './shipped.ts'
 import { textsIn } from './texts-in.ts'
 
 const HIDDEN = 'hidden:'
-/** A plain name has no invisible character and no letter of another alphabet, and does not look like an address. */
+/**
+ * Matches asset names that cannot imitate others: only ASCII letters and digits, `_`, `.`, `-` and Chinese characters,
+ * and no `0x` at the start.
+ */
 const PLAIN = /^(?!0x)[\w.\u4000-\u9FFF-]+$/i
 /** The most hidden assets, counted from the oldest, that are searched for other spellings of a name. */
 const SEARCHED_MAX = 5000
@@ -80,8 +83,8 @@ export const issuerOf = (group: Group, entry: string): Promise<string | undefine
   group.read(group.hidden.address, HiddenSignature.assetOf, 'address', entry).catch(unlessRefused)
 
 /**
- * Returns the party that has signed the creation of a contract. That party counts as its issuer, because the contract itself could
- * name anybody.
+ * Returns the party that has signed the creation of a contract. That party counts as the issuer of the contract's
+ * asset, because what the contract itself reports as its issuer could be a lie.
  */
 export async function creatorOf(group: Group, address: string): Promise<Party> {
   const { creation } = await group.client.index.address({ address })
@@ -138,7 +141,7 @@ export async function publishedAs(group: Group, name: string): Promise<readonly 
   return found.toSorted((a, b) => Number(a.block) - Number(b.block))
 }
 
-/** All assets that claim a name, in any letter case. */
+/** Returns all assets, of any member, that use this name in any letter case. */
 export async function claimsOf(
   group: Group,
   text: string,
@@ -160,8 +163,8 @@ export async function claimsOf(
 }
 
 /**
- * Whether a token was published by its own creator, so that a stranger cannot give a bank's token the name of another currency. A
- * token that a contract has created has no known creator, and passes.
+ * Whether a token's name was published by the member that created the token. Otherwise a stranger could give a bank's
+ * token the name of another currency. A token that a contract has created has no known creator, and passes.
  */
 async function isOwnToken(group: Group, { id, by }: Pick<Claim, 'id' | 'by'>): Promise<boolean> {
   const creator = await creatorOf(group, id)
@@ -235,7 +238,8 @@ async function ageOf(group: Group, entry: string): Promise<Age> {
   const { client, hidden } = group
   const issuer = (await issuerOf(group, entry)) ?? ''
   if ((await findVault(hidden, entry)) !== undefined) {
-    // The vault of a token-backed asset has no creation transaction of its own, so its first use counts as its creation.
+    // A hidden asset that is backed by a token is issued by a vault contract, which has no creation transaction of its own.
+    // So the vault's first use counts as the asset's creation.
     const first = { contract: issuer, outcome: 'success', order: 'oldest', limit: 1 } as const
     const [used] = (await fullPage(client.index.transactions, first)).items
     return exactly(used?.blockNumber)

@@ -16,7 +16,10 @@ import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
 import { supplyOf } from './redemptions.ts'
 
-/** The most tokens that are listed for one account. Any member can create assets, and send tokens to any account. */
+/**
+ * The most tokens that are listed for one account. A limit is needed because any member can create tokens and send them
+ * to any account.
+ */
 const TOKENS_MAX = 200
 
 export const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({

@@ -21,7 +21,10 @@ export class Freshness {
     this.#warning = new Cache(group.clock, VALID_MS)
   }
 
-  /** Runs a read. If the node is behind or cut off, it adds that warning to the answer's `gaps`, or to a "not found" error. */
+  /**
+   * Runs a read request. If the node is behind its peers or cut off from them, adds a warning to the answer's `gaps`,
+   * or to a "not found" error.
+   */
   async answer(read: () => Promise<unknown>): Promise<unknown> {
     const warning = await this.#readWarning()
     if (warning === undefined) return read()

@@ -18,7 +18,7 @@ const TERMS_MAX = 20_000
 const KEYS_VALID_MS = 1000
 const DEBTS_VALID_MS = 1000
 
-/** `id` is the exact name of a hidden asset on the chain, or the address of a token. */
+/** Identifies an asset. `id` is the exact name of a hidden asset on the chain, or the address of a token. */
 export interface AssetRef {
   readonly id: string
   readonly isHidden: boolean
@@ -82,7 +82,10 @@ export interface OpenedTerms {
   readonly key: Uint8Array
 }
 
-/** An open receivable that this member owes or owns. Each event of the receivable replaces the object, so it can serve as a cache key. */
+/**
+ * An open receivable that this member owes or owns. The object is replaced whenever the receivable changes on the
+ * chain, so caches can use it as a key.
+ */
 export interface OpenClaim {
   readonly isConfirmed: boolean
   /**
@@ -101,7 +104,10 @@ export interface OpenClaims {
   readonly open: ReadonlyMap<number, OpenClaim>
 }
 
-/** An invoice with terms whose debtor is this member. `number` is that of its receivable. */
+/**
+ * An invoice that this member owes or has owed, with its decrypted number, amount and due date. `number` is the number
+ * of its receivable on the chain.
+ */
 export interface Debt {
   readonly number: number
   readonly invoiceNumber: string
@@ -142,7 +148,10 @@ export interface Debts {
 export interface DebtReading {
   readonly debt?: Debt
   readonly keys?: NumberKeys
-  /** Set while the terms are unreadable, for example because the document has not arrived: since when, and when to try again. */
+  /**
+   * Set while the invoice's terms cannot be decrypted, for example because its document has not arrived: since when,
+   * and when to try again.
+   */
   readonly missing?: { readonly sinceMs: number; readonly nextMs: number }
 }
 
@@ -157,7 +166,7 @@ export class NewAssets {
   readonly byId: Map<string, AssetRef> = new Map()
   /** How many assets of each creator have been adopted automatically. Each creator has a quota (see `new-assets.ts`). */
   readonly counts: Map<string, number> = new Map()
-  /** The last refusal to open an account in an asset, and when to try again, by the id of the asset. */
+  /** By the id of a hidden asset: why opening this member's account in it last failed, and when to try again. */
   readonly refusals: Map<
     string,
     { readonly backoff: Backoff; readonly dueMs: number; readonly text: string }

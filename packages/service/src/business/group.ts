@@ -65,7 +65,10 @@ export class Group {
   readonly suite: CryptoSuite
   readonly keys: Keys
   readonly parties: Parties
-  /** Reads the contract of hidden assets. It calls from a fresh account, which no vote can have frozen. */
+  /**
+   * Reads the native contract of hidden assets. The calls come from a freshly generated account, because an existing
+   * account could have been frozen, and its calls would fail.
+   */
   readonly hidden: NativeContract
   readonly newAssets: NewAssets = new NewAssets()
   readonly shipped: ShippedContracts = new ShippedContracts()
@@ -106,7 +109,7 @@ export class Group {
     return (await this.#hosted())?.name ?? String(this.number)
   }
 
-  /** Whether the log of the alliance lets this member write here. */
+  /** Whether this member may send transactions in this group, according to the alliance's log. */
   async mayWrite(): Promise<boolean> {
     return (await this.#hosted())?.mayWrite === true
   }
@@ -353,7 +356,10 @@ export class Group {
     )
   }
 
-  /** Opens a hidden account unless it is open. Resolves with its viewing key. */
+  /**
+   * Opens an account in a hidden asset, which publishes its viewing key, unless it is open already. Resolves with the
+   * viewing key.
+   */
   async open(asset: string, account: SigningAccount): Promise<Uint8Array> {
     const known = await this.viewingKey(asset, account.address)
     if (known !== undefined) return known
@@ -364,12 +370,16 @@ export class Group {
       return viewingKey
     } catch (error) {
       if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
-      // The console or an older program may have opened the account at the same time.
+      // The transaction may have failed because the interactive console or another program has just opened the same account.
+      // Use that one then.
       return (await this.viewingKey(asset, account.address)) ?? Promise.reject(error)
     }
   }
 
-  /** A wallet whose methods return their last transaction, and do not send it. */
+  /**
+   * Returns a wallet for a hidden asset whose methods, such as `pay`, return their final transaction unsigned instead
+   * of sending it.
+   */
   wallet(asset: string, account: SigningAccount, viewingKey: Uint8Array): HiddenWallet<Unsigned> {
     return new HiddenWallet(this.walletInit(asset, account, viewingKey))
   }

@@ -165,7 +165,8 @@ export class Names {
     const all = await this.#allClaims(text)
     const claims = ofMemberIn(text, all)
     const first = await firstClaim(this.#group, claims, await this.#paidAs(text))
-    // If the text is exactly the name of another asset, the user may mean that one, so it is ambiguous.
+    // If the text is the exact registered name of an asset other than the one chosen above, the user may mean that one. So
+    // it is ambiguous.
     const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
     // Up to release 0.2.0, `MEMBER/NAME` always meant a public token. Refuse such a name if it matches both a token and a
     // hidden asset. Otherwise a payment list that was paid in the token could be paid again in the hidden asset.

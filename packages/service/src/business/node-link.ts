@@ -1,6 +1,6 @@
 /**
- * The transports from the service to the member's first node. That node forwards the requests for a group that runs on an
- * additional node, but only those over HTTP (protocol/p2p §20).
+ * The transports from the service to the member's main (first) node. A group can run on another node of the member. The
+ * main node then forwards the requests for that group, but only those over HTTP (protocol/p2p §20).
  * @module
  */
 import { type Clock, isBcosError } from '@bcos-ts/common'

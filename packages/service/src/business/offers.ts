@@ -259,7 +259,8 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     },
     plan: async ({ group, terms: { offer = '' }, account }) => {
       const { state, to, expiresAt } = (await readOffer(group.hidden, offer)).offer
-      // The agent releases expired offers too, and may have been first.
+      // If the offer is already released, nothing is left to do. The agent releases expired offers too, and may have been
+      // first.
       if (state === 'released') return undefined
       if (state === 'settled') fail('SERVICE_REFUSED', `the offer is ${state}`)
       if (state === 'open' && to !== `0x${account.address}` && expiresAt > group.nowMs())

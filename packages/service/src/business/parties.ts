@@ -29,7 +29,7 @@ type Account = NamedMember['accounts'][number]
 
 export const isAddress = (text: string): boolean => ADDRESS.test(text)
 
-/** Returns the name of a party's member, or the party's address if no member has named it. */
+/** Returns the name of the member that a party belongs to, or the party's address if it is an account without a name. */
 export const memberOf = ({ name }: Party): string => name.split('/')[0] ?? ''
 
 export { partyText } from './party-text.ts'

@@ -32,7 +32,7 @@ import { type KeyPlace, ReaderKeys } from './reader-keys.ts'
 import { isRedemption, NO_PARTY, ReferenceReader } from './references.ts'
 import { successionOf } from './successors.ts'
 
-/** The roles that can read a hidden payment, in the order of their keys in its event. */
+/** The roles that can decrypt a hidden payment, in the order in which the payment's event lists their keys. */
 const READERS = ['sender', 'receiver', 'auditor'] as const
 /**
  * The node's index reports what its answers may lack (gaps). These kinds do not affect a listing of payments, and so
@@ -43,7 +43,7 @@ const AT_ONCE = 16
 
 interface Reader {
   readonly reader: (typeof READERS)[number]
-  /** The reader's secret viewing key at the time of the payment. */
+  /** The secret viewing key that the sender, receiver or auditor had at the time of the payment. */
   readonly secret: Uint8Array
 }
 
@@ -217,7 +217,7 @@ export class PaymentReader {
     const kept: Content = JSON.parse(this.readings.find(transfer.blockNumber, name) ?? '{}')
     if (kept.isComplete === true) return kept
     const logged = await this.#logOf(transfer)
-    // Pad with zeros, so that the length of the cached entry does not reveal the amount.
+    // Pad the amount with zeros, so that the length of its encrypted cache entry does not reveal it.
     const units =
       kept.units ?? (logged && (await this.unitsOf(logged)))?.toString().padStart(UNITS_DIGITS, '0')
     const content = { units, ...(await this.#referenceOf(transfer, asset)) }

@@ -91,7 +91,7 @@ export async function redemptionAddresses({ group, names }: Scope): Promise<read
  */
 async function isOwed({ group, names }: Scope, payment: Payment) {
   const { from, to, issuer, smallestUnits, assetId = '' } = payment
-  // Ignore payments of zero, because any account can move zero tokens in the name of another.
+  // Ignore payments of zero: ERC-20 lets any account transfer zero tokens in another's name, which would fake a redemption.
   if (issuer?.isOwn !== true || from === undefined || smallestUnits === '0') return false
   const asset = await names.asset(assetId).catch(unlessOutage)
   if (asset === undefined) return false

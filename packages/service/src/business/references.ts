@@ -228,7 +228,10 @@ export class ReferenceReader {
     return { receivers, hiddenAsset, roles: await this.#rolesAmong([sender, ...receivers], asset) }
   }
 
-  /** Decrypts a text. It counts as invalid unless the payer has encrypted it for the right receiver and auditor. */
+  /**
+   * Decrypts a text that a payment carries, such as its reference. It counts as invalid unless the payer has encrypted
+   * it for the right receiver and auditor.
+   */
   async #openChecked(
     sealed: SealedReference,
     { to, sender, blockNumber: block }: Transfer,

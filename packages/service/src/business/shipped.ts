@@ -33,7 +33,10 @@ export function creationOf(
   )
 }
 
-/** Returns the creation code of a shared contract. That of `InvoiceBook` includes the address of the group's `Receivables`. */
+/**
+ * Returns the creation code of a contract of which all members share one instance. That of `InvoiceBook` includes the
+ * address of the group's `Receivables`.
+ */
 async function sharedCode(group: Group, name: SharedName): Promise<Uint8Array> {
   if (name !== 'InvoiceBook') return creationOf(group, name)
   const register = await findShared(group, 'Receivables')
@@ -137,7 +140,10 @@ async function sharedIn(
   return isMaker ? addressBy(group, maker, name) : undefined
 }
 
-/** Returns the address of a shared contract, and first deploys and publishes it if the group has none. */
+/**
+ * Returns the address of a contract of which all members share one instance, and first deploys and publishes it if the
+ * group has none.
+ */
 export async function ensureShared(
   group: Group,
   name: SharedName,

@@ -48,7 +48,10 @@ export class Tidying {
     this.#lastMs = group.clock.nowMs()
   }
 
-  /** Tidies all accounts, at most once a minute. An error in one account stops no other, and is thrown at the end. */
+  /**
+   * Tidies all accounts in hidden assets, at most once a minute. An error in one account stops no other, and is thrown
+   * at the end.
+   */
   async run(isOnlySigner: () => boolean): Promise<void> {
     const group = this.#group
     const nowMs = group.clock.nowMs()
@@ -121,7 +124,7 @@ export class Tidying {
     }
   }
 
-  /** Whether the offer is for an invoice that has ended, or that belongs to another member. */
+  /** Whether a received offer can no longer be accepted, because its invoice has ended or now belongs to another member. */
   async #isPointless(stored: StoredOffer): Promise<boolean> {
     const { claim } = (await subjectOf(this.#group, stored)) ?? {}
     if (claim === undefined) return false

@@ -50,7 +50,10 @@ export function isSignOf(text: string, { name }: Pick<Unit, 'name'>): boolean {
   )
 }
 
-/** The usual names of assets for a word that means one currency, such as `人民币`. */
+/**
+ * Returns the asset names, such as `cny` and `rmb`, that a currency word such as `人民币` can stand for. Empty for an
+ * ambiguous one such as `$`.
+ */
 export const codesOf = (word: string): readonly string[] =>
   /^(?:[$¥]|dollars?)$/i.test(word)
     ? []

@@ -13,8 +13,9 @@ import { safe } from '../text.ts'
 import type { MemberContext } from './member-context.ts'
 
 /**
- * Resolves with the key of an asset's auditor, which the payment must name. If there is a warning about that auditor, it throws
- * `SERVICE_REFUSED` until the user has accepted it once with `--accept-auditor`.
+ * Resolves with the public key of a hidden asset's auditor, which the payment request must name. If the service has a
+ * warning about that auditor, this throws `SERVICE_REFUSED` until the user has accepted the key once with
+ * `--accept-auditor`.
  */
 export async function acceptedAuditor(context: MemberContext, asset: string): Promise<string> {
   const { client, group, folder, acceptedAuditors = [] } = context

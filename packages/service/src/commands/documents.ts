@@ -37,7 +37,10 @@ interface Outgoing {
   send(step: Step): Promise<Operation>
 }
 
-/** Uploads a file to the service. Each of `members` is a name, or a comma-separated list of names. Throws `CLI_FILE_UNREADABLE`. */
+/**
+ * Uploads a file to the service, and returns a function that sends it as a document. Each of `members` is a name, or a
+ * comma-separated list of names. Throws `CLI_FILE_UNREADABLE` if the file cannot be read.
+ */
 export async function prepareDocument(
   context: MemberContext,
   file: string,
@@ -94,8 +97,8 @@ export async function printDocuments(context: MemberContext, limit: number): Pro
 }
 
 /**
- * Saves a document as `target`, which is a new file or an existing folder. Throws `CLI_OUTPUT_EXISTS`, and `CLI_USAGE` if the
- * sender's file name is needed and unsafe.
+ * Saves a document as `target`, which is a new file or an existing folder. Throws `CLI_OUTPUT_EXISTS` if the file
+ * exists. For a folder, it uses the sender's file name, and throws `CLI_USAGE` if that is unsafe.
  */
 export async function saveDocument(
   context: MemberContext,

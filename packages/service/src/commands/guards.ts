@@ -25,8 +25,8 @@ interface RuleReset {
   readonly people: readonly string[] | undefined
   readonly knownActors: readonly Actor[] | undefined
   /**
-   * Gives a new password or token to each of the `people` whose present one another user may know. Resolves with all users as they
-   * are then.
+   * Gives a new password or API token to each of `people` whose present one another user may know. Resolves with all
+   * users after that change.
    */
   readonly renew: (people: readonly string[], listed: readonly Actor[]) => Promise<readonly Actor[]>
   readonly log: Log

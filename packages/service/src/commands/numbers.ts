@@ -13,7 +13,7 @@ export function numberOf({ id }: Pick<Operation, 'id'>): string {
   return digits.replaceAll(/\B(?=(?:\d{3})+$)/g, '-')
 }
 
-/** A filter for the operation or the batch that has this number or id. */
+/** Returns a filter for the operation or the stored payment list (batch) that has this short number or id. */
 export function isNamed(number: string): (one: Pick<Operation, 'id' | 'approvalId'>) => boolean {
   const digits = number.normalize('NFKC').replaceAll(/[ -]/g, '')
   return (one) => [one.id, one.approvalId, numberOf(one).replaceAll('-', '')].includes(digits)

@@ -43,7 +43,7 @@ export interface Conclusion {
   readonly transfer?: Transfer
 }
 
-/** Thrown by a step that has not succeeded. */
+/** Thrown to stop a command when one of its operations has not succeeded. */
 class Stopped extends Error {}
 
 const isOutage = (error: unknown): boolean => problemOf(error).code === 'SERVICE_UNAVAILABLE'
@@ -54,7 +54,7 @@ const mayTakeEffect = ({ outcome, state }: Operation): boolean =>
 const isWaiting = ({ outcome, state }: Operation): boolean =>
   outcome === 'unknown' && state !== 'awaitingApproval'
 
-/** For `catch`: returns the operation of an error that only says that it had no effect. Rethrows all other errors. */
+/** For `catch`: if the error only says that an operation had no effect, returns that operation. Rethrows all other errors. */
 function unlessFailed(error: unknown): Operation {
   const operation = operationOf(error)
   if (operation === undefined || problemOf(error).code === 'SERVICE_KEY_REUSED') throw error
@@ -249,7 +249,7 @@ export function warnOfEarlierRuns(
   terminal.say(`An earlier command is unfinished, and may still take effect. ${REPEAT}`)
 }
 
-/** Whether an error is one that the service gives before it stores an operation. */
+/** Whether the service gives this error before it stores an operation, so that the request has certainly had no effect. */
 const isRefusal = ({ code }: Problem): boolean =>
   ['SERVICE_INVALID_REQUEST', 'SERVICE_NOT_FOUND', 'SERVICE_REFUSED'].includes(code)
 

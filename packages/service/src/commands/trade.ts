@@ -74,7 +74,7 @@ async function offersOf(
   return items.filter(({ receivable }) => number === undefined || receivable?.number === number)
 }
 
-/** Ends the offers of one buyer for an invoice. */
+/** Declines the offers that one buyer has made for an invoice of this member, which frees the buyer's money. */
 export async function declineOffer(
   context: MemberContext,
   number: number,

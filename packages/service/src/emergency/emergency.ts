@@ -25,7 +25,7 @@ export interface EmergencyParts {
   readonly replace: (old: string, by: string) => Promise<void>
   /** Returns the member's accounts that only an earlier root key has registered, and that are not retired. */
   readonly inherited: () => Promise<readonly string[]>
-  /** What an auditor has sent for accounts whose viewing keys are lost. */
+  /** The auditor's answers to this member's requests to recover accounts whose viewing keys are lost. */
   readonly answers?: readonly RecoveryAnswer[] | undefined
   readonly confirm: (warning: string) => Promise<boolean>
   readonly onProgress: (text: string) => void
@@ -58,7 +58,10 @@ export class Emergency {
   readonly connection: Connection
   /** The steps that have failed or remain, and that a person must still take care of. */
   readonly left: string[] = []
-  /** The numbers of the groups that are not ready. They are skipped, so that they delay no other group. */
+  /**
+   * The numbers of the groups that have not yet given the member's accounts to its new root key. They are skipped, so
+   * that they delay no other group.
+   */
   readonly skipped: Set<number> = new Set()
   /**
    * Set if the command has asked on the chain to recover accounts whose viewing keys are lost: the new public viewing

@@ -140,7 +140,7 @@ export async function requestText(emergency: Emergency, key: string): Promise<st
  * and those it could not (`left`).
  */
 export interface Answered {
-  /** The content of the answer file. `undefined` if no request was answered. */
+  /** The content of the file that the auditor sends to the requesting member. `undefined` if no recovery request was answered. */
   readonly text: string | undefined
   readonly done: readonly string[]
   readonly left: readonly string[]

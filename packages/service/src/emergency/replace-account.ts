@@ -70,7 +70,10 @@ async function activeAmong(
   return active
 }
 
-/** Returns the successor that an earlier run has named for this address, or creates a new key. */
+/**
+ * Returns the address of the account that replaces this one: the successor that an earlier run has named, or else a
+ * newly created key.
+ */
 export async function successorFor(emergency: Emergency, address: string): Promise<string> {
   const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
   for (const [, succession] of await successionsOf(emergency, address)) {

@@ -26,7 +26,10 @@ const ACCOUNT_NAME = /^[\p{L}\p{N}_-]{1,64}$/u
  */
 type Successions = Map<string, string | undefined>
 
-/** Retires the accounts whose keys are in the backup, or all old accounts if there is no backup. Resolves with their addresses. */
+/**
+ * After a change of the root key, retires the accounts whose keys are in the previous folder's backup, or all old
+ * accounts if there is no backup. Resolves with their addresses.
+ */
 export async function retireFormerAccounts(
   emergency: Emergency,
   former: FormerBackup | undefined,

@@ -32,7 +32,7 @@ import { moveAssets } from './move-assets.ts'
 import { retireFormerAccounts } from './successions.ts'
 
 const PERIOD_MS = 500
-/** How long a group may stay without a new block while this member waits for it. */
+/** How long a group may go without a new block before the wait for it to accept the new root key is given up. */
 const STANDSTILL_MS = 180_000
 
 /**

@@ -100,9 +100,9 @@ export class AccessPolicyWatch {
     let log = await this.#readLog()
     if (log?.isCurrent === false) {
       const { stored, doubts } = this.#compare(log)
-      // Wait until the node has caught up with the alliance's log. Only a local command skips that, in a folder that has
-      // never had users or approval rules. Any other caller may have used the company's single sign-on, so a folder without
-      // user files can still have lost a rule for that caller.
+      // Wait until the node has caught up with the alliance's log. Only a local command skips that, and only in a folder
+      // that has never had users or approval rules. Other callers may come from the company's single sign-on, whose users
+      // are in no file, so the lack of user files says nothing about them.
       const isOwner = caller.credential === LOCAL_ACTOR.credential
       if (!isOwner || stored !== undefined || doubts.length > 0) log = await this.#currentLog()
     }
@@ -254,7 +254,7 @@ export class AccessPolicyWatch {
     const { keys, init, clock } = this.#connection
     if (this.#backedUpTag !== version.tag) {
       this.#backedUpTag = version.tag
-      // A failed backup is ignored here, because the agent and the doctor report it.
+      // A failed backup is ignored here, because the agent and `bcos-ts doctor` report it.
       await this.#within(
         BACKUP_MS,
         keys.backUp().catch(() => {}),

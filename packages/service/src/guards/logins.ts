@@ -23,7 +23,10 @@ const DIGITS = 12
 export interface Login {
   readonly name: string
   readonly role: string
-  /** Two hashes joined by a dot: one of the credential, and one of everything that is stored about the login. */
+  /**
+   * Two hashes joined by a dot. The first covers only what identifies the login (its credential), and the second
+   * everything that is stored about it.
+   */
   readonly fingerprint: string
 }
 
@@ -74,7 +77,10 @@ function tokensIn(folder: string): Place {
   return { logins, revision: 0 }
 }
 
-/** Returns `undefined` if reading fails. The web console reports what is wrong with a file of logins. */
+/**
+ * Returns `undefined` if `read` throws. The error can be dropped, because the web console reports a damaged file of
+ * users or tokens itself.
+ */
 function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read()

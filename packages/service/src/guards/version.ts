@@ -1,9 +1,8 @@
 /**
- * Decides whether the access policy in a folder (users, API tokens and approval rules) is the newest, and which version it has
- * (protocol/service §9).
- *
- * Invariant: a folder's version number is at most one above the highest number that it has seen in the alliance's log. So a copy
- * cannot overtake the log by changes of its own.
+ * Decides whether the access policy in a member's folder (users, API tokens and approval rules) is the newest, and
+ * which version it has (protocol/service §9). Invariant: a folder's version number is at most one above the highest
+ * number that it has seen in the alliance's log. So an old copy of the folder cannot appear newer than the log, however
+ * often it is changed.
  * @module
  */
 import type { GuardsVersion } from '../host.ts'
@@ -31,7 +30,7 @@ export interface Situation {
 export interface Verdict {
   /** The reasons why the access policy may be out of date. */
   readonly doubts: readonly string[]
-  /** The names of the logins that were removed or changed, and are back in their old form. */
+  /** The names of the users and API tokens that were removed or changed, and have reappeared in their old form. */
   readonly returned: readonly string[]
   /**
    * The version of the access policy to store in the settings, if the policy is trusted or once the folder's owner has

@@ -49,7 +49,10 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
   return { ...choices, ...kept, creditor: record.creditor, invoiceNumber: number, reference }
 }
 
-/** Repeats the invoice check just before signing, because the payment must still do what was approved. Throws `SERVICE_REFUSED`. */
+/**
+ * Checks a payment against the invoices again just before signing. Throws `SERVICE_REFUSED` if it would no longer do
+ * what was approved, for example because its invoice has arrived or was sold since.
+ */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
   // A full repayment goes to whoever owns the invoice when it executes. Any other payment for an invoice has a fixed
   // receiver, so check that this receiver still owns the invoice.
@@ -102,7 +105,10 @@ async function checkForInvoice(
   return { ...terms, to: payee.name, endsInvoice: true }
 }
 
-/** Returns a reference that contains the invoice number, because the receiver matches the payment with its invoice by that. */
+/**
+ * Returns the payment's reference text, with the invoice number put in front if it is missing. The receiver needs it to
+ * match the payment with its invoice.
+ */
 function referenceWith(invoiceNumber: string, { reference: text = '' }: Terms): string {
   if (matcherOf(invoiceNumber, '')({ text }, undefined)) return text
   return `${invoiceNumber} ${text}`.trim().slice(0, REFERENCE_MAX)

@@ -1,6 +1,7 @@
 /**
- * Keeps a member from confirming an invoice twice. The journal lists the document, the content and the number of each invoice that
- * any named account of the member has confirmed. That list follows the chain, so a new journal gets it back.
+ * Keeps a debtor from confirming the same invoice twice. The journal lists the document, the content and the number of
+ * each invoice that any named account of the member has confirmed. That list is built from the chain, so a new journal
+ * gets it back.
  * @module
  */
 import { createHash, hash } from 'node:crypto'

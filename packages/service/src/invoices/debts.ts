@@ -35,8 +35,8 @@ const PAUSE_MS_MAX = 300_000
 export type MemberOf = (receiver: string) => string
 
 /**
- * What the journal caches about one receivable. `owed` is absent unless this member owes it and can read its terms. The parties are
- * addresses.
+ * What the journal caches about one receivable. `owed` is absent unless this member is the debtor and can decrypt the
+ * invoice's terms. Creditor and owner are addresses.
  */
 interface ClaimNote {
   readonly version: string
@@ -153,7 +153,7 @@ async function debtsOwedTo(
     const kept = open.ofReceivable(number) ?? scope.group.invoices.endedDebts.get(number)
     const debt =
       kept === undefined || (await isOwed(kept)) ? await findDebt(scope, number) : undefined
-    // An invoice that its creditor has withdrawn before its confirmation was never a debt.
+    // Leave out an invoice that was cancelled before this member confirmed it, because it never was a debt.
     const isWithdrawn = debt?.ending === 'cancelled' && !debt.isConfirmed
     if (debt !== undefined && !isWithdrawn && (await isOwed(debt))) found.push(debt)
   }
@@ -209,8 +209,8 @@ class DebtIndex implements Debts {
 }
 
 /**
- * Returns a reading for each open receivable of this member. Only those that have changed, or whose terms were missing, are read
- * again.
+ * Reads each open receivable that this member owes or owns. A cached result is used unless the receivable has changed,
+ * or its terms could not be decrypted before.
  */
 async function readDebts(scope: ScopeWithStore): Promise<readonly DebtReading[]> {
   const { clock, invoices } = scope.group
@@ -273,8 +273,8 @@ async function debtOf(
 }
 
 /**
- * Reads a receivable and its terms through a cache in the journal. Each read takes milliseconds, so the cache speeds up the next
- * start.
+ * Reads a receivable and its decrypted terms through a cache in the journal. Reading one from the chain takes
+ * milliseconds, so this speeds up the service's next start.
  */
 async function notedClaim(
   { group, store }: ScopeWithStore,

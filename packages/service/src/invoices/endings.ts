@@ -82,8 +82,8 @@ async function allowToken(step: Step, book: string): Promise<void> {
 }
 
 /**
- * Locks the amount of a repayment in an offer to the invoice's owner, unless an earlier attempt has done so. Only the paying
- * account can settle that offer.
+ * The first step of repaying an invoice in a hidden asset: locks the amount in an offer to the invoice's owner, unless
+ * an earlier attempt has done so. Only the paying account can complete that offer.
  */
 async function offerToOwner(
   step: Step,

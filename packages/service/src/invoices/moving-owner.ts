@@ -21,7 +21,10 @@ const OFFERS_MAX = 2
 
 export type EarlierOffer = Pick<HiddenOffer, 'id' | 'to' | 'expiresAt'>
 
-/** Returns the last sentence of a refusal, which says whether money is locked in offers, and until when. */
+/**
+ * Returns the last sentence of the error for a failed repayment. It says whether money is still locked in offers, and
+ * until when.
+ */
 export function lockedText(offers: readonly EarlierOffer[]): string {
   if (offers.length === 0) return 'Nothing was paid or locked'
   const end = new Date(Math.max(...offers.map(({ expiresAt }) => expiresAt)))

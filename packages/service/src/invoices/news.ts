@@ -53,7 +53,10 @@ async function endIn(scope: Scope, { topics }: IndexedEvent): Promise<News> {
   return { text: `Receivable ${number}${termsText(receivable)} is ${ending}`, receivable }
 }
 
-/** Yields a message entry for each sale, or each end, of an invoice in these blocks. */
+/**
+ * Yields an entry for the message feed for each sale of an invoice in these blocks or, with the subject `end`, for each
+ * repayment, rejection and cancellation.
+ */
 export async function* invoiceNews(
   scope: Scope,
   blocks: { readonly fromBlock: number; readonly toBlock: number },

@@ -52,8 +52,8 @@ const DATE =
   /^(?:19|20)\d\d[./-][01]?\d(?:[./-][0-3]?\d)?$|^[0-3]?\d[./-][0-3]?\d[./-](?:19|20)\d\d$/
 
 /**
- * Returns the numbers of six or more digits in a text, without separators, unless they are dates. Such digits alone name an
- * invoice, because people leave out the separators or letters of a long number.
+ * Returns the numbers of six or more digits in a text, without separators, unless they are dates. So many digits are
+ * enough to identify an invoice, even if people leave out the separators or letters of its number.
  */
 export const longDigitsIn = (text: string): readonly string[] =>
   (text.normalize('NFKC').match(/\d+(?:[-/._]\d+)*/g) ?? [])

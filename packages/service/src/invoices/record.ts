@@ -23,7 +23,10 @@ export interface InvoiceRecord {
   readonly invoiceNumber: string
   /** The invoice as the chain has it. `undefined` until the creditor has put it there. */
   readonly invoice: Debt | undefined
-  /** A second open invoice that fits the same receiver and number equally well. */
+  /**
+   * A second open invoice that fits the same receiver and invoice number equally well, so that a payment for that
+   * number is ambiguous.
+   */
   readonly rival?: Debt | undefined
   /** The payments that name the invoice in their field `invoiceNumber` but leave it open, such as instalments and prepayments. */
   readonly payments: readonly InvoicePayment[]
@@ -158,7 +161,8 @@ async function* ordersInto(
       subject.invoice !== undefined,
     ))
       if (one.terms.transfer?.group === group.number && !(await isReturned(other, one)))
-        // Drop `keptInvoices`, because those numbers mean receivables of the other group.
+        // Drop `keptInvoices`, because its receivable numbers refer to the group in which the transfer was ordered, and not
+        // to this one.
         yield { ...one, terms: { ...one.terms, keptInvoices: [] } }
   }
 }

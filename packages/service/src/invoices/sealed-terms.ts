@@ -21,12 +21,15 @@ import type { Claim } from './claims.ts'
 const CIPHER = 'aes-256-gcm'
 const [IV_BYTES, TAG_BYTES, HANDED_BYTES] = [12, 16, 65]
 /**
- * The terms are padded to a multiple of 256 bytes, and the amount to the 78 digits of 2^256, so that their length does not reveal
- * the amount.
+ * Before encryption, an invoice's terms are padded to a multiple of 256 bytes, and its amount to the 78 digits of
+ * 2^256, so that the length does not reveal the amount.
  */
 const [PADDED_BYTES, UNITS_DIGITS] = [256, 78]
 
-/** Validates decrypted terms, because a dishonest creditor can have encrypted anything. */
+/**
+ * The schema of an invoice's decrypted terms. They must be validated, because a dishonest creditor can have encrypted
+ * anything.
+ */
 const STORED = z.tuple([invoiceNumber, z.string().regex(/^\d{78}$/), z.string(), dueDate])
 
 type InvoiceTerms = Omit<OpenedTerms, 'key'>
@@ -135,7 +138,10 @@ export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerm
   return terms
 }
 
-/** Encrypts the key of an invoice's terms for this member, to be stored on the chain. Also returns the viewing key that decrypts it. */
+/**
+ * Encrypts the key that decrypts an invoice's terms for this member's viewing key, so that it can be stored on the
+ * chain. Also returns that viewing key.
+ */
 export async function keptKey(
   group: Group,
   key: Uint8Array,

@@ -21,7 +21,7 @@ const OPTIONS: Readonly<Record<InvoiceChoice, string>> = {
   paysInFull: '--in-full',
 }
 
-/** Tells the user which option overrides a refusal, for the end of its message. */
+/** Returns the end of an error message, which tells the user the option that overrides the refusal. */
 export const choiceText = (choice: InvoiceChoice): string =>
   `add ${OPTIONS[choice]} (${choice} in the API)`
 

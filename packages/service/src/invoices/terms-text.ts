@@ -30,7 +30,7 @@ export const owedTerms = (invoice: Receivable): Terms => ({
 export const owedText = (terms: Terms): string =>
   termsText({ ...terms, amount: terms.owedAmount, asset: terms.owedAsset })
 
-/** Tells a debtor how to end an invoice for less than its amount, for the end of a refusal. */
+/** Returns the end of an error message, which tells a debtor how to settle an invoice by paying only its remainder. */
 export const restAdvice = (receivable: number, isHidden: boolean): string =>
   isHidden
     ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`

@@ -91,7 +91,8 @@ export class BatchStore {
     const { id } = record
     void this.#journal.write([
       [this.#key('batch', id), JSON.stringify(record)],
-      // At its start, the service looks for keys with this prefix to find the groups whose batches it must resume.
+      // At its start, the service looks for keys with this prefix to find the groups in which it must resume paying a
+      // payment list.
       [this.#key('unfinishedBatch', id), isUnfinished(record) ? id : undefined],
       ...Array.from(rows, ([index, row]): Change => [
         this.#key('batchRow', `${id}/${padded(index)}`),

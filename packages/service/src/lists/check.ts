@@ -119,7 +119,7 @@ export async function checkList(
   return { check, file, decision, replaced, batchId: parts.batchId, nowMs: parts.nowMs }
 }
 
-/** Builds the dry-run result for a file with invalid rows. Such a file is not compared with earlier payments. */
+/** Builds the dry-run result for a payment list with invalid rows. Such a file is not compared with earlier payments. */
 export const refusedCheck = ({ payments, refusals, notes, header }: Reading): ListCheck => ({
   rows: payments.map(shownRow),
   refusals,

@@ -50,7 +50,7 @@ export interface Comparison extends EarlierList, Pairing {
    * waiting rows: they have the same receiver, and the same amount or reference.
    */
   readonly similar: readonly Conflict[]
-  /** The payments from earlier versions of this file that match none of its present rows. */
+  /** The payments that earlier versions of the uploaded file have made, and that match none of its present rows. */
   readonly missing: readonly Entry[]
   /** The unfinished batches (stored orders to pay) of earlier versions of this file. */
   readonly earlierBatches: readonly BatchRecord[]
@@ -83,8 +83,8 @@ export async function compare(file: ListedFile, list: EarlierList): Promise<Comp
     unpaired,
   )
   const orders = ordersOf(list)
-  // A named list can hold several unrelated files. Only those with this file's name, or with an equal or similar row, are versions
-  // of it.
+  // Several unrelated files can be paid under one `--batch` name. Only those with the uploaded file's name, or with an equal
+  // or similar row, count as its earlier versions.
   const related = [...shared, ...similar.map(({ entry }) => entry)]
   const versions = new Set([file.name, ...related.map(({ terms }) => terms.list?.file)])
   const isAlone = related.length === 0 && !orders.some((one) => one.file === file.name)

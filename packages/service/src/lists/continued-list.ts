@@ -170,7 +170,10 @@ function mayBeUnpaidTwin(
   { file }: History,
   { pairs, rewritten, payments, missing }: Comparison,
 ): readonly Conflict[] {
-  /** Returns a test of whether the earlier file had more copies of a row than this file has, and more than are paid. */
+  /**
+   * Returns a test of whether the earlier version of the file had more equal copies of a row than this version has, and
+   * more than were paid.
+   */
   const lacksCopies = (cell: 'period' | 'details', copies: ListedFile['copies']) => {
     const nameOf = ({ debt, terms }: Entry): string => `${debt} ${terms.list?.[cell]}`
     const paid = groupBy(payments, nameOf)

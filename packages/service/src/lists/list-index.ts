@@ -47,7 +47,10 @@ export class ListIndex {
     this.#records = records
   }
 
-  /** Returns the index entries for an operation. The caller must write them in the same write as the operation. */
+  /**
+   * Returns the index entries for an operation that pays a row of a payment list. The caller must store them in the
+   * same write as the operation.
+   */
   changesOf({ id, kind, key, terms, timeMs, state }: OperationRecord): readonly Change[] {
     if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`

@@ -26,7 +26,7 @@ export interface ListName {
 export interface ListedFile {
   /** The file name without its extension, followed by the name of the sheet if the user chose one. */
   readonly name: string
-  /** A digest of all rows, whatever their order. The journal and the API call it `edition`. */
+  /** A digest of all rows of the file, whatever their order. The journal and the API call it `edition`. */
   readonly contentDigest: string
   readonly rows: readonly Row[]
   readonly rowOfEachAsset: readonly Row[]

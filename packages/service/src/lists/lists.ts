@@ -227,8 +227,8 @@ export class Lists {
   }
 
   /**
-   * Reads and checks a file, and calls `use` with the result while it still holds the account's lock. For a file with invalid rows,
-   * it returns the refusals and does not call `use`.
+   * Parses and checks an uploaded payment list, and calls `use` with the result while still holding the paying
+   * account's lock. For a file with invalid rows, it returns their errors and does not call `use`.
    */
   async #withCheck<T>(
     upload: Upload,

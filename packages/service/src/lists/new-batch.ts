@@ -15,7 +15,7 @@ import { type BatchRecord, outcomeOf, type StoredRow } from './batch-store.ts'
 import type { Checked } from './check.ts'
 import { isStableSerial } from './keys.ts'
 
-/** Finds an existing batch that is paying exactly this file, or that has paid all of it. */
+/** Finds an existing batch (a stored order to pay a payment list) that is paying exactly this file, or has paid all of it. */
 export function batchWithSameRows({ file, decision, replaced }: Checked): BatchRecord | undefined {
   const { list, resumed } = decision
   const last = list.batches.at(-1)

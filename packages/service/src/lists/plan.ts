@@ -22,7 +22,7 @@ export interface PlanParts {
   readonly file: ListedFile
   readonly decision: Decision
   readonly history: History
-  /** What each unpaid row does: repay an invoice, make an ordinary payment, or get refused. */
+  /** What each unpaid row of the payment list does: repay an invoice, make an ordinary payment, or get refused. */
   readonly meanings: ReadonlyMap<Row, Meaning>
   /** The current auditor of each hidden asset, keyed by the `asset` value in a row's request. */
   readonly auditors: ReadonlyMap<string, string | undefined>

@@ -87,10 +87,10 @@ const CAUSES: Readonly<Record<ListStop['reason'], string>> = {
 }
 
 export interface Refusal {
-  /** One sentence for each offending row, and for each choice that the user has. */
+  /** The explanation for the user: one sentence for each offending row of the payment list, and one for each way to proceed. */
   readonly lines: readonly string[]
   readonly summary: string
-  /** Whether the file or its options are the cause. False if the balance is too low. */
+  /** Whether the payment list is refused because of its file or options. False if the cause is a low balance. */
   readonly isAboutFile: boolean
 }
 
@@ -131,7 +131,10 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
   }
 }
 
-/** Throws the error for an unpayable file: `SERVICE_INVALID_REQUEST` for invalid rows, and otherwise `SERVICE_REFUSED`. */
+/**
+ * Throws the error for a payment list that cannot be paid: `SERVICE_INVALID_REQUEST` for invalid rows, and otherwise
+ * `SERVICE_REFUSED`.
+ */
 export function refuseList(check: ListCheck): never {
   const { lines, summary } = refusalIn(check)
   return fail(

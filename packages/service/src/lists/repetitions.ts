@@ -21,7 +21,7 @@ interface Options {
   readonly misread?: readonly Entry[]
 }
 
-/** Maps each value of `nameOf` to the latest entry that has it. */
+/** Groups earlier payments by `nameOf`, and keeps only the latest of each group. */
 const latestBy = (entries: readonly Entry[], nameOf: (entry: Entry) => string) =>
   new Map(entries.toSorted((a, b) => a.timeMs - b.timeMs).map((entry) => [nameOf(entry), entry]))
 

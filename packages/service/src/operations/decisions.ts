@@ -20,7 +20,10 @@ import type { OperationEvent } from './step.ts'
 
 export interface Decision {
   readonly actor: Actor
-  /** The present users and API tokens. If this is `undefined`, all earlier requesters and approvers still count. */
+  /**
+   * The users and API tokens that exist now. If this is `undefined`, nobody is checked for having been removed since
+   * requesting or approving.
+   */
   readonly knownActors: readonly Actor[] | undefined
 }
 
@@ -44,8 +47,8 @@ function presentUsers(
 }
 
 /**
- * Returns the right that the requester of an operation needs. A vote needs none here, because the web console checks the role when
- * the vote is cast.
+ * Returns the right that the requester of an operation needs. A request to approve a vote in the alliance needs none
+ * here, because the web console checks the user's role when the vote is cast.
  */
 const rightToRequest = ({ kind, terms }: AwaitingRecord): Right | undefined =>
   isKind(kind) ? ROUTES[kind].right : terms.batch && ROUTES.payList.right
@@ -94,7 +97,7 @@ export function isStillApproved(
   return rule === undefined || hasTwoPeople(rule, [actor, ...approvers])
 }
 
-/** Throws `SERVICE_FORBIDDEN` unless the actor is a person whom the rule allows to approve and decline. */
+/** Throws `SERVICE_FORBIDDEN` unless the actor is a person whom the approval rule allows to approve and decline operations. */
 export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): void {
   if (actor.isPerson && (rule === undefined || isListed(rule, actor))) return
   const people = rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])) ?? []

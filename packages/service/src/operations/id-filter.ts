@@ -1,8 +1,14 @@
 /** Size of the Bloom filter. With ten million ids, its false-positive rate is 20 %. */
 const BITS = 2 ** 25
-/** The filter is loaded only after this many lookups of absent ids, so that an idle service or a single command never reads all ids. */
+/**
+ * The Bloom filter is loaded only after this many lookups of unknown operation ids, so that an idle service or a single
+ * command never has to read all ids.
+ */
 const MISSES_BEFORE_LOAD = 1000
-/** Offsets into an id. Ids are hashes already, so the parts at these offsets serve as the filter's hash functions. */
+/**
+ * Offsets into an operation id. Ids are hashes already, so the parts at these offsets serve as the Bloom filter's hash
+ * functions.
+ */
 const STARTS = [0, 8, 16]
 
 const bitOf = (id: string, start: number): number =>

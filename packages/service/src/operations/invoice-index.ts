@@ -22,7 +22,10 @@ type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }
 
 /** The kinds of operation which show that this member is the debtor of their invoice. */
 const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceivable'])
-/** Finds the stored operations that an older release may not have indexed: transfers, and those whose terms name an invoice. */
+/**
+ * Matches the JSON of stored operations that an older release may not have added to this index: transfers between
+ * groups, and operations that name an invoice.
+ */
 const CONCERNS_INVOICE = /"invoice(?:Number)?":|"kind":"transfer"/
 /**
  * A marker in the index key of a payment whose texts mention no number but that of its own invoice. The letter sorts
@@ -131,7 +134,7 @@ export class InvoiceIndex implements NumberStore {
     return ids.flatMap((id) => this.#operationOf(id) ?? []).filter(mayTakeEffect)
   }
 
-  /** Yields the operations that have paid for a receivable, and those that name it but were sent with `keepsInvoiceOpen`. */
+  /** Yields the operations that pay for a receivable, and the payments that mention it but were sent with `keepsInvoiceOpen`. */
   paymentsFor(receivable: number): AsyncGenerator<OperationRecord> {
     return this.#operationsIn(below(`kept/${this.#group}/${receivable}/`))
   }
@@ -159,7 +162,10 @@ export class InvoiceIndex implements NumberStore {
     }
   }
 
-  /** When the open invoices were last compared with the payments of older releases, or 0 if never. */
+  /**
+   * Returns the time up to which payments of older releases have been compared with the open invoices, or 0 if that has
+   * never happened.
+   */
   comparedUntilMs(): number {
     return Number(this.#journal.get(`formerPayment/${this.#group}`) ?? 0)
   }

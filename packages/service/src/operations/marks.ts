@@ -56,7 +56,7 @@ export interface Mark {
   readonly hasSecret: boolean
   readonly id: string
   readonly round: number
-  /** The decrypted request. `undefined` if none of the member's keys decrypts it. */
+  /** The operation's request, decrypted from the transaction. `undefined` if none of the member's keys decrypts it. */
   readonly request?: OnChainRequest
   /** Set if the transaction only cancels its operation by using up the nonce: the state in which the operation then ends. */
   readonly endsAs?: Ending['as'] | undefined
@@ -198,8 +198,8 @@ export class Marks {
 }
 
 /**
- * Returns blanks that hide the exact length of a text. The length is rounded up to a step, and doubled to leave room for JSON
- * escapes. Only a text with many control characters needs more.
+ * Returns blanks that hide the exact length of a text in its ciphertext. The length is rounded up to a multiple of
+ * `TEXT_STEP_BYTES`, and doubled to leave room for JSON escapes. Only a text with many control characters needs more.
  */
 function paddingOf(text = ''): string {
   if (text === '') return ''

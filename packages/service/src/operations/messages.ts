@@ -1,6 +1,6 @@
 /**
- * Builds the message feed of a member, in the order of the chain. A cursor names a block, so it stays valid with a new journal or a
- * new index.
+ * Builds the message feed of a member, in the order of the chain. The feed's cursor names a block, so it stays valid if
+ * the journal or the node's index is rebuilt.
  * @module
  */
 import { bareHex, to0x } from '@bcos-ts/common'
@@ -137,8 +137,8 @@ async function* redemptions(scope: Scope, blocks: Blocks): AsyncGenerator<Entry>
 }
 
 /**
- * Yields entries for new offers to the member, or for its own offers that were released. An accepted offer is reported as a payment
- * instead.
+ * Yields feed entries for new offers to this member or, with the method `release`, for its own offers whose money was
+ * freed. An accepted offer is reported as a payment instead.
  */
 async function* offers(
   scope: Scope,

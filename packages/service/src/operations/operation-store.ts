@@ -88,7 +88,8 @@ export class OperationStore {
     const time = this.#journal.get(`time/${this.#group}/${id}`)
     const text = time && this.#journal.get(`list/${this.#place({ id, timeMs: Number(time) })}`)
     if (text !== undefined) return JSON.parse(text)
-    // A failure to load the filter can be ignored: either the journal has closed, or its next write reports the failure.
+    // A failure to load the Bloom filter of operation ids can be ignored: either the journal has closed, or its next write
+    // reports the failure.
     this.#ids.noteMiss().catch(() => {})
     return undefined
   }

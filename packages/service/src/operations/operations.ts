@@ -36,7 +36,7 @@ import { type Resolved, resolveSubmission, type Submission } from './submission.
 
 const UNFINISHED_MAX = 10_000
 const [CATCH_UP_TRIES, CATCH_UP_MS] = [50, 100]
-/** How long after its request an approved vote can be cast. */
+/** How long after its request an approved vote in the alliance can still be cast. */
 const VOTE_MS = 7 * 86_400_000
 
 export interface CheckedSubmission extends Pick<OperationRecord, 'id' | 'digest'> {

@@ -64,7 +64,10 @@ export interface RecordBase extends OnChainRequest {
    * only to that content.
    */
   readonly firstVersion?: string | undefined
-  /** The daily counter that the operation adds to, and its amount. The amount is released if the operation ends without effect. */
+  /**
+   * The daily total that the operation adds to for a limit, and its amount. The amount is subtracted again if the
+   * operation ends without effect.
+   */
   readonly counted?: { readonly counter: string; readonly units: string } | undefined
   readonly payload?: Payload | undefined
   readonly problem?: Problem | undefined
@@ -186,8 +189,8 @@ function textOf(kind: OnChainRequest['kind'], terms: Terms): string {
 }
 
 /**
- * Describes the address or code and the arguments of a call or deployment. The name of a function alone does not tell an approver
- * who gets how much.
+ * Describes the address or code, and the arguments, of a contract call or deployment for an approver. The function's
+ * name alone would not tell the approver who gets how much.
  */
 function codeText(
   kind: Operation['kind'],

@@ -37,8 +37,8 @@ const PAYMENTS_AT_ONCE = 2000
 const PAUSE_MS = 1000
 const REFUSED_PAUSE_MS = 15_000
 /**
- * How often an operation retries its preparation while it waits for another member, or for a node that refuses a preparing step or
- * is behind.
+ * How many times an operation retries preparing its transaction after a temporary failure, such as a receiver without
+ * an account yet, or a node that is behind.
  */
 const TRIES_MAX = 30
 /**
@@ -136,8 +136,8 @@ export class Runner {
   }
 
   /**
-   * Whether an operation may proceed. Nothing is signed while the access policy may be out of date, because an old copy of the
-   * folder also has operations that were accepted under its old policy.
+   * Whether an operation may proceed. Nothing is signed while the access policy (users and approval rules) may be out
+   * of date. An old copy of the folder can contain operations that only its old policy has allowed.
    */
   #isAllowed({ id, state }: OperationRecord): Promise<boolean> | boolean {
     if (state !== 'preparing') return true
@@ -217,8 +217,8 @@ export class Runner {
   }
 
   /**
-   * Applies an event to an operation, and saves the result. The event changes nothing if the scanner has settled the operation
-   * meanwhile.
+   * Applies an event to an operation, and saves the result. The event changes nothing if the scanner has meanwhile
+   * found the operation's outcome on the chain.
    */
   async #apply(
     event: OperationEvent & { readonly basis: OperationRecord },
@@ -303,8 +303,8 @@ export class Runner {
   }
 
   /**
-   * After the first refusal, drops the cached address of the receiver, whose key may just have been replaced. Returns whether to
-   * prepare again at once.
+   * When a payment is refused for the first time, drops the cached address of its receiver, whose key may just have
+   * been replaced. Returns whether to prepare the payment again at once.
    */
   #forgetReceiver({ terms }: PreparingRecord, error: unknown, progress: Progress): boolean {
     const isRefused = terms.to !== undefined && problemOf(error).code === 'SERVICE_REFUSED'
@@ -422,9 +422,9 @@ export class Runner {
     if (usedBy !== undefined) {
       if ((await scanner.adopt(usedBy)) === record.id) return undefined
       const { blockNumber } = await scope.group.client.waitForReceipt(usedBy)
-      // Another transaction has used the nonce, so move to the next one, but let it expire by `lastBlock`. A restored
-      // service would start with the first nonce again. Until that block, nodes still remember that nonce as used, which
-      // leads it to the same replacement instead of a second payment.
+      // Somebody else's transaction has used the operation's nonce. Move to the next nonce, but let that transaction expire
+      // by `lastBlock`. Until then the chain still shows the first nonce as taken, so a service that is restored from a
+      // backup arrives at the same next nonce, and cannot pay twice.
       taken = {
         count: (taken?.count ?? 0) + 1,
         lastBlock: taken?.lastBlock ?? blockNumber + BLOCKS_AHEAD,
@@ -444,8 +444,9 @@ export class Runner {
   }
 
   /**
-   * Ends an operation as refused, through a cancellation if a signed transaction may still reach a block. If the cancellation
-   * itself cannot be signed, this waits until that transaction has expired.
+   * Ends an operation as refused. If one of its signed transactions may still reach a block, an empty transaction with
+   * the same nonce cancels it first. If that cancellation cannot be signed, this waits until the earlier transaction
+   * has expired.
    */
   async #refuse(basis: OperationRecord, cause: unknown, progress: Progress): Promise<void> {
     const { scanner, store, scope } = this.#parts

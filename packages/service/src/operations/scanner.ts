@@ -80,7 +80,10 @@ export class Scanner {
     this.seenBlocks = new SeenBlocks(parts.scope.group, parts.store, parts.timers)
   }
 
-  /** Records that an account signs for the service, so that scans cover it. Call this before its first signature. */
+  /**
+   * Records that an account signs for the service, so that scans of the chain find its transactions. Call this before
+   * its first signature.
+   */
   addSender(address: string): void {
     const { settings } = this.#parts
     const { senders } = settings.content
@@ -97,8 +100,8 @@ export class Scanner {
     const ageMs = this.#parts.scope.group.clock.nowMs() - (last?.atMs ?? -Infinity)
     if (last?.senders !== this.#parts.settings.content.senders || ageMs >= FRESH_MS)
       return this.scan()
-    // Start the next scan early, so that a stream of payments need not stop for it. If it fails, the next caller scans and gets the
-    // error.
+    // Start the next scan of the chain before the cached one expires, so that a stream of payments need not stop for it. If
+    // it fails, the next caller scans and gets the error.
     if (ageMs >= FRESH_MS / 2 && this.#running === undefined)
       this.scan().catch(() => (this.#last = undefined))
     return last.height
@@ -117,7 +120,7 @@ export class Scanner {
     return this.#running
   }
 
-  /** Scans, and resolves with whether that has reached the latest block of the node. */
+  /** Scans the chain for the service's transactions, and resolves with whether the scan has reached the node's latest block. */
   async catchUp(): Promise<boolean> {
     const latest = await this.#parts.scope.group.client.getBlockNumber()
     return (await this.scan()) >= latest
@@ -342,7 +345,8 @@ export class Scanner {
         limit: 1000,
       })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
-      // Let the receipts that have already arrived be stored first, so that they need not be requested.
+      // Yield, so that receipts which the node has already pushed are stored first. Those transactions then need not be
+      // fetched below.
       await this.#receipts.enter()
       const unknown = page.items.filter(
         ({ transactionHash: hash, blockNumber: block, transactionIndex: index }) =>

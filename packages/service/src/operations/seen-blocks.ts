@@ -32,7 +32,7 @@ const REMEDY =
 type Block = readonly [number: number, hash: string]
 
 interface Seen {
-  /** The latest block at the last scan. */
+  /** The number and hash of the node's latest block when the service last scanned the chain. */
   readonly head?: Block
   /**
    * The blocks that contain transactions of the service, or orders of transfers between groups that it pays out, in

@@ -1,8 +1,9 @@
 const SLICE = 16
 
 /**
- * Lets a burst of work through in slices, one in each turn of the event loop. The first operations of a burst then reach the
- * journal, the node and their callers while the later ones are still being signed, and do not miss a block because of those.
+ * Lets a burst of work through in small slices, one slice in each turn of the event loop. The first operations of a
+ * burst can then be stored, sent and answered while the later ones are still being signed, and so do not miss the next
+ * block.
  */
 export class Slices {
   readonly #waiting = new Set<() => void>()

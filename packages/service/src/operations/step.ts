@@ -177,7 +177,7 @@ const isStill = (present: OperationRecord, basis: OperationRecord): boolean =>
   present.signers === basis.signers &&
   present.ending === basis.ending
 
-/** Spread into a record to clear the fields that belong to a single state. */
+/** Spread this into an operation's record to clear the fields that only some states have. */
 const CLEARED = {
   signers: undefined,
   rule: undefined,

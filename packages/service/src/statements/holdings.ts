@@ -16,7 +16,7 @@ import { type Journal, padded } from '../store/journal.ts'
 import { PastContract, unlessForgotten } from './past-state.ts'
 import { type Checkpoint, openSum, sealSum } from './sealed-sums.ts'
 
-/** The group, asset and readers that all parts of one statement share. */
+/** What all parts of the code for one account statement share: the group, the asset, the journal and the reader of payments. */
 export interface Books {
   readonly group: Group
   readonly journal: Journal
@@ -73,7 +73,7 @@ async function tokenBalance(
 ): Promise<bigint | undefined> {
   const token = new PastContract(group, block, bareHex(asset.id))
   const output = await token.readOutput(balanceCall(owner)).catch(unlessRefused)
-  // Before its creation, a token answers with no bytes.
+  // Before its creation, a token contract answers with no bytes, which gives a balance of 0.
   return output && bytesToBigInt(output.subarray(0, 32))
 }
 

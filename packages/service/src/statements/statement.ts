@@ -107,8 +107,8 @@ async function blocksOf(
 }
 
 /**
- * Reads the account's payments in these blocks from the index. With a `limit`, it stops after the block in which that is reached,
- * and returns that block as `closing`.
+ * Reads the account's payments in these blocks from the node's index. With a `limit`, it stops after the block in which
+ * that many are reached, and returns that block as `closing`.
  */
 async function transfersOf(
   { group, asset, addresses, gaps }: Subject,

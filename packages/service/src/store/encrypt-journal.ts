@@ -29,7 +29,10 @@ async function withJournal<T>(folder: string, work: (journal: Journal) => Promis
   }
 }
 
-/** Encrypts the journal in `folder`. Throws `SERVICE_UNAVAILABLE` while a program has the journal open, and `SERVICE_DAMAGED`. */
+/**
+ * Encrypts the journal in `folder`. Throws `SERVICE_UNAVAILABLE` while a program has the journal open, and
+ * `SERVICE_DAMAGED` if the journal is damaged or the copy differs from it.
+ */
 export async function encryptJournal(
   folder: string,
   onCount: (records: number) => void,

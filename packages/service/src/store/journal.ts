@@ -78,8 +78,8 @@ export class Journal {
     this.#files = files
     this.#form = form
     this.#onFailure = onFailure
-    // LevelDB never writes the file `LOCK`, so its inode and `ctime` change only with a copy, a new journal or a change of
-    // metadata.
+    // Identify this copy of the journal by its file `LOCK`. LevelDB never writes that file, so its inode and `ctime` change
+    // only with a copy, a new journal or a change of owner or mode.
     const { ino, ctimeNs } = statSync(join(db.location, 'LOCK'), { bigint: true })
     this.#lockStamp = stampOf(join(db.location, 'LOCK'))
     this.#lockId = `${ino}-${ctimeNs}`
@@ -270,8 +270,8 @@ const damaged = (folder: string, reason: unknown): ServiceError =>
   )
 
 /**
- * Works out whether a journal is plain or encrypted. An empty journal of an encrypted member becomes encrypted, but one with
- * records stays plain until `bcos-ts encrypt` copies it.
+ * Works out whether a journal is encrypted. If the member's folder is encrypted, an empty journal becomes encrypted
+ * too, but one with records stays unencrypted until `bcos-ts encrypt` copies it.
  */
 async function formOf(
   db: ClassicLevel,

@@ -49,8 +49,8 @@ export class Keys {
   readonly #accounts: string
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
   /**
-   * The new key files whose backup is still running. They are neither used nor listed until it ends, and other keys do not wait for
-   * them.
+   * The new key files whose backup is still running. Such a key is neither used nor listed until it is backed up, so
+   * that no money depends on a key that could be lost.
    */
   readonly #unsaved = new Map<string, Promise<unknown>>()
   readonly #creations = new SerialQueue()
@@ -105,7 +105,7 @@ export class Keys {
     return found
   }
 
-  /** The account with this address, if the service or the console has its key. */
+  /** Returns the account with this address, if the service or the interactive console has its key. */
   async accountAt(address: string, suite: CryptoSuite): Promise<SigningAccount | undefined> {
     for (const name of this.accountNames()) {
       const account = await this.accountUnlessLost(name, suite)

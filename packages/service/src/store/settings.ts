@@ -47,7 +47,10 @@ export interface FormerService {
    * they are.
    */
   readonly heights: Readonly<Record<string, number | null>>
-  /** Set if the owner of the folder has accepted that some earlier idempotency keys may be unknown. */
+  /**
+   * Set if the folder's owner has accepted that idempotency keys from before a change of the root key may be unknown,
+   * because a backup is lost.
+   */
   readonly hasGaps?: true | undefined
 }
 
@@ -231,8 +234,8 @@ export class Settings {
   }
 
   /**
-   * Updates the credentials of these people in every rule that names them, after the owner of the folder has given them a new
-   * password or token.
+   * Updates the credentials of these people in every approval rule that names them, after the folder's owner has given
+   * them a new password or API token.
    */
   renewPeople(renewed: readonly Actor[]): void {
     const present = (person: Actor): Actor =>

@@ -34,8 +34,8 @@ async function assertOwn({ group }: ActionScope, asset: KnownAsset): Promise<voi
 }
 
 /**
- * Finds this member's asset of the same name in the other group. Throws `SERVICE_REFUSED` unless both have the same decimals, and
- * both are hidden or both public.
+ * Finds the asset to link `asset` with: this member's asset of the same name in the other group. Throws
+ * `SERVICE_REFUSED` unless it exists, has the same decimals, and both are hidden or both public.
  */
 async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<KnownAsset> {
   const name = shortNameIn(asset.name)

@@ -35,7 +35,10 @@ const BACKOFF = { firstMs: 1000, maxMs: 60_000 }
 export interface ClearingParts {
   contextOf(group: number): Promise<GroupContext>
   writesIn(group: number): Promise<boolean>
-  /** Throws while the member's access policy, or its view of the group, may be out of date. */
+  /**
+   * Throws while the member's access policy (users and approval rules) may be an old copy, or its node or journal may
+   * be behind in this group.
+   */
   assertCurrent(context: GroupContext): Promise<void>
 }
 
@@ -65,7 +68,7 @@ interface OpenOrder {
    * which the service started.
    */
   readonly timeMs: number
-  /** The amount in smallest units. It is set once the payment has been read. */
+  /** The amount of the transfer in smallest units. It is set once the payer's payment has been read. */
   units?: bigint
   /** Set once this process has checked that the link contract has no report yet that this transfer was delivered or refunded. */
   isUnreported?: true

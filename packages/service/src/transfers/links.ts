@@ -32,7 +32,7 @@ export interface Link {
   readonly asset: KnownAsset
   readonly otherGroup: number
   readonly otherGroupName: string
-  /** The `assetId` of the linked asset in the other group. */
+  /** The `assetId` of the asset in which the issuer pays out transfers in the other group. */
   readonly otherAsset: string
 }
 

@@ -26,7 +26,7 @@ import type { LinkClearing } from './link-clearing.ts'
  * console can spend with that account's key too.
  */
 const VALID_MS = 1000
-/** The token functions whose last argument is the whole amount that they spend. */
+/** The token functions that the account `transfers` may call, because their last argument is the whole amount that they spend. */
 const SPENDING_CALLS: ReadonlySet<string> = new Set([
   'transfer(address,uint256)',
   'redeem(uint256)',
@@ -247,9 +247,9 @@ export class Stock {
   }
 
   /**
-   * Reads how much of an asset the account `transfers` has beyond the amounts of open transfers. Those are read before
-   * the balance. In the other order, a refund in between would be in the balance but no longer reserved, and the result
-   * would be too high.
+   * Reads how much of an asset the account `transfers` has beyond the amounts of open transfers. The transfers are read
+   * before the balance. In the other order, a refund between the two reads would still count in the balance but no
+   * longer be reserved, and the result would be too high.
    */
   async #read(asset: KnownAsset): Promise<Reading | undefined> {
     const { group } = this.#here

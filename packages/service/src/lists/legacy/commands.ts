@@ -12,7 +12,10 @@ import type { OperationStore } from '../../operations/operation-store.ts'
 import type { Operations } from '../../operations/operations.ts'
 import { mayTakeEffect, shownOperation } from '../../operations/record.ts'
 
-/** The command of 0.3.0 recognises this error text and starts a new run, so the text must not change. */
+/**
+ * The `pay --list` command of release 0.3.0 recognises this error text and then compares its file again, so the text
+ * must not change.
+ */
 const OUTDATED = 'the list must be compared with the earlier payments again'
 const LISTED_AT_ONCE = 500
 

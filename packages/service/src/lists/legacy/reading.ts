@@ -52,7 +52,10 @@ export interface LegacyCells {
  */
 export interface LegacyReading {
   readonly reference: string
-  /** Each payment that 0.2.0 may have made for the row, in any asset of the group. The journal is searched for these payments. */
+  /**
+   * Each payment that release 0.2.0 may have made for this row, in any asset of the group. The journal is searched for
+   * these payments.
+   */
   readonly inAnyAsset: readonly Pick<Requests['pay'], 'to' | 'amount' | 'reference'>[]
   /**
    * The payments that release 0.2.0 may have made for the row, in the asset that it would choose. Its idempotency keys
@@ -82,7 +85,10 @@ export const legacyCellsOf = (columns: LegacyColumns, cells: readonly string[]):
   money: columns.money.map((index) => cells[index] ?? ''),
 })
 
-/** The name of the asset in which 0.2.0 would pay a row. Empty if that release read the same columns as the present one. */
+/**
+ * Returns the name of the asset in which release 0.2.0 would pay a row. Empty if that release read the same columns as
+ * the present one.
+ */
 export const legacyAssetOf = ({ money }: LegacyCells, defaultAsset = ''): string =>
   money.length === 0 ? '' : (money[2] || defaultAsset).normalize('NFKC')
 

@@ -28,8 +28,8 @@ export const NAME_THEM =
 const whole = (...patterns: readonly RegExp[]): RegExp => new RegExp(`^${anyOf(...patterns)}$`)
 
 /**
- * Patterns for headers, which are matched without spaces and punctuation. If several columns fit one role, the one with the
- * earliest pattern is read.
+ * Patterns for column headers, each with the column's role. Headers are matched without spaces and punctuation. If
+ * several columns fit one role, the one with the earliest pattern is read.
  */
 const HEADERS: readonly (readonly [Role, RegExp])[] = [
   [
@@ -300,7 +300,7 @@ export function layoutOf(
     refuse(
       `the column "${suspect.join('" or "')}" is not understood, and could change what is paid; remove the rows that are not owed, and then name the columns, as in --columns "receiver=${names[roles.indexOf('receiver')]},amount=COLUMN". For a column that changes nothing, add ignore=COLUMN`,
     )
-  // The header of an empty column can be a note on the unit of the amounts.
+  // The header of a column without any cells can be a note on the unit of the amounts, such as "in thousands".
   const notes = names.filter((_, at) => roles[at] === 'unknown' && rows.every((row) => !row[at]))
   const headers = (header ?? COLUMNS).map((name) => lettersOf(splitHeader(name)[0]))
   const read = COLUMNS.map((one) => roles.indexOf(one))
@@ -317,8 +317,8 @@ export function layoutOf(
 }
 
 /**
- * Whether a cell under the header "Value" may be a date, which banks call the value date. Five or more bare digits can be a date,
- * or a spreadsheet's count of days.
+ * Whether a cell under the header "Value" may be a date instead of an amount, because banks use that header for the
+ * value date. Five or more bare digits can be a date, or a spreadsheet's count of days.
  */
 const mayBeValueDate = (header: string, cell = ''): boolean =>
   /^\W*value/i.test(header) &&

@@ -207,7 +207,10 @@ function listOf(sheet: Sheet, options: ReadingOptions, refuse: Refuse): ListFile
   }
 }
 
-/** Whether a cell names a receiver. This includes "acme: 600", which looks like a note but is a mistyped payment. */
+/**
+ * Whether a cell names a known receiver. That includes a cell such as "acme: 600", which looks like a note but is a
+ * mistyped payment.
+ */
 function namesReceiver(cell: string, { isReceiver }: ReadingOptions): boolean {
   const [name = '', rest = ''] = cell.split(/[:：]/)
   return isReceiver?.(isAmount(rest) && !isTotalLabel(name) ? name.trim() : cell) === true

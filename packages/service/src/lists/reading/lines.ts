@@ -49,8 +49,8 @@ export function textSheet(bytes: Uint8Array, named: NamedColumns, refuse: Refuse
   const ofHeader = DELIMITERS.find((one) =>
     top.some((line) => line.includes(one) && isHeader(line.replaceAll('"', '').split(one), named)),
   )
-  // Without a declared or recognised delimiter, take the first one in the text. No receiver has a delimiter in its name, so that
-  // one ends the first cell.
+  // If the file neither declares a delimiter nor has a recognisable header, take the first delimiter character in the text.
+  // The first cell is a receiver's name, which contains none, so that character must be the one that ends the cell.
   const delimiter = declared ?? ofHeader ?? /[\t;,，|]/.exec(top.join(''))?.[0] ?? ','
   return { lines: linesOf(text, delimiter, refuse), delimiter }
 }

@@ -67,7 +67,10 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly remarks: string
   /** A digest of the row's cells that are neither part of the payment nor dates. */
   readonly details: string | undefined
-  /** What release 0.2.0 would have paid for this row. */
+  /**
+   * What release 0.2.0 would have paid for this row. It may have read other columns, and its payments must still be
+   * recognised.
+   */
   readonly legacy: LegacyReading
 }
 
@@ -204,7 +207,10 @@ async function assetsOf(
         return messageOf(error)
       throw error
     })
-  /** A word such as 人民币 means the asset of `--asset` if that fits, and otherwise the only asset with a code of that currency. */
+  /**
+   * Resolves the text in a row's asset column. If no asset has that name, a currency word such as 人民币 means the asset
+   * of `--asset` if that fits, and otherwise the only asset that is named after that currency.
+   */
   const meaningOf = async (name: string): Promise<Asset | string> => {
     const exact = await find(name)
     if (typeof exact !== 'string') return exact

@@ -274,9 +274,10 @@ function markMergedRows(xml: string, sheet: SheetFacts, refuse: Refuse): void {
 }
 
 /**
- * Returns a number as the spreadsheet shows it. A workbook stores 17 digits of a binary number and shows 15, so 100.1 + 200.2 is
- * stored as 300.29999999999995 and means 300.3. A longer text that is not a binary number comes from a program, and stays exact. A
- * number of more than 15 whole digits has lost some, so it gets an exponent, which no column accepts.
+ * Returns a number as the spreadsheet shows it. A workbook stores 17 digits of a floating-point number and shows 15, so
+ * 100.1 + 200.2 is stored as 300.29999999999995 and means 300.3. A longer text that is no floating-point value was
+ * written by a program, and stays exact. A number of more than 15 whole digits has lost some, so it is returned with an
+ * exponent, which later checks refuse.
  */
 function numberText(stored: string): string {
   const number = Number(Number(stored).toPrecision(SHOWN_DIGITS))
