@@ -65,7 +65,8 @@ export async function prepareEnd(partner: Partner, end: OwnEnd): Promise<string>
   await checkConsensus(here)
   if (state.channels === undefined) await registerAccounts(partner, here, own)
   const messenger = await once(partner, 'messenger', () => {
-    // Once invitations are exchanged, never deploy a second messenger: the partner accepts only the one it knows.
+    // Once invitations are exchanged, never deploy a second messenger contract, even if our chain has lost the first: the
+    // partner accepts only the one that our invitation names.
     if (state.line === undefined) return creationOf(here, 'Messenger')
     throw new PartnerStoppedError(
       name,
@@ -204,8 +205,8 @@ export function isCreation({ to, input }: TransactionReceipt, data: Uint8Array):
 
 /**
  * Opens this member's end of the channel, waits for the partner to open the matching end, and connects to it. Resolves
- * with whether both ends were connected before the timeout. Throws `RELAY_PARTNER_DIFFERS`, and the errors of
- * `connectChains`.
+ * with whether both ends were connected before the timeout. Throws `RELAY_PARTNER_DIFFERS` if the partner's end does
+ * not match ours.
  */
 export async function connectEnds(
   partner: Partner,

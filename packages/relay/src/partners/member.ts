@@ -9,8 +9,8 @@ export interface Member {
   /** The JSON-RPC address of the organisation's node on this machine. */
   readonly nodeUrl: string
   /**
-   * Allows `account` to write in `group`. If the account has no owner yet, resolves with the owner that it should
-   * accept.
+   * Allows `account` to write in `group`. If the account must still accept this member as its owner, `owner` in the
+   * result is the id to accept.
    */
   register(account: string, group: number): Promise<{ readonly owner?: string }>
   /** Backs up keys and settings now, if the member has backups. Throws `RECOVERY_KEY_NOT_BACKED_UP` if the backup fails. */

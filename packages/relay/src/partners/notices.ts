@@ -37,7 +37,8 @@ export async function announce(chain: RelayChain, { hash, address }: DoneStep): 
 
 /**
  * Whether the client's group has a channel to another chain. It does if the member's relay settings name a messenger
- * with a channel there, or if one of `accounts` has announced a transaction to a partner.
+ * contract with a channel there, or if one of `accounts` has published a setup transaction for a partner in the name
+ * service.
  */
 export async function hasChannel(
   client: Client,

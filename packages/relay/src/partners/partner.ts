@@ -39,7 +39,10 @@ export interface PartnerState {
   readonly line?: PartnerInvitation
   /** The current channel. Set once both ends are connected and checked. */
   readonly channels?: ChannelPair
-  /** The replacement channel that a repair has opened. It moves to `channels` when the tokens have switched to it. */
+  /**
+   * The channel that a repair has opened to replace the current one. It moves to `channels` when the tokens have
+   * switched to it.
+   */
   readonly successors?: ChannelPair | undefined
   /** During a repair: the number of the replacement channel that this member named when it closed its end of the old one. */
   readonly closedFor?: number
@@ -140,7 +143,8 @@ export class Partner {
   }
 
   /**
-   * Whether the file names the partner's chain: from accepting the partner's invitation until the member ends the link.
+   * Whether the partner's file has the settings of the partner's chain. That is so from accepting the partner's
+   * invitation until this member ends the link.
    */
   get knowsOtherChain(): boolean {
     return this.#state.chains.length > 1

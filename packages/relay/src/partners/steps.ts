@@ -29,8 +29,8 @@ export async function once(
   }
   let receipt: TransactionReceipt | undefined
   if (known !== undefined && 'raw' in known) {
-    // Resend as a replacement, because a pool that has dropped a transaction refuses the same bytes. The replacement
-    // has the same nonce, so at most one of the two takes effect.
+    // An earlier run has signed this transaction, but its outcome is unknown. Send a re-signed copy, because a pool that has
+    // dropped a transaction refuses the same bytes. The copy has the same nonce, so at most one of the two takes effect.
     receipt = await send(() => client.replace(account, known.raw)).catch(unlessNever)
   } else if (known !== undefined && !(await isLost(partner, step))) {
     return once(partner, step, contentOf)
@@ -57,8 +57,9 @@ export function wasCommitted({ state }: Partner, step: string): boolean {
 }
 
 /**
- * Reads the outcome of a committed step from the node, or returns `undefined` if the node lacks it. The recorded
- * outcome may be stale: anybody can resend a lost transaction, which may then yield another address or number.
+ * Reads from the node the outcome of a transaction that the partner's file records as committed, or returns `undefined`
+ * if the node lacks it. The outcome in the file may be stale: after the chain has lost a transaction, anybody can
+ * resend it, and it may then yield another address or number.
  */
 export async function committedStep(partner: Partner, step: string): Promise<DoneStep | undefined> {
   const known = partner.state.steps[step]

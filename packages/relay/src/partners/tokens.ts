@@ -146,15 +146,16 @@ async function connectContracts(
     throw new PartnerDiffersError(partner.name, `its token ${name} ${difference}`)
   }
   const what = `the token ${name} of ${partner.name}`
-  // The token's setup was completed before, so the partner's contract existed. If it is missing now, it was lost.
+  // If this token's setup was completed before, the partner's contract existed. So if it is missing now, the partner's chain
+  // has lost it.
   if (tokenNamed(partner, name)?.address !== undefined && (await findPeer()) === undefined)
     throw new PartnerDiffersError(partner.name, `its chain has lost the token ${name}`)
   // Check the partner's token contract before deploying ours. Contracts cannot be changed, so after a deployment with a
   // mismatched supply, this token name could not be used again.
   const early = isIssuer ? await findPeer() : await waitFor(waiting, what, findPeer)
   if (!isIssuer && early === undefined) return undefined
-  // The partner's contract is connected although we have no record of ours, so ours was lost. Do not deploy again: the
-  // new contract could get the same address, and issue the supply a second time.
+  // If the partner's token contract is already connected although we have no record of deploying ours, our chain has lost
+  // ours. Do not deploy again: the new contract could get the same address, and issue the supply a second time.
   if (
     early !== undefined &&
     !(`token ${name}` in partner.state.steps) &&
@@ -191,7 +192,8 @@ async function creationNamed(
   for (const receipt of notices.filter(({ to }) => !/[^0]/.test(bareHex(to)))) {
     const token = await tokenAt(chain, receipt.contractAddress)
     const [found] = await token.call('name').catch((error: unknown) => {
-      // The announced deployments include the light client, which has no function `name`.
+      // Skip a contract without the function `name`. The partner's announced deployments include its light client, which is
+      // not a token.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return []
       throw error
     })

@@ -38,8 +38,8 @@ type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>> 
  */
 const RELAY_ACCOUNT_FOLDER = 'relay-account'
 /**
- * The folder for new chain accounts if the default accounts folder already exists. A key added there could become the
- * console's signer.
+ * The folder for new chain accounts if the default accounts folder already exists. A key that is added to the default
+ * folder could become the one with which the interactive console signs.
  */
 const OTHER_ACCOUNT_FOLDER = 'chain-account'
 

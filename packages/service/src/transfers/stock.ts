@@ -22,11 +22,14 @@ import { ACTIONS, isKind, type OperationRecord } from '../operations/record.ts'
 import type { LinkClearing } from './link-clearing.ts'
 
 /**
- * How long a reading of the free money in the account `transfers` is used. It must expire, because the interactive
- * console can spend with that account's key too.
+ * How long a reading of the free money in the issuer's account `transfers` is used. It must expire, because the
+ * interactive console can spend with that account's key too.
  */
 const VALID_MS = 1000
-/** The token functions that the account `transfers` may call, because their last argument is the whole amount that they spend. */
+/**
+ * The token functions that the issuer's account `transfers` may call, because their last argument is the whole amount
+ * that they spend.
+ */
 const SPENDING_CALLS: ReadonlySet<string> = new Set([
   'transfer(address,uint256)',
   'redeem(uint256)',
@@ -47,8 +50,8 @@ interface Spending {
 }
 
 /**
- * One reading of the money in the account `transfers` that is not `reserved` for refunds, before unfinished payments
- * are subtracted. Blocks arrive during the reading, so the true value lies between `least` and `most`.
+ * One reading of the money in the issuer's account `transfers` that is not `reserved` for refunds, before unfinished
+ * payments are subtracted. Blocks arrive during the reading, so the true value lies between `least` and `most`.
  */
 interface Reading {
   readonly least: bigint
@@ -66,7 +69,10 @@ interface Holding {
   claimed: bigint
   readonly turns: SerialQueue
   begunReadings: number
-  /** The last reading of the account's free money. `reading` is `undefined` for an asset that is not linked to another group. */
+  /**
+   * The last reading of the money that the issuer has free for payouts of transfers between groups. `reading` is
+   * `undefined` for an asset that is not linked to another group.
+   */
   last?: { readonly number: number; readonly atMs: number; readonly reading: Reading | undefined }
 }
 
@@ -115,8 +121,9 @@ export class Stock {
   }
 
   /**
-   * Reserves the amount of an operation from the free money of the account `transfers`. Call this before signing.
-   * Throws `SERVICE_REFUSED` if too little is free, and `SERVICE_UNAVAILABLE` while that depends on payments in flight.
+   * Reserves the amount of an operation from the free money of the issuer's account `transfers`. Call this before
+   * signing. Throws `SERVICE_REFUSED` if too little is free, and `SERVICE_UNAVAILABLE` while that depends on payments
+   * in flight.
    */
   async claim(record: OperationRecord): Promise<void> {
     const spending = await this.#spendingOf(record)
@@ -134,7 +141,10 @@ export class Stock {
     this.#addClaim(holding, record, units)
   }
 
-  /** Whether the account `transfers` has less than this amount free for payouts, in an asset that is linked to another group. */
+  /**
+   * Whether the issuer's account `transfers` has less than this amount free for payouts, in an asset that is linked to
+   * another group.
+   */
   async isBelow(asset: KnownAsset, units: bigint): Promise<boolean> {
     const reading = await this.#readAnew(asset, this.#holdingOf(asset))
     return reading !== undefined && reading.most < units
@@ -163,8 +173,8 @@ export class Stock {
   }
 
   /**
-   * Returns what an operation takes from the free money of the account `transfers`, or `undefined` if it takes nothing.
-   * Throws `SERVICE_REFUSED` if the amount cannot be known.
+   * Returns what an operation takes from the free money of the issuer's account `transfers`, or `undefined` if it takes
+   * nothing. Throws `SERVICE_REFUSED` if the amount cannot be known.
    */
   async #spendingOf({ kind, terms, payload }: Spender): Promise<Spending | undefined> {
     const { account, transfer, asset: name = '', amount = '' } = terms
@@ -183,9 +193,9 @@ export class Stock {
   }
 
   /**
-   * Returns what a contract call by the account `transfers` spends. While the account carries transfers between groups,
-   * only known functions of the transferred token are allowed. Any other call could move the reserved money, or let
-   * another account move it later.
+   * Returns what a contract call by the issuer's account `transfers` spends. While the account carries transfers
+   * between groups, only known functions of the transferred token are allowed. Any other call could move the reserved
+   * money, or let another account move it later.
    */
   async #spendingOfCall({ terms, payload }: Spender): Promise<Spending | undefined> {
     const { address = '', function: signature = '' } = terms
@@ -207,8 +217,8 @@ export class Stock {
   }
 
   /**
-   * Returns a reading of the account's free money that began after this call. Callers that wait at the same time share
-   * one reading.
+   * Reads how much money the issuer has free for payouts of transfers between groups. The reading begins after this
+   * call, and callers that wait at the same time share one.
    */
   #readAnew(asset: KnownAsset, holding: Holding): Promise<Reading | undefined> {
     const { store, group } = this.#here
@@ -247,9 +257,9 @@ export class Stock {
   }
 
   /**
-   * Reads how much of an asset the account `transfers` has beyond the amounts of open transfers. The transfers are read
-   * before the balance. In the other order, a refund between the two reads would still count in the balance but no
-   * longer be reserved, and the result would be too high.
+   * Reads how much of an asset the issuer's account `transfers` has beyond the amounts of open transfers. The transfers
+   * are read before the balance. In the other order, a refund between the two reads would still count in the balance
+   * but no longer be reserved, and the result would be too high.
    */
   async #read(asset: KnownAsset): Promise<Reading | undefined> {
     const { group } = this.#here
@@ -266,8 +276,8 @@ export class Stock {
   }
 
   /**
-   * Sums what the account `transfers` has received after `block`. The balance may include these payments, but they may
-   * order transfers that have not been found and reserved yet.
+   * Sums what the issuer's account `transfers` has received after `block`. The balance may include these payments, but
+   * they may order transfers that have not been found and reserved yet.
    */
   async #receivedAfter(block: number, asset: KnownAsset, to: string): Promise<bigint> {
     const { client } = this.#here.group
