@@ -1,8 +1,10 @@
 /**
  * Replaces a stopped or expired channel between two partners (ADR 0057). Each partner administers the end on its own
- * chain. Invariant: the outcome of a message is decided only after both ends are closed. A node that shows the closing
- * has all earlier blocks, so the decision is based on every message. If the repair was started only because a node was
- * lagging, it therefore costs a day of waiting, but no tokens.
+ * chain.
+ *
+ * Invariant: the outcome of a message is decided only after both ends are closed. A node that shows the closing has all
+ * earlier blocks, so the decision is based on every message. If the repair was started only because a node was lagging,
+ * it therefore costs a day of waiting, but no tokens.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'

@@ -1,8 +1,9 @@
 /**
  * Decides whether the access policy in a member's folder (users, API tokens and approval rules) is the newest, and
- * which version it has (protocol/service §9). Invariant: a folder's version number is at most one above the highest
- * number that it has seen in the alliance's log. So an old copy of the folder cannot appear newer than the log, however
- * often it is changed.
+ * which version it has (protocol/service §9).
+ *
+ * Invariant: a folder's version number is at most one above the highest number that it has seen in the alliance's log.
+ * So an old copy of the folder cannot appear newer than the log, however often it is changed.
  * @module
  */
 import type { GuardsVersion } from '../host.ts'

@@ -99,8 +99,9 @@ function askForConfirmation(
 /**
  * Finds rows whose match with a payment of the list is uncertain. Either the row differs in a way that a spreadsheet
  * can cause, or it equals a row from another file of the same list and has no unique serial number, so the two may be
- * separate debts. Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as
- * `shop,10,Mar-27`.
+ * separate debts.
+ *
+ * Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as `shop,10,Mar-27`.
  */
 function matchesLoosely(
   { file }: History,
@@ -116,8 +117,9 @@ function matchesLoosely(
 const asMissing = (entry: Entry): Conflict => ({ kind: 'missing', entry })
 
 /**
- * Finds payments that an earlier version of the file has made, and whose rows this version lacks. Example: the payment
- * list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
+ * Finds payments that an earlier version of the file has made, and whose rows this version lacks.
+ *
+ * Example: the payment list has paid `shop,10,INV-1`, and the file now has only `mill,20,INV-2`.
  */
 function lacksPayment(_history: History, { missing }: Comparison): readonly Conflict[] {
   return missing.map(asMissing)
@@ -125,8 +127,10 @@ function lacksPayment(_history: History, { missing }: Comparison): readonly Conf
 
 /**
  * Finds the waiting rows that the file would cancel although it has no row in common with their payment list. The file
- * may be meant as an addition, so it must not replace them unless the user says so. Example: `a.csv` with
- * `shop,10,INV-1` waits for approval, and `a.csv` is sent under the same `--batch` with only `mill,20,INV-2`.
+ * may be meant as an addition, so it must not replace them unless the user says so.
+ *
+ * Example: `a.csv` with `shop,10,INV-1` waits for approval, and `a.csv` is sent under the same `--batch` with only
+ * `mill,20,INV-2`.
  */
 function replacesUnrelatedBatch(
   _history: History,
@@ -137,8 +141,9 @@ function replacesUnrelatedBatch(
 
 /**
  * Finds unpaid rows that may be edited versions of paid ones: the file lacks a row that was paid, and has an unpaid row
- * with the same receiver or serial number. Paying that row could pay one debt twice. Example: the payment list has paid
- * `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
+ * with the same receiver or serial number. Paying that row could pay one debt twice.
+ *
+ * Example: the payment list has paid `shop,10,INV-1`, and the file now has `shop,12,INV-1` instead.
  */
 function changesPaidRow(_history: History, { missing, open }: Comparison): readonly Conflict[] {
   const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
@@ -164,6 +169,7 @@ function changesPaidRow(_history: History, { missing, open }: Comparison): reado
 /**
  * Finds rows that look paid but may not be. The earlier file had several equal rows, of which only some were paid, and
  * this file has fewer of them. The user may have removed the paid one, so that the remaining row is still owed.
+ *
  * Example: a file with `shop,10,rent` twice was cancelled after the first row, and the file now has that row once.
  */
 function mayBeUnpaidTwin(
@@ -205,8 +211,10 @@ const since = (entries: readonly Entry[], timeMs = 0): readonly Entry[] =>
 
 /**
  * Finds unpaid rows that equal a payment which is not part of this payment list. A payment is ignored if the user has
- * declared the rows to be new debts after it was made. Example: the list was cancelled before `shop,10,INV-1`, another
- * list has paid that row since, and the file still has it.
+ * declared the rows to be new debts after it was made.
+ *
+ * Example: the list was cancelled before `shop,10,INV-1`, another list has paid that row since, and the file still has
+ * it.
  */
 function repeatsOutsidePayment(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history

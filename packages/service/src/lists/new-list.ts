@@ -74,8 +74,9 @@ export async function rejectionOfNew(
 /**
  * Finds rows that equal a payment which is not part of this payment list. By naming the list with `--batch`, the user
  * declares its rows to be new debts, so a named file is compared only with recent payments that name no list: single
- * payments, and those of release 0.2.0. Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file
- * has the row `shop,10,INV-1`.
+ * payments, and those of release 0.2.0.
+ *
+ * Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file has the row `shop,10,INV-1`.
  */
 function repeatsEarlierPayment(history: History, own: Comparison): readonly Conflict[] {
   const isRecentLegacy = (entry: Entry): boolean =>
@@ -88,6 +89,7 @@ function repeatsEarlierPayment(history: History, own: Comparison): readonly Conf
 
 /**
  * Finds rows that another account of this member has recently paid, or is about to pay, from a file of the same name.
+ *
  * Example: `wages.csv` was paid from the main account by mistake, and is now sent again with `--account payroll`.
  */
 function repeatsOtherAccount(history: History, own: Comparison): readonly Conflict[] {
@@ -98,8 +100,9 @@ function repeatsOtherAccount(history: History, own: Comparison): readonly Confli
 
 /**
  * Whether the earlier payment list was requested with exactly the file's rows in the last four days. A new `--batch`
- * name does not override this, because users also type a name without meaning that the debts are new. Example: `a.csv`
- * was paid yesterday with `--batch jan`, and is sent again unchanged with `--batch january`.
+ * name does not override this, because users also type a name without meaning that the debts are new.
+ *
+ * Example: `a.csv` was paid yesterday with `--batch jan`, and is sent again unchanged with `--batch january`.
  */
 function wasJustPaid({ file, nowMs }: History, list: Comparison): boolean {
   // Look for the file's digest in both the list's stored batches and its payments. After a lost journal only the payments
@@ -112,8 +115,9 @@ function wasJustPaid({ file, nowMs }: History, list: Comparison): boolean {
 }
 
 /**
- * Whether the file has a row that is paid or waiting in a payment list which the user may still be correcting. Example:
- * `a.csv` was cancelled today after `shop,10,INV-1`, and `b.csv` has that row too.
+ * Whether the file has a row that is paid or waiting in a payment list which the user may still be correcting.
+ *
+ * Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `b.csv` has that row too.
  */
 function sharesRowWithActiveList(history: History, list: Comparison): boolean {
   return isActive(history, list) && list.sharedCount > 0
@@ -121,8 +125,9 @@ function sharesRowWithActiveList(history: History, list: Comparison): boolean {
 
 /**
  * Whether the file has a row similar to one of a payment list which the user may still be correcting. With `--batch`,
- * the file must also have that list's file name. Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `a
- * (1).csv` has `shop,12,INV-1`.
+ * the file must also have that list's file name.
+ *
+ * Example: `a.csv` was cancelled today after `shop,10,INV-1`, and `a (1).csv` has `shop,12,INV-1`.
  */
 function resemblesActiveList(history: History, list: Comparison): boolean {
   return (
@@ -134,7 +139,9 @@ function resemblesActiveList(history: History, list: Comparison): boolean {
 
 /**
  * Whether a file without `--batch` has the file name of a payment list which the user may still be correcting, whatever
- * its rows are. Example: the rows of `a.csv` wait for approval, and `a.csv` is sent again with only other rows.
+ * its rows are.
+ *
+ * Example: the rows of `a.csv` wait for approval, and `a.csv` is sent again with only other rows.
  */
 function hasFileNameOfActiveList(history: History, list: Comparison): boolean {
   return isActive(history, list) && !isNamed(history) && hasFileNameOf(history, list)
@@ -142,7 +149,9 @@ function hasFileNameOfActiveList(history: History, list: Comparison): boolean {
 
 /**
  * Whether the file contains all paid rows of a partly paid payment list of any age, and so may be meant to pay the rest
- * of it. Example: `a.csv` was cancelled last month after `shop,10,INV-1`, and `b.csv` has that row and `mill,20,INV-2`.
+ * of it.
+ *
+ * Example: `a.csv` was cancelled last month after `shop,10,INV-1`, and `b.csv` has that row and `mill,20,INV-2`.
  */
 function coversIncompleteList(_history: History, list: Comparison): boolean {
   return list.isIncomplete && list.sharedCount > 0 && list.missing.length === 0
@@ -150,8 +159,9 @@ function coversIncompleteList(_history: History, list: Comparison): boolean {
 
 /**
  * Whether a file without `--batch` shares many rows with a payment list of the last four days: at least half of its own
- * rows, or of that list's payments. Older lists do not count, because monthly lists usually repeat their rows. Example:
- * `a.csv` paid `shop,10,rent` and `mill,20,rent` yesterday, and `b.csv` has `shop,10,rent` and `farm,30,rent`.
+ * rows, or of that list's payments. Older lists do not count, because monthly lists usually repeat their rows.
+ *
+ * Example: `a.csv` paid `shop,10,rent` and `mill,20,rent` yesterday, and `b.csv` has `shop,10,rent` and `farm,30,rent`.
  */
 function repeatsHalfOfRecentList(history: History, list: Comparison): boolean {
   const sharesHalf =
@@ -161,8 +171,9 @@ function repeatsHalfOfRecentList(history: History, list: Comparison): boolean {
 
 /**
  * Whether a file without `--batch` looks like a copy of a payment list from the last 12 hours: it has that list's file
- * name, and an equal or similar row. Example: `a.csv` paid `shop,10,INV-1` this morning, and `Copy of a.csv` has
- * `shop,12,INV-1`.
+ * name, and an equal or similar row.
+ *
+ * Example: `a.csv` paid `shop,10,INV-1` this morning, and `Copy of a.csv` has `shop,12,INV-1`.
  */
 function resemblesCopyOfSameDay(history: History, list: Comparison): boolean {
   return (
@@ -174,8 +185,9 @@ function resemblesCopyOfSameDay(history: History, list: Comparison): boolean {
 
 /**
  * Whether a file without `--batch` has a row equal or similar to one of a payment list that is dated in the future, so
- * that its real age is unknown. Example: `a.csv` paid `shop,10,INV-1`, the clock was then set back by an hour, and
- * `b.csv` has `shop,12,INV-1`.
+ * that its real age is unknown.
+ *
+ * Example: `a.csv` paid `shop,10,INV-1`, the clock was then set back by an hour, and `b.csv` has `shop,12,INV-1`.
  */
 function resemblesListFromFuture(history: History, list: Comparison): boolean {
   return resemblesUnnamed(history, list) && ageOf(history, list) < 0

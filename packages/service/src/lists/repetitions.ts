@@ -105,8 +105,9 @@ export function unpaired({ entries }: History, { pairs }: Comparison): readonly 
 
 /**
  * Finds unpaid rows whose unique serial number is already paid, or waits to be paid in an upload that this file does
- * not replace. No option overrides this check. Example, with the serial number first: `P1,shop,10,INV-1` is paid, and
- * the file has `P1,mill,20,INV-2`.
+ * not replace. No option overrides this check.
+ *
+ * Example, with the serial number first: `P1,shop,10,INV-1` is paid, and the file has `P1,mill,20,INV-2`.
  */
 export function repeatsSerialNumber(history: History, list: Comparison): readonly Conflict[] {
   const replaced = new Set<unknown>(list.earlierBatches.map(({ id }) => id))
@@ -118,8 +119,10 @@ export function repeatsSerialNumber(history: History, list: Comparison): readonl
 
 /**
  * Finds rows that this very file has already paid as part of another payment list. That happens if the user tries both
- * `--continue` and `--batch` for it. No option overrides this check. Example: a rejection offered both choices for
- * `a.csv`. The user paid it with `--batch`, and now sends it with `--continue`.
+ * `--continue` and `--batch` for it. No option overrides this check.
+ *
+ * Example: a rejection offered both choices for `a.csv`. The user paid it with `--batch`, and now sends it with
+ * `--continue`.
  */
 export function repeatsOtherChoice(history: History, list: Comparison): readonly Conflict[] {
   const { file, nowMs } = history

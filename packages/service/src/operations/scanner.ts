@@ -1,7 +1,8 @@
 /**
  * Reads the outcomes of operations from the chain. It also finds the operations that the journal lacks after a restore
- * or a loss. Invariant: the journal has every transaction of the service up to the last scanned block (the *scanned
- * height*).
+ * or a loss.
+ *
+ * Invariant: the journal has every transaction of the service up to the last scanned block (the *scanned height*).
  * @module
  */
 import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'

@@ -1,8 +1,9 @@
 /**
- * Decides, as a pure function, what an issuer does next with a transfer between groups (ADR 0056). Invariant: the payer
- * is refunded only when no block can contain the payout to the receiver (the *delivery*) any more. The delivery's nonce
- * proves that, because the other group executes either the payout or a cancellation with the same nonce. So every copy
- * of the service, however old, reaches the same result.
+ * Decides, as a pure function, what an issuer does next with a transfer between groups (ADR 0056).
+ *
+ * Invariant: the payer is refunded only when no block can contain the payout to the receiver (the *delivery*) any more.
+ * The delivery's nonce proves that, because the other group executes either the payout or a cancellation with the same
+ * nonce. So every copy of the service, however old, reaches the same result.
  * @module
  */
 import { assert } from '@bcos-ts/common'

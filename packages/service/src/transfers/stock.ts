@@ -1,9 +1,10 @@
 /**
  * Keeps an issuer able to refund every open transfer between groups. The *stock* of its account `transfers` is the
- * balance minus the amounts of those transfers, which are reserved. Invariant: every payment from that account, except
- * a refund, *claims* its amount from the stock before it is signed. A new transfer and its refund change the balance
- * and the reserve alike, so only claims lower the stock. An old reading of the stock, minus the claims since, is
- * therefore never too high, and only a refusal needs a new reading.
+ * balance minus the amounts of those transfers, which are reserved.
+ *
+ * Invariant: every payment from that account, except a refund, *claims* its amount from the stock before it is signed.
+ * A new transfer and its refund change the balance and the reserve alike, so only claims lower the stock. An old
+ * reading of the stock, minus the claims since, is therefore never too high, and only a refusal needs a new reading.
  * @module
  */
 import { assert } from '@bcos-ts/common'
