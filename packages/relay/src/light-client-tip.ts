@@ -1,5 +1,5 @@
 /**
- * Reads the state of an end's light client: its newest verified block, and when it expires.
+ * Reads the state of the light client at one end of a channel: its newest verified block, and when it expires.
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
@@ -29,7 +29,10 @@ export interface Trust {
   readonly needsQuorum: boolean
   /** When the light client expires unless it gets a newer header, in milliseconds since 1970. */
   readonly expiresAt: number
-  /** When to start warning: after half of the trust period without a header. A running relay sends one each day. */
+  /**
+   * When to start warning that the light client will expire: after half of its trust period without a header. A running
+   * relay sends one each day.
+   */
   readonly warnsAt: number
 }
 
@@ -53,9 +56,7 @@ export async function hasBlock({ client }: ChainPort, { height, hash }: Tip): Pr
   return (await client.getBlockHashByNumber(height)) === hash
 }
 
-/**
- * Reads a light client's trust level and expiry. Returns `undefined` for a client of version 1, which never expires.
- */
+/** Reads a light client's trust level and expiry. Returns `undefined` for version 1 of that contract, which never expires. */
 export async function trustOf({ port, client }: ClientPlace): Promise<Trust | undefined> {
   if (client === NO_CLIENT) return undefined
   const reader = port.reader(client, TRUST_ABI)

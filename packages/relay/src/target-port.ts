@@ -8,8 +8,8 @@ export interface ContractCall {
   readonly to: Address
   readonly data: Uint8Array
   /**
-   * Whether the call needs its own transaction. Since version 2, the messenger refuses such calls if they come through
-   * `Courier`.
+   * Whether the call needs its own transaction, instead of being batched through the contract `Courier`. Since version
+   * 2, the messenger contract accepts deliveries and similar calls only directly from an account.
    */
   readonly isDirect?: boolean
 }
@@ -18,12 +18,12 @@ const DIRECT = /^(?:deliver|acknowledge|skip|settle|publish)/
 const PHASES = ['open', 'paused', 'closed'] as const
 
 /**
- * The control state of a channel end, which messengers have since version 2. Times are milliseconds since 1970, or 0 if
- * unset.
+ * Whether an end of a channel is open, paused or closed, and its timers. Messenger contracts have this state since
+ * version 2. Times are milliseconds since 1970, or 0 if unset.
  */
 export interface ChannelState {
   readonly phase: (typeof PHASES)[number]
-  /** When the one-day delay ends that follows a replacement of the light client, or the closing of the end. */
+  /** When the one-day delay ends that begins when this end's light client is replaced, or when the end is closed. */
   readonly waitsUntil: number
   readonly messageStuckSince: number
   readonly answerStuckSince: number
@@ -49,8 +49,8 @@ export interface Limits {
   readonly part: number
   readonly gas: number
   /**
-   * The longest receipt to prove. If the receipt of a `heads` event is longer, the relay has the event published again
-   * in a short one.
+   * The longest receipt that the relay proves. If the `heads` event that commits to the messages is in a longer
+   * receipt, the relay has the contract emit it again in a short one.
    */
   readonly receiptBytes: number
 }
@@ -66,7 +66,7 @@ export abstract class TargetPort {
 
   abstract reader<TAbi extends readonly AbiItem[]>(address: Address, abi: TAbi): Reader<TAbi>
 
-  /** Whether the messenger has version 1. */
+  /** Whether the chain's messenger contract has the oldest version, 1, which cannot be paused or repaired. */
   abstract isOld(): Promise<boolean>
 
   /** Sends `calls` in order. Returns the failure reasons of those that failed. */
@@ -79,7 +79,8 @@ export abstract class TargetPort {
   abstract refusalOf(call: ContractCall): Promise<string | undefined>
 
   /**
-   * Reads the answer to a received message, and the number of the block that handled it. Throws `RELAY_MISSING_EVENT`.
+   * Reads the answer to a received message, and the number of the block that handled it. Throws `RELAY_MISSING_EVENT`
+   * if the node lacks the answer's event.
    */
   abstract answerTo(channel: number, sequence: number): Promise<readonly [number, Uint8Array]>
 

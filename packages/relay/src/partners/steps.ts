@@ -11,9 +11,9 @@ import { type DoneStep, doneStepOf, type TakeStep } from '../end-steps.ts'
 import type { Partner } from './partner.ts'
 
 /**
- * Commits the transaction of `step`, or returns its outcome if it is committed already. `contentOf` is called only when
- * a new transaction must be signed, which includes replacing one that the chain has lost. Throws the errors of
- * `Client.send`, and `RECOVERY_KEY_NOT_BACKED_UP`.
+ * Sends the transaction of `step` exactly once, and returns its outcome, even if an earlier run has already committed
+ * it. `contentOf` is called only when a new transaction must be signed, which includes replacing one that the chain has
+ * lost. Throws if sending fails, or if the partner's file cannot be backed up first.
  */
 export async function once(
   partner: Partner,
@@ -29,8 +29,8 @@ export async function once(
   }
   let receipt: TransactionReceipt | undefined
   if (known !== undefined && 'raw' in known) {
-    // Resend as a replacement, because a pool that has dropped a transaction refuses the same bytes. The replacement
-    // has the same nonce, so at most one of the two takes effect.
+    // An earlier run has signed this transaction, but its outcome is unknown. Send a re-signed copy, because a pool that has
+    // dropped a transaction refuses the same bytes. The copy has the same nonce, so at most one of the two takes effect.
     receipt = await send(() => client.replace(account, known.raw)).catch(unlessNever)
   } else if (known !== undefined && !(await isLost(partner, step))) {
     return once(partner, step, contentOf)
@@ -57,8 +57,9 @@ export function wasCommitted({ state }: Partner, step: string): boolean {
 }
 
 /**
- * Reads the outcome of a committed step from the node, or returns `undefined` if the node lacks it. The recorded
- * outcome may be stale: anybody can resend a lost transaction, which may then yield another address or number.
+ * Reads from the node the outcome of a transaction that the partner's file records as committed, or returns `undefined`
+ * if the node lacks it. The outcome in the file may be stale: after the chain has lost a transaction, anybody can
+ * resend it, and it may then yield another address or number.
  */
 export async function committedStep(partner: Partner, step: string): Promise<DoneStep | undefined> {
   const known = partner.state.steps[step]
@@ -68,8 +69,9 @@ export async function committedStep(partner: Partner, step: string): Promise<Don
 }
 
 /**
- * Whether the chain has lost a step that is recorded as committed. A node that is only lagging lacks the receipt too.
- * So this first sends an empty transaction: once the node has committed that, it has all earlier blocks.
+ * Whether the chain has lost a transaction that the partner's file records as committed. A node that is only lagging
+ * lacks the receipt too. So this first sends an empty transaction: once the node has committed that, it has all earlier
+ * blocks.
  */
 export async function isLost(partner: Partner, step: string): Promise<boolean> {
   if (!wasCommitted(partner, step) || (await committedStep(partner, step))) return false

@@ -43,7 +43,7 @@ export const STATUSES: Readonly<Record<ServiceErrorCode, number>> = {
 export interface ApiCaller {
   readonly actor: Actor
   readonly rights: readonly Right[]
-  /** Writes one line to the log of actions for each of the `details`. The request is refused if that fails. */
+  /** Writes one line to the audit log of user actions for each of the `details`. The request is refused if that fails. */
   note(action: string, ...details: readonly Readonly<Record<string, unknown>>[]): Promise<void>
   /** All present users and API tokens, with their rights. */
   knownActors(): Promise<readonly Actor[]>
@@ -63,7 +63,7 @@ export class HttpApi {
   readonly #findGateway: () => ServiceGateway | undefined
   readonly #clock: Clock
   #second = 0
-  /** The requests of each caller in this second. */
+  /** The number of requests that each caller has sent in the current second, for the rate limit. */
   #requests = new Map<string, number>()
 
   /** While `findGateway` returns `undefined`, every route answers that there is no service. */

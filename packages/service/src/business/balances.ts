@@ -16,7 +16,10 @@ import type { KnownAsset } from './names.ts'
 import { createdAssets } from './new-assets.ts'
 import { supplyOf } from './redemptions.ts'
 
-/** The most tokens that are listed for one account. Any member can create assets, and send tokens to any account. */
+/**
+ * The most tokens that are listed for one account. A limit is needed because any member can create tokens and send them
+ * to any account.
+ */
 const TOKENS_MAX = 200
 
 export const shownAsset = ({ id, ...asset }: KnownAsset): Asset => ({
@@ -87,7 +90,10 @@ async function assetsOf(
   return assets.filter((one) => one !== undefined)
 }
 
-/** Whether a hidden asset is only the empty entry of a public one. An account is opened there only to publish its viewing key. */
+/**
+ * Whether this hidden asset is only a placeholder without supply, which reserves the name of a public asset. Accounts
+ * are opened in such a placeholder only to publish their viewing keys.
+ */
 async function isEmptyEntry(group: Group, name: string): Promise<boolean> {
   const supply = await supplyOf(group, { id: name, isHidden: true }).catch(unlessOutage)
   return supply === 0n && (await claimOfEntry(group, name))?.isHidden === false

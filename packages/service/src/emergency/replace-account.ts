@@ -15,8 +15,8 @@ import { moveAssets } from './move-assets.ts'
 const FIRST_GROUP = 1
 
 /**
- * Retires an account, given by address or name, and moves its assets. Without `by`, it creates the successor, unless an earlier run
- * has named one for this address. Resolves with what is left to do.
+ * Retires an account, given by address or name, and moves its assets to the successor `by`. Without `by`, it creates a
+ * successor, unless an earlier run has already named one. Resolves with the steps that remain for a person.
  */
 export function replaceAccount(
   parts: EmergencyParts,
@@ -70,7 +70,10 @@ async function activeAmong(
   return active
 }
 
-/** Returns the successor that an earlier run has named for this address, or creates a new key. */
+/**
+ * Returns the address of the account that replaces this one: the successor that an earlier run has named, or else a
+ * newly created key.
+ */
 export async function successorFor(emergency: Emergency, address: string): Promise<string> {
   const { keys, suite } = await emergency.connection.group(FIRST_GROUP)
   for (const [, succession] of await successionsOf(emergency, address)) {

@@ -1,5 +1,6 @@
 /**
- * The terms of an invoice as the chain stores them: encrypted, and with a commitment that a repayment must meet (ADR 0047).
+ * The terms of an invoice (number, amount, asset and due date) as the chain stores them: encrypted, and with a hash
+ * commitment to asset and amount that a repayment must match (ADR 0047).
  * @module
  */
 import { Buffer } from 'node:buffer'
@@ -20,12 +21,15 @@ import type { Claim } from './claims.ts'
 const CIPHER = 'aes-256-gcm'
 const [IV_BYTES, TAG_BYTES, HANDED_BYTES] = [12, 16, 65]
 /**
- * The terms are padded to a multiple of 256 bytes, and the amount to the 78 digits of 2^256, so that their length does not reveal
- * the amount.
+ * Before encryption, an invoice's terms are padded to a multiple of 256 bytes, and its amount to the 78 digits of
+ * 2^256, so that the length does not reveal the amount.
  */
 const [PADDED_BYTES, UNITS_DIGITS] = [256, 78]
 
-/** Validates decrypted terms, because a dishonest creditor can have encrypted anything. */
+/**
+ * The schema of an invoice's decrypted terms. They must be validated, because a dishonest creditor can have encrypted
+ * anything.
+ */
 const STORED = z.tuple([invoiceNumber, z.string().regex(/^\d{78}$/), z.string(), dueDate])
 
 type InvoiceTerms = Omit<OpenedTerms, 'key'>
@@ -95,8 +99,9 @@ export function openTerms(
 }
 
 /**
- * Decrypts the terms of an invoice, with a key stored on the chain or with the document. `isKept` says that this member has stored
- * the key itself, so that no other member can take it away.
+ * Decrypts the terms of an invoice. The key comes from a copy on the chain that is encrypted for this member, or else
+ * from the invoice document. `isKept` is true if this member has stored that copy itself, so that no other member can
+ * take it away.
  */
 export async function findTerms(
   group: Group,
@@ -122,17 +127,21 @@ export async function findTerms(
   return terms && { ...terms, isKept: false }
 }
 
-/** A cached {@link findTerms}, for callers that only show the terms. */
+/** Like {@link findTerms}, but cached and without `isKept`. It is for callers that only show the invoice's terms. */
 export async function knownTerms(group: Group, claim: Claim): Promise<OpenedTerms | undefined> {
   const opened = group.invoices.terms
-  // The cache key includes the commitment, because on a restored chain the same number can have other terms.
+  // The cache key includes the hash of the invoice's terms, because after the chain is restored from a backup, the same
+  // receivable number can belong to another invoice.
   const name = `${claim.number} ${claim.debt}`
   const terms = opened.get(name) ?? (await findTerms(group, claim))
   if (terms !== undefined) opened.set(name, terms)
   return terms
 }
 
-/** Encrypts the key of an invoice's terms for this member, to be stored on the chain. Also returns the viewing key that decrypts it. */
+/**
+ * Encrypts the key that decrypts an invoice's terms for this member's viewing key, so that it can be stored on the
+ * chain. Also returns that viewing key.
+ */
 export async function keptKey(
   group: Group,
   key: Uint8Array,

@@ -1,5 +1,6 @@
 /**
- * Says in English why a file cannot be paid. The command prints these lines, and the API has them in its error.
+ * Explains in English why an uploaded payment list cannot be paid. The command prints these lines, and the API has them
+ * in its error.
  * @module
  */
 import { utcTime } from '@bcos-ts/shell/internal/client'
@@ -86,14 +87,14 @@ const CAUSES: Readonly<Record<ListStop['reason'], string>> = {
 }
 
 export interface Refusal {
-  /** One sentence for each offending row, and for each choice that the user has. */
+  /** The explanation for the user: one sentence for each offending row of the payment list, and one for each way to proceed. */
   readonly lines: readonly string[]
   readonly summary: string
-  /** Whether the file or its options are the cause. False if the balance is too low. */
+  /** Whether the payment list is refused because of its file or options. False if the cause is a low balance. */
   readonly isAboutFile: boolean
 }
 
-/** Explains why a dry run has found the file unpayable. Such a result has no `digest`. */
+/** Explains why the dry run of a payment list has found it unpayable. Call this only for a result without a `digest`. */
 export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal {
   if (stop !== undefined) {
     const doubts = stop.doubts.map(
@@ -130,7 +131,10 @@ export function refusalIn({ refusals, stop, totals, rows }: ListCheck): Refusal 
   }
 }
 
-/** Throws the error for an unpayable file: `SERVICE_INVALID_REQUEST` for invalid rows, and otherwise `SERVICE_REFUSED`. */
+/**
+ * Throws the error for a payment list that cannot be paid: `SERVICE_INVALID_REQUEST` for invalid rows, and otherwise
+ * `SERVICE_REFUSED`.
+ */
 export function refuseList(check: ListCheck): never {
   const { lines, summary } = refusalIn(check)
   return fail(
@@ -140,8 +144,8 @@ export function refuseList(check: ListCheck): never {
 }
 
 /**
- * Throws `SERVICE_REFUSED` for a batch that has ended with unpaid rows, so that a caller who ignores its state does not take it for
- * a success.
+ * Throws `SERVICE_REFUSED` if a payment list has ended with unpaid rows, so that a caller who ignores its state cannot
+ * mistake it for a success.
  */
 export function unlessIncomplete(batch: ListBatch): ListBatch {
   const { id, outcome, counts, problem } = batch

@@ -20,13 +20,17 @@ import type { OperationEvent } from './step.ts'
 
 export interface Decision {
   readonly actor: Actor
-  /** The present users and API tokens. If this is `undefined`, all earlier requesters and approvers still count. */
+  /**
+   * The users and API tokens that exist now. If this is `undefined`, nobody is checked for having been removed since
+   * requesting or approving.
+   */
   readonly knownActors: readonly Actor[] | undefined
 }
 
 /**
- * Returns the present users that match an actor and have `right`. Returns `undefined` if that cannot be checked: commands and
- * console links have names in parentheses, and are in no file of users.
+ * Returns the current users that match an actor and have `right`. Returns `undefined` if that cannot be checked:
+ * without a list of users, or for a built-in actor such as `(commands)`, whose name is in parentheses and in no file of
+ * users.
  */
 function presentUsers(
   { name, origin }: Actor,
@@ -43,8 +47,8 @@ function presentUsers(
 }
 
 /**
- * Returns the right that the requester of an operation needs. A vote needs none here, because the web console checks the role when
- * the vote is cast.
+ * Returns the right that the requester of an operation needs. A request to approve a vote in the alliance needs none
+ * here, because the web console checks the user's role when the vote is cast.
  */
 const rightToRequest = ({ kind, terms }: AwaitingRecord): Right | undefined =>
   isKind(kind) ? ROUTES[kind].right : terms.batch && ROUTES.payList.right
@@ -55,14 +59,16 @@ export const declined = (reason: string): Ending => ({
 })
 
 /**
- * Returns the ending for a waiting request that is no longer valid: its requester was removed or has lost the right to make it, or
- * it sets a rule whose people have changed.
+ * Checks whether an operation that awaits approval is still valid, and returns how to decline it if not. It is invalid
+ * if its requester was removed or has lost the right to request it, or if it sets an approval rule with a person whose
+ * login has changed since.
  */
 export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): Ending | undefined {
   const isOutdated = (person: Actor): boolean =>
     presentUsers(person, undefined, known)?.every((one) => one.credential !== person.credential) ??
     false
-  // A rule that names an outdated credential could lock its people out.
+  // If a person in the new approval rule has changed their login since the request, they could never approve under that
+  // rule.
   const outdated = record.rule?.people.find(isOutdated)
   if (outdated !== undefined)
     return declined(
@@ -77,8 +83,8 @@ export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): 
 }
 
 /**
- * Whether the approval of a vote still holds under the present rule and users. The requester, `actor`, casts the vote some time
- * after its approval.
+ * Whether the approval of a vote in the alliance still holds under the present approval rule and users. Those can have
+ * changed, because the requester (`actor`) casts the vote only some time after its approval.
  */
 export function isStillApproved(
   { approvedBy }: OperationRecord,
@@ -91,7 +97,7 @@ export function isStillApproved(
   return rule === undefined || hasTwoPeople(rule, [actor, ...approvers])
 }
 
-/** Throws `SERVICE_FORBIDDEN` unless the actor is a person whom the rule allows to approve and decline. */
+/** Throws `SERVICE_FORBIDDEN` unless the actor is a person whom the approval rule allows to approve and decline operations. */
 export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): void {
   if (actor.isPerson && (rule === undefined || isListed(rule, actor))) return
   const people = rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])) ?? []
@@ -104,8 +110,9 @@ export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): voi
 }
 
 /**
- * Checks an approval, and returns its event for the state machine. `version` identifies the content that the person has read.
- * Throws `SERVICE_FORBIDDEN` and `SERVICE_REFUSED`.
+ * Checks a person's approval of an operation, and returns the event for the operation's state machine. Throws
+ * `SERVICE_FORBIDDEN` if the person may not approve it, and `SERVICE_REFUSED` if the request has changed since the
+ * `version` that the person has read.
  */
 export function approvalOf(
   record: AwaitingRecord,

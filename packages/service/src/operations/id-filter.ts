@@ -1,16 +1,23 @@
 /** Size of the Bloom filter. With ten million ids, its false-positive rate is 20 %. */
 const BITS = 2 ** 25
-/** The filter is loaded only after this many lookups of absent ids, so that an idle service or a single command never reads all ids. */
+/**
+ * The Bloom filter is loaded only after this many lookups of unknown operation ids, so that an idle service or a single
+ * command never has to read all ids.
+ */
 const MISSES_BEFORE_LOAD = 1000
-/** Offsets into an id. Ids are hashes already, so the parts at these offsets serve as the filter's hash functions. */
+/**
+ * Offsets into an operation id. Ids are hashes already, so the parts at these offsets serve as the Bloom filter's hash
+ * functions.
+ */
 const STARTS = [0, 8, 16]
 
 const bitOf = (id: string, start: number): number =>
   Number.parseInt(id.slice(start, start + 8), 16) % BITS
 
 /**
- * A Bloom filter of the operation ids in the journal. Each new operation looks up an absent id. Such reads make LevelDB compact
- * files, at a cost that grows with the journal, and the filter avoids them.
+ * A Bloom filter of the operation ids in the journal. Each new operation first looks up its id, which is not there yet.
+ * Many such misses make LevelDB compact its files, at a cost that grows with the journal. The filter answers them from
+ * memory.
  */
 export class IdFilter {
   readonly #readAll: () => AsyncIterable<readonly string[]>
