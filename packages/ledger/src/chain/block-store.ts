@@ -257,7 +257,8 @@ class TableBlockStore implements BlockStore {
   accountOf(address: Address): AccountTotals {
     const row = this.#row(ETHEREUM_ACCOUNTS.name, address)
     const nonce = row?.get('nonce') ?? this.#value(accountTable(address, this.#rules), 'nonce')
-    // Ignores the balance in the account table of 2.x, because a flaw there lets a gas charger invent a balance.
+    // Ignores the balance in the account table of 2.x. An account that may grant gas to others (a
+    // "charger") can set that balance to any value through a flaw of 2.x.
     return { nonce: BigInt(nonce ?? 0), balance: BigInt(row?.get('balance') ?? 0) }
   }
 

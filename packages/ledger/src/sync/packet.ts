@@ -38,8 +38,9 @@ const PIECE_REQUEST = 0x47
 const PIECE = 0x48
 const TOO_MUCH_WORK = 0x49
 /**
- * The hazards, by their number in a `tooMuchWork` packet. That number follows the version field, so older releases
- * ignore it and read a report of too much work.
+ * The kinds of unsafe behaviour (hazards) that a `tooMuchWork` packet can report, by their number
+ * in the packet. That number follows the version field, so older releases ignore it and take the
+ * transaction to be too expensive.
  */
 const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
 /** Format version of the packet types that only bcos-ts has. */
@@ -127,9 +128,9 @@ export type SyncPacket =
   | { readonly type: 'proofRequest'; readonly hash: HashText }
   /** A proof that the block was committed. The consensus engine verifies it. */
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
-  /** The sender has dropped this transaction, because it needs too much work. */
+  /** The sending node has dropped this transaction, because it is too expensive to execute. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText }
-  /** The sender has dropped this transaction, because it is unsafe. `hazard` gives the reason. */
+  /** The sending node has dropped this transaction as unsafe. `hazard` gives the reason. */
   | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard: Hazard }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }

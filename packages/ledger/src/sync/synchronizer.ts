@@ -270,7 +270,10 @@ class GroupSynchronizer implements CompleteSync {
     return this.#gossip.mayLackBlockFor(transaction)
   }
 
-  /** Handles a transaction that failed screening. A PBFT sealer also cancels it, because a client may have sent it to a C++ node too. */
+  /**
+   * Handles a transaction that failed its test execution. A PBFT sealer also uses up its nonce,
+   * since a C++ node may have a copy.
+   */
   #refuseScreened(hash: HashText, hazard: Hazard | undefined): void {
     const { pool } = this.#components
     const { self, consensusNodes } = this.#views.view
@@ -278,7 +281,8 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
-    // Other hazards are left to the sealers, because an observer does not know which ones their settings tolerate.
+    // Other unsafe behaviour is left to the sealers, because an observer does not know what their
+    // settings tolerate.
     else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }
 
@@ -331,7 +335,10 @@ class GroupSynchronizer implements CompleteSync {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
   }
 
-  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so one report is not enough. */
+  /**
+   * Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so it
+   * is dropped only after several reports.
+   */
   #reportSlow(hash: HashText): void {
     const { self, consensusNodes } = this.#views.view
     if (this.#cpp.isAmong(consensusNodes)) return
@@ -389,7 +396,8 @@ class GroupSynchronizer implements CompleteSync {
   #dispatch(packet: SyncPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'status':
-        // Skips disconnected peers, whose clock samples would give this node another median than the other nodes.
+        // Takes clock samples only from connected members, so that all nodes compute their median
+        // time from the same peers.
         if (this.#rules.statusHasTime && this.#members.has(from) && this.#connected.has(from))
           this.#components.peerClock?.observe(from, packet.status.timeMs)
         this.#noteStatus(from, packet.status)

@@ -23,7 +23,11 @@ export interface AdmissionTerms {
   readonly intrinsicGas: IntrinsicGas | undefined
 }
 
-/** Refuses when this node is no member, is far behind, or when the data alone cost more than the gas limit. */
+/**
+ * Returns the reason to refuse a client's transaction, or `undefined` to accept it. The reasons:
+ * this node is no member of the group, it is far behind, or the transaction's data alone cost more
+ * than the gas limit.
+ */
 export function refusalOfClient(
   transaction: Pick<Transaction, 'dataStart' | 'dataEnd' | 'data' | 'to' | 'ethereum'> | undefined,
   { role, sync, chain, intrinsicGas }: AdmissionTerms,

@@ -21,8 +21,9 @@ import type { Waiting } from './waiting.ts'
 /** Maximum number of pending cancellations. Beyond it the oldest is forgotten, until an execution finds its transaction again. */
 const OPEN_MAX = 4096
 /**
- * After more refusals than this, a transaction is cancelled even if the C++ sealers are a quorum, because one of them
- * may not vote.
+ * If the C++ sealers form a quorum, they are left to commit a transaction that this node refuses.
+ * After more refusals than this, the node cancels the transaction anyway, because one of those
+ * sealers may not be voting.
  */
 const ATTEMPTS_MAX = 4
 
@@ -58,8 +59,9 @@ export class Cancellations {
   }
 
   /**
-   * Records a refusal and prepares its cancellation. Returns `false` if there are no C++ sealers, so that the refusal
-   * is final at once.
+   * Records that this node refuses a transaction, and prepares a cancellation: a transaction
+   * without effect that uses up the same nonce. Returns `false` if the group has no C++ sealers. No
+   * cancellation is needed then, and the refusal is final at once.
    */
   add(hash: HashText, waiting: Transaction | undefined, refusal: ImportResult): boolean {
     const { cppSealers, suite, validity } = this.#parts
@@ -92,7 +94,11 @@ export class Cancellations {
     return this.#offered.some(({ hashText }) => hashText === hash)
   }
 
-  /** Whether `mined` is the cancellation of `rival`. Without C++ sealers, no honest leader makes one. */
+  /**
+   * Whether the committed transaction `mined` is a cancellation that a leader made to use up the
+   * nonce of the waiting transaction `rival`. Always `false` without C++ sealers, because no honest
+   * leader makes one then.
+   */
   isCancellation(mined: Transaction, rival: Transaction): boolean {
     const { cppSealers, suite } = this.#parts
     if (cppSealers() === 'none' || !equalBytes(mined.data, rival.hash)) return false
@@ -100,8 +106,9 @@ export class Cancellations {
   }
 
   /**
-   * The refusal for which a transaction must be cancelled, if any. If the C++ sealers are a quorum, they are left to
-   * commit it instead, unless it would crash them or has been refused too often.
+   * Returns why this node refuses a transaction that must be cancelled, or `undefined` if no
+   * cancellation is due. While the C++ sealers form a quorum, they are left to commit the
+   * transaction, unless it would crash them or has been refused too often.
    */
   refusalOf(hash: HashText): ImportResult | undefined {
     const { refusal, attempts = 0 } = this.#open.get(hash) ?? {}
@@ -109,7 +116,10 @@ export class Cancellations {
     return this.#parts.cppSealers() === 'quorum' && attempts <= ATTEMPTS_MAX ? undefined : refusal
   }
 
-  /** The transactions of a block: the cancellations, and then those that `choose` takes from the pool. */
+  /**
+   * Returns the transactions for a block that this node proposes: first the cancellations that are
+   * due, then those that `choose` takes from the pool.
+   */
   fill(
     limit: number,
     except: ReadonlySet<HashText>,
@@ -124,7 +134,8 @@ export class Cancellations {
       const isDue = this.refusalOf(hash) !== undefined && this.#isValid(cancellation)
       if (!isDue || except.has(cancellation.hashText)) continue
       const slot = waiting.slotOfNonce(used.fingerprintOf(cancellation))
-      // Skips the cancellation if an accepted transaction waits with this nonce. That one has the same effect on C++ pools.
+      // Skips the cancellation if another transaction with the same nonce waits in the pool and is
+      // not refused. Committing that one uses up the nonce just as well.
       if (slot === NO_SLOT || this.#open.has(waiting.transaction(slot).hashText))
         byNonce.set(cancellation.nonceText, cancellation)
     }
@@ -152,7 +163,8 @@ export class Cancellations {
  */
 function cancellationOf(refused: Transaction, suite: CryptoSuite): Transaction {
   const { hashText, nonce, blockLimit, chainId, groupId } = refused
-  // With a first byte of 1, the key is valid on both curves.
+  // Sets the first byte of the secret key to 1, which makes the key valid on both secp256k1 and
+  // SM2.
   const keys = suite.keyPair(suite.hash(utf8(`cancellation ${hashText}`)).with(0, 1))
   const call = { to: toHex(suite.address(keys.publicKey)), data: fromHex(hashText), value: 0n }
   const unused = { gasPrice: 1n, gas: 1n, extraData: EMPTY_BYTES }

@@ -11,7 +11,10 @@ import type { Hazard } from '@bcos-ts/protocol/ports'
 
 /** How long a sealer's report of C++ members stays valid. The sealer repeats the report several times within this time. */
 const CPP_REPORT_LIFETIME_MS = 15_000
-/** A reported hazard is still tolerated in this many proposals, so that one sealer alone cannot overrule the others. */
+/**
+ * When another sealer reports a transaction as unsafe, this node still tolerates it in this many
+ * proposals, so that one sealer alone cannot overrule the others.
+ */
 const TOLERATED_PROPOSALS = 2
 const REPORTED_MAX = 4096
 const NONE: readonly Hazard[] = []
@@ -44,8 +47,9 @@ export class Disputes {
   }
 
   /**
-   * Counts a proposal. Returns the reported hazards of those of its transactions that have been proposed too often
-   * without a commit.
+   * Call this once for each proposal. Returns the kinds of unsafe behaviour (hazards) that this
+   * node must now refuse: those that another sealer has reported for a transaction which was
+   * proposed too often without being committed.
    */
   refusedIn(transactions: readonly Transaction[]): readonly Hazard[] {
     if (this.#reported.isEmpty) return NONE

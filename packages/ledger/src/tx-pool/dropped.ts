@@ -10,7 +10,10 @@ import { isSealerRefusal } from './results.ts'
 export class Dropped {
   readonly #clock: Clock
   readonly #answers: LruMap<HashText, ImportResult>
-  /** The time at which a temporary refusal expires. Permanent refusals need no entry. */
+  /**
+   * For each dropped transaction that may be submitted again later, the time from which the pool
+   * accepts it. Permanent refusals need no entry.
+   */
   readonly #endsMs: LruMap<HashText, number>
 
   constructor(countMax: number, clock: Clock) {

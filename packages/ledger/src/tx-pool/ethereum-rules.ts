@@ -118,7 +118,11 @@ export class EthereumRules {
     return refusal(Status.invalidNonce, `its nonce is ${fields.nonce} instead of ${expected}`)
   }
 
-  /** Refuses a heartbeat unless it is empty and comes from a sealer. Heartbeats are free, so others could fill the chain with them. */
+  /**
+   * Refuses a heartbeat (a transaction that only makes an idle group produce a block) unless it is
+   * empty and comes from a sealer. Heartbeats pay no fee, so other accounts could fill the chain
+   * with them.
+   */
   refusalOfHeartbeat(heartbeat: Transaction): ImportResult | undefined {
     if (this.#current().chainId === undefined) return undefined
     const { chain, suite } = this.#parts
@@ -131,7 +135,10 @@ export class EthereumRules {
       : NO_SEALER
   }
 
-  /** Refuses a sender that is not registered in a closed group. Even its failed transaction would use a nonce, and so add a row. */
+  /**
+   * In a closed group, where only registered accounts may write, refuses any other sender. Even a
+   * failed transaction would raise the sender's nonce, and so add a row to the state.
+   */
   #refusalOfUnregistered(origin: Address, { to }: EthereumFields): ImportResult | undefined {
     const { closed } = this.#current()
     const config = (key: string) => this.#parts.chain.systemConfig?.(key)?.value

@@ -14,7 +14,10 @@ import type { Waiting } from './waiting.ts'
 
 /** The result for a transaction that has expired, or whose nonce a block has used. */
 export const GONE: ImportResult = { status: TransactionStatus.transactionRefused, reason: 'Gone' }
-/** The result for a transaction that cannot run at present. The pool keeps it out of blocks for `GRACE_MS` before dropping it. */
+/**
+ * Marks a waiting transaction whose sender currently lacks the rights or the balance for it. The
+ * pool keeps it out of blocks for `GRACE_MS` before dropping it.
+ */
 export const KEPT: ImportResult = { ...GONE, reason: 'Kept' }
 const GRACE_MS = 2000
 
@@ -39,8 +42,9 @@ export function whyStale(
 }
 
 /**
- * Checks the sender's rights and balance again, because they can change while a transaction waits. Skips transactions
- * that needed neither.
+ * Returns why a waiting transaction cannot run now, or `undefined` if it can. The sender's rights
+ * and balance are checked again, because they can change while the transaction waits. The check is
+ * skipped if the transaction needed neither.
  */
 export function whyUnable(
   { components, waiting, shares }: ExpiryTerms,

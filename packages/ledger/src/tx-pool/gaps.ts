@@ -17,7 +17,10 @@ export class Gaps {
   )
   readonly #reasons = new LruMap<HashText, ImportResult>(REASONS_MAX)
 
-  /** Records the gap that a dropped transaction leaves. Returns the refusal for the `later` transactions of its sender. */
+  /**
+   * Records the gap in a sender's nonces that a dropped Ethereum transaction leaves. Returns the
+   * refusal for the sender's `later` transactions, which cannot run until the gap is filled.
+   */
   open(
     { sender, transaction: { nonce, hashText } }: Queued,
     later: readonly Queued[],
@@ -34,7 +37,10 @@ export class Gaps {
     return this.#reasons.get(hash)
   }
 
-  /** Refuses a transaction that would wait behind a recorded gap. `next` returns the first free nonce of the sender. */
+  /**
+   * Refuses a transaction that could not run because an earlier nonce of its sender was dropped and
+   * has not been sent again. `next` returns the first free nonce of the sender.
+   */
   refusalOf(
     sender: Address,
     transaction: Transaction,

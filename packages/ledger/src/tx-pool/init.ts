@@ -35,14 +35,21 @@ export interface TxPoolComponents extends SenderRules {
    * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
-  /** Whether the group has C++ sealers. If so, a refused transaction stays in the pool until a block has used its nonce. */
+  /**
+   * Tells whether the group has sealers that are C++ nodes. Those never learn that this node
+   * refuses a transaction, so a refused one then stays in the pool until a block has used its
+   * nonce.
+   */
   readonly cppSealers?: (() => CppSealers) | undefined
   /**
-   * Whether this node may lack a block that a transaction depends on. If so, a failure in its own proposal only
-   * postpones the transaction.
+   * Whether this node may lack a block that a transaction depends on. If the transaction then fails
+   * in a block that this node proposes, it is tried again later instead of being dropped.
    */
   readonly isHeadInDoubt?: ((transaction: HashText) => boolean) | undefined
-  /** Whether this node lacks blocks or peers. Meanwhile it does not count the transactions that leaders leave out. */
+  /**
+   * Whether this node lacks blocks or peers. Its transactions may then not have reached the
+   * leaders, so the pool does not blame a leader for leaving them out of a block.
+   */
   readonly isBehind?: (() => boolean) | undefined
   /** Loads the rows that the checks of these transactions read. */
   readonly prefetch?: TxPool['prefetch'] | undefined

@@ -2,27 +2,41 @@ const START_SLOTS = 1024
 /** Size of a slot in the hash table. Its fields are adjacent, so that a lookup reads one cache line. */
 const SLOT_BYTES = 10
 const LOW_AT = 4
-/** Offset of the field that holds the position of the nonce's block in the segment, from 1. An empty slot has 0 there. */
+/**
+ * Offset, within a slot of the hash table, of the field that says which block of the segment used
+ * the nonce. Blocks count from 1 there, and 0 marks an empty slot.
+ */
 const PLACE_AT = 8
 
-/** The two 32-bit halves of a nonce's fingerprint. Both are signed, because V8 allocates larger integers on the heap. */
+/**
+ * A 64-bit hash of a transaction's nonce, as two 32-bit halves. Both are signed, because V8
+ * allocates larger integers on the heap.
+ */
 export interface Fingerprint {
   readonly high: number
   readonly low: number
 }
 
-/** Maximum number of blocks in a segment, so that a position fits in a byte. */
+/**
+ * Maximum number of consecutive blocks whose nonces one segment stores, so that a block's position
+ * in the segment fits in a byte.
+ */
 const SEGMENT_BLOCKS = 256
 
 /** Nonces of a few consecutive blocks. A segment is removed as a whole. */
 export interface NonceSegment {
   /** Number of the segment's last block. */
   readonly last: number
-  /** The last block with the nonce, or -1. */
+  /**
+   * The number of the last block in this segment that used the nonce with this fingerprint, or -1.
+   */
   blockOf(print: Fingerprint): number
 }
 
-/** A segment for new blocks: a hash table of fingerprints with ten bytes per slot, at least half of them empty. */
+/**
+ * The segment that receives the nonces of new blocks. It is a hash table of their 64-bit
+ * fingerprints, with ten bytes per slot and at least half of the slots empty.
+ */
 export class OpenSegment implements NonceSegment {
   /** Number of the segment's first block. */
   readonly first: number
@@ -51,7 +65,7 @@ export class OpenSegment implements NonceSegment {
     return block - this.first < SEGMENT_BLOCKS
   }
 
-  /** A closed segment with the same nonces, in a third of the memory. */
+  /** Returns a read-only copy of this segment, which needs a third of the memory. */
   close(): NonceSegment {
     return new ClosedSegment(this)
   }
@@ -100,19 +114,26 @@ export class OpenSegment implements NonceSegment {
   }
 }
 
-/** A closed segment has enough buckets that they hold on average between half this many nonces and this many. */
+/**
+ * The target number of nonces per hash bucket in a read-only segment. The actual average is between
+ * half of this number and this number.
+ */
 const BUCKET_LOAD = 4
 
 /**
- * A segment without new blocks: fingerprints by bucket, eight to nine bytes each. The high bits of a fingerprint
- * determine its bucket, so the upper half of `high` is not stored.
+ * A read-only set of the nonces of some blocks. Their 64-bit fingerprints are grouped into buckets,
+ * and take eight to nine bytes each. The high bits of a fingerprint determine its bucket, so the
+ * upper half of `high` is not stored.
  */
 class ClosedSegment implements NonceSegment {
   readonly last: number
   readonly #first: number
   /** Shifting the high half of a fingerprint right by this many bits gives its bucket. */
   readonly #shift: number
-  /** Start of each bucket, and end of the last one. */
+  /**
+   * For each hash bucket, the index at which its nonces start in the arrays below. A last entry
+   * marks the end of the last bucket.
+   */
   readonly #starts: Uint32Array
   readonly #middle: Uint16Array
   readonly #low: Int32Array

@@ -20,7 +20,7 @@ const stored = new Uint8Array(32)
 export class NonceWindow {
   readonly #keyHigh: number
   readonly #keyLow: number
-  /** The older segments, which take no more nonces. */
+  /** The nonces of the older blocks in the window, in read-only segments of up to 256 blocks. */
   #closed: readonly NonceSegment[] = []
   #open: OpenSegment
   #oldest = 0

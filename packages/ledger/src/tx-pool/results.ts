@@ -89,7 +89,10 @@ export const PADDED: ImportResult = {
   reason: 'TransactionTooLong: unsigned items follow its signature',
 }
 
-/** Refusal of a sender whose share of the pool is full. The text has the words of C++ nodes and of geth, after which clients retry. */
+/**
+ * Refusal for a sender that has used up its part of the pool's capacity. The text contains the
+ * "pool is full" wording of both C++ nodes and geth, because clients retry when they see it.
+ */
 export const SHARE_FULL: ImportResult = {
   status: Status.txPoolIsFull,
   reason: 'TransactionPoolIsFull: txpool is full for this sender or its member, wait for receipts',

@@ -1,6 +1,6 @@
 /**
- * What a pool does with a valid transaction that needs too much work, or is unsafe (protocol/shares §5 and §8).
- * @module
+ * Handles valid transactions that sealers refuse, because they are unsafe or exceed the limit on
+ * work, the executor's measure of execution time (protocol/shares §5 and §8). @module
  */
 import { type Clock, Emitter, type Logger } from '@bcos-ts/common'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
@@ -42,7 +42,10 @@ export class SealerRefusals {
     return this.#parts.dropped.sealerRefusalOf(hash) ?? (open && { ...open, isUndecided: true })
   }
 
-  /** Returns `except` plus the postponed transactions, which stay out of proposals while this node may lack a block. */
+  /**
+   * Returns the transactions to leave out of a proposal: `except`, plus those that failed earlier
+   * and may depend on a block that this node still lacks.
+   */
   withPostponed(except: ReadonlySet<HashText>): ReadonlySet<HashText> {
     for (const hash of this.#postponed)
       if (!this.#parts.isHeadInDoubt(hash)) this.#postponed.delete(hash)
@@ -54,7 +57,8 @@ export class SealerRefusals {
     if (!isReported && this.#parts.isHeadInDoubt(hash) && this.cancellations.isOffered(hash))
       return void this.#postponed.add(hash)
     const refusal = SEALER_REFUSALS[hazard ?? 'work']
-    // A reported refusal is final if no sealer reports C++ members, because then no leader will cancel the transaction.
+    // A refusal that other sealers have reported is final unless one of them also reports C++
+    // members. With C++ members, a leader must first cancel the transaction by using up its nonce.
     const isFinal = isReported && !this.disputes.hasCppMembers
     if (isFinal || !this.cancellations.add(hash, this.#parts.get(hash), refusal))
       return this.#refuse(hash, refusal, isReported)
@@ -69,8 +73,9 @@ export class SealerRefusals {
   }
 
   /**
-   * Handles a waiting transaction `rival` whose nonce `mined` has used. Returns the refusal for its sender, and whether
-   * the leader has displaced it with the transaction of another account.
+   * Handles a waiting transaction `rival` whose nonce the committed transaction `mined` has used.
+   * Returns the refusal for the sender of `rival`. `isDisplaced` is set if the leader has pushed
+   * `rival` out with a transaction of another account.
    */
   judgeRival(
     rival: Transaction,
@@ -80,7 +85,8 @@ export class SealerRefusals {
     const { suite, logger } = this.#parts
     const refusal = this.cancellations.refusalOf(rival.hashText)
     if (refusal !== undefined) return { refusal, isDisplaced: false }
-    // No displacement if the same account used the nonce, or for a heartbeat, whose nonce all sealers share.
+    // The leader is not to blame if the same account has used the nonce. Nor is it for a heartbeat
+    // transaction, because the heartbeats of all sealers have the same nonce.
     if (isHeartbeat(rival) || rival.sender(suite) === mined.sender(suite))
       return { isDisplaced: false }
     const facts = {
@@ -101,7 +107,8 @@ export class SealerRefusals {
     if (!isReported) this.#parts.dropped.endAt(hash, Infinity)
     if (this.#parts.dropped.sealerRefusalOf(hash) !== undefined) return
     const pausedUntilMs = this.#noteRefusal(hash, refusal.hazard)
-    // A reported refusal without a hazard expires, because the cause may be slow execution, which is temporary.
+    // If other sealers dropped the transaction for its cost and not as unsafe, it may be submitted
+    // again later. The cause may have been a slow machine, which is temporary.
     if (isReported && refusal.hazard === undefined)
       this.#parts.dropped.endAt(hash, pausedUntilMs ?? this.#parts.clock.nowMs())
     const waiting = this.#parts.get(hash)
@@ -110,7 +117,10 @@ export class SealerRefusals {
     this.refused.emit(hash)
   }
 
-  /** Logs a refusal. If the transaction needed too much work, pauses its sender and returns the end of that pause. */
+  /**
+   * Logs that a transaction is dropped. If it was too expensive to execute, also blocks new
+   * submissions of its sender for a while, and returns the time at which that pause ends.
+   */
   #noteRefusal(hash: HashText, hazard: Hazard | undefined): number | undefined {
     const waiting = this.#parts.get(hash)
     const sender = waiting?.sender(this.#parts.suite) ?? 'unknown'

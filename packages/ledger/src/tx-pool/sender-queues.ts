@@ -7,8 +7,8 @@ import type { Address, Transaction } from '@bcos-ts/protocol'
 /** Default limit for the transactions of one sender that wait after a nonce gap. */
 const AHEAD_DEFAULT = 512
 /**
- * Limit for the transactions of all senders that wait after a nonce gap. Accounts are free, so those could otherwise
- * fill the pool.
+ * Maximum number of transactions, of all senders together, that wait for a missing earlier nonce.
+ * Accounts cost nothing, so such transactions could otherwise fill the pool.
  */
 const GAPPED_MAX = 8192
 

@@ -1,6 +1,6 @@
 /**
- * What makes a transaction valid in the next block. Unlike shares, these rules also apply to proposals.
- * @module
+ * Checks whether a transaction is valid in the next block. Unlike the pool's local limits per
+ * sender, these rules also apply to the proposals of other nodes. @module
  */
 import {
   type Address,
@@ -96,7 +96,10 @@ export class Validity {
     return false
   }
 
-  /** Refuses a used nonce, or a block limit outside of the window. Together these checks prevent a replay. */
+  /**
+   * Refuses a used nonce, or a block limit (the last block that may contain the transaction) that
+   * has passed or is too far ahead. Together these checks prevent a replay.
+   */
   refusalOfAge(transaction: Transaction, nonce: Fingerprint): ImportResult | undefined {
     const isInvalid =
       transaction.raw[transaction.nonceStart] === 0xff && transaction.nonceText === INVALID_NONCE
@@ -104,7 +107,10 @@ export class Validity {
     return this.#refusalOfLimit(transaction.blockLimitNumber)
   }
 
-  /** Refuses a block limit outside of the window. A limit that is too large for an exact number is far outside anyway. */
+  /**
+   * Refuses a transaction whose block limit has passed, or is more than `BLOCK_LIMIT_WINDOW` blocks
+   * ahead. A limit that is too large for an exact `number` is far beyond that anyway.
+   */
   #refusalOfLimit(blockLimit: number): ImportResult | undefined {
     const height = this.#components.chain.height()
     const isInWindow = blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW

@@ -17,7 +17,11 @@ export interface Extras {
   refusedMs?: number | undefined
 }
 
-/** The transactions of a pool, stored in parallel arrays by slot. A slot may be reused as soon as its listener is called. */
+/**
+ * The transactions of a pool, stored in parallel arrays. A transaction's index in them is its
+ * *slot*. After a transaction is removed, its slot may be reused at once, even by its own outcome
+ * listener.
+ */
 export class Waiting {
   /** Total size of the waiting transactions, as counted for the limits of the pool. */
   bytes = 0

@@ -5,9 +5,15 @@ import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/i
 import type { ReceivedPacket, Piece } from './inbox.ts'
 
 const PUBLIC_KEY_BYTES = 64
-/** Minimum number of signatures for joint verification. Fewer keys are recovered one by one. */
+/**
+ * Minimum number of transactions for verifying their signatures in one batch against the keys that
+ * peers have sent. For fewer, each key is recovered from its signature.
+ */
 const CLAIMS_MIN = 8
-/** After a false claim about a signer, the claims of that source are ignored for this long. */
+/**
+ * After a peer has sent a wrong public key for a transaction's signer, the keys from that source
+ * are ignored for this long.
+ */
 const DISTRUST_MS = 600_000
 const DISTRUSTED_MAX = 1024
 
@@ -16,7 +22,10 @@ export interface DecodedPiece extends Piece {
   readonly transactions: readonly Transaction[]
 }
 
-/** Transactions with a claimed signer, and for each the packet in which it arrived. */
+/**
+ * Transactions for which a peer has sent the signer's public key, and for each the packet in which
+ * it arrived.
+ */
 interface Claims {
   readonly transactions: readonly Transaction[]
   readonly packets: readonly ReceivedPacket[]
@@ -31,8 +40,9 @@ export interface ClaimsHost {
 }
 
 /**
- * Identifies the source of claimed signers: the peer that sent the packet, and the position in the tree where the
- * packet started. So an honest peer that has forwarded a false claim loses trust only for packets from that position.
+ * Names the source of the signers' public keys in a packet: the peer that sent the packet, and the
+ * position in the distribution tree where the packet started. So an honest peer that has forwarded
+ * a wrong key loses trust only for packets from that position.
  */
 export function claimantOf(from: NodeId, startIndex: number | undefined): string {
   return `${from}/${startIndex ?? ''}`
@@ -45,14 +55,20 @@ export function claimantOf(from: NodeId, startIndex: number | undefined): string
  */
 export class SignerClaims {
   readonly #host: ClaimsHost
-  /** For each source of a false claim, the time until which its claims are ignored. */
+  /**
+   * For each source that has sent a wrong public key of a signer, the time until which its keys are
+   * ignored.
+   */
   readonly #distrusted = new LruMap<string, number>(DISTRUSTED_MAX)
 
   constructor(host: ClaimsHost) {
     this.#host = host
   }
 
-  /** Whether the signers that this source claims are used. Never with national cryptography, whose signatures include their keys. */
+  /**
+   * Whether the signers' public keys that this source sends are used. Never with SM2, whose
+   * signatures already include the key.
+   */
   believes(claimant: string): boolean {
     const { suite, signatures, clock } = this.#host
     if (signatures === undefined || suite.name !== 'standard') return false

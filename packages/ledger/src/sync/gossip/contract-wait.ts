@@ -1,8 +1,9 @@
 /**
- * Delays the verdict on a transaction that has called an address without a contract (protocol/shares §8). Another
- * transaction may be about to create that contract. So the caller waits until the transactions in flight are in blocks,
- * and this node has those blocks. An address may stay without a contract for ever, so each transaction waits only once.
- * @module
+ * Makes a transaction wait if its test execution has called an address without a contract
+ * (protocol/shares §8). Another transaction may be about to create that contract, which could
+ * change whether the call is safe. So the transaction waits until those that are already on their
+ * way are in blocks, and this node has those blocks. An address may stay without a contract for
+ * ever, so each transaction waits only once. @module
  */
 import type { Clock } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
@@ -10,7 +11,10 @@ import type { HeadCheck } from './head-check.ts'
 
 /** Time in which a transaction that another node has accepted reaches the pool of a sealer. */
 const GOSSIP_MS = 1000
-/** Replaces `GOSSIP_MS` on a node that does not vote. Such a node never sees the creating transaction, so it waits for the block. */
+/**
+ * Replaces `GOSSIP_MS` on a node that does not vote. Such a node does not receive the transaction
+ * that creates the missing contract, so it must wait for the block.
+ */
 const BLOCK_MS = 2000
 /** Time limit for the pending transactions to leave the pool, because one may never get into a block. */
 const PENDING_MS = 10_000
@@ -24,12 +28,18 @@ export interface ContractWaitHost {
   readonly isPending: (hash: HashText) => boolean
 }
 
-/** One wait, shared by all transactions that arrived before it began. A ticket of `HeadCheck` marks that moment. */
+/**
+ * One wait for missing contracts to be created, shared by all transactions that arrived before it
+ * began. `ticket` marks that moment, as a number from `HeadCheck.ticket`.
+ */
 interface Wait {
   readonly ticket: number
   readonly gossipEndsMs: number
   earlier?: HashText[]
-  /** The ticket of the final head check, taken when the earlier transactions have left the pool. */
+  /**
+   * Marks the moment at which the earlier transactions had left the pool. The wait ends when this
+   * node has all blocks that existed then.
+   */
   lastTicket?: number
 }
 
@@ -42,7 +52,10 @@ export class ContractWait {
     this.#host = host
   }
 
-  /** Whether the transaction that arrived with this ticket must still wait. Starts a wait if none is running. */
+  /**
+   * Whether a transaction must still wait for a missing contract to be created. `ticket` marks its
+   * arrival, as a number from `HeadCheck.ticket`. Starts a wait if none is running.
+   */
   holds(ticket: number): boolean {
     if (ticket <= this.#ended) return false
     const { clock, head, isVoting } = this.#host

@@ -59,8 +59,9 @@ import {
 /** Time in which transactions of clients are collected before they are sent together. */
 const GATHER_MS = 10
 /**
- * With this many pending transactions, a new one waits for a later block in any case. The node then collects for
- * longer, because larger packets and signature batches cost less per transaction.
+ * With this many transactions in the pool, a new one must wait for a later block in any case. The
+ * node then collects transactions for longer before sending them, because larger packets and
+ * signature batches cost less per transaction.
  */
 const BACKLOG = 1000
 const BACKLOG_GATHER_MS = 80
@@ -80,7 +81,10 @@ const RECOVERY_COST = 4
  * has would wait for as long as another node leads.
  */
 const REMIND_MS = 5000
-/** Maximum delay of the announcement timer. The timer is not reset, and a newer announcement may be due before the awaited one. */
+/**
+ * Maximum delay of the announcement timer. The timer is not restarted when a new announcement is
+ * due earlier, so this bounds how late that one can be.
+ */
 const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
@@ -123,7 +127,10 @@ export class GossipDriver {
   readonly #early = new EarlyTransactions()
   #state: GossipState
   #cancelTick: (() => void) | undefined
-  /** The transactions that were in the pool at the last reminder. Those that are still there at the next one are announced again. */
+  /**
+   * The pool's transactions at the last periodic check. Those that are still there at the next
+   * check are announced to peers again.
+   */
   #waiting: ReadonlySet<HashText> = new Set()
   /** True while gossip adds a transaction to the pool. Tells such transactions from those that consensus adds for a proposal. */
   #isImporting = false
@@ -216,7 +223,7 @@ export class GossipDriver {
     const startIndex = packetType === FIRST_HOP ? packet.startIndex : undefined
     const claimant = claimantOf(from, startIndex)
     const isValidStart = startIndex === undefined || startIndex < view.consensusNodes.length
-    // The claimed signers are stripped from the packet if their source is not trusted.
+    // Strips the signers' public keys from the packet if their source has sent wrong ones.
     const isUnchanged =
       packet.type === 'transactions' || (isValidStart && this.#claims.believes(claimant))
     const forwarded = isUnchanged ? packet : withoutSigners(packet)

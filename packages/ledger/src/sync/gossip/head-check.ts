@@ -1,11 +1,10 @@
 /**
- * Finds out when this node has every block that existed at a given moment (protocol/shares §8). A *ticket* marks that
- * moment. The statuses received so far cannot tell, because newer ones may be in flight. So the node sends each sealer
- * a probe request. A connection keeps its order, so the answer arrives after the status of every earlier block.
- *
- * The height to reach is fixed when the answers are in. A node that is always a block behind therefore passes each
- * check.
- * @module
+ * Finds out when this node has every block that existed at a given moment (protocol/shares §8). A
+ * caller marks that moment by taking a number, the *ticket*. The status messages received so far
+ * cannot answer the question, because newer ones may be on their way. So the node sends each sealer
+ * a probe request. A connection keeps its order, so the answer arrives after the sealer's status
+ * for every earlier block. The height to reach is fixed when the answers are in, so even a node
+ * that is always a block behind passes each check. @module
  */
 import type { Clock, Logger } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'
@@ -15,8 +14,9 @@ import { pointOfBlock } from '../blocks/synced-block.ts'
 import type { GroupView } from '../group-view.ts'
 
 /**
- * The probe request, which asks for block 0. C++ nodes answer no request for a status, but each has block 0, and no
- * download asks for that block.
+ * The probe that this node sends to be sure that it has a peer's latest status: the answer arrives
+ * after all earlier statuses. It asks for block 0, because C++ nodes answer no request for a
+ * status, every node has that block, and no download asks for it.
  */
 export const GENESIS_REQUEST = { type: 'blocksRequest', from: 0, count: 1 } as const
 
@@ -25,9 +25,14 @@ const ANSWER_MS = 1000
 /** How long to wait for absent members after the first one has responded. Peers reconnect every ten seconds. */
 const ABSENT_MS = 12_000
 const ASK_AGAIN_MS = 3000
-/** How long to wait for blocks that so few peers claim that all those peers may be lying. */
+/**
+ * How long to wait for blocks that only a few peers say they have. So few peers could all be lying.
+ */
 const CLAIM_MS = 3000
-/** A node that does not vote delays its probe by this time, because the status of a C++ sealer reaches it only through a tree. */
+/**
+ * A node that does not vote waits this long before it asks the sealers for their heights. The
+ * status of a C++ sealer reaches it only through other nodes, and so can be late.
+ */
 const TREE_MS = 250
 const WARN_MS = 30_000
 
@@ -41,14 +46,20 @@ export interface HeadCheckHost {
   readonly ask: (to: NodeId) => void
 }
 
-/** One round of probes. The round serves all tickets that were taken before it began. */
+/**
+ * One round of asking all sealers for their heights. The round answers every caller that took its
+ * ticket (see `HeadCheck.ticket`) before the round began.
+ */
 interface Round {
   readonly ticket: number
   readonly askAtMs: number
   readonly answered: Set<NodeId>
   /** The peers that have answered the probe or sent a status. Older releases of bcos-ts only send a status. */
   readonly heard: Set<NodeId>
-  /** The deadline for answers. Once those are in, the deadline for blocks that only a few peers claim. */
+  /**
+   * The deadline for the sealers' answers. Once those are in, the deadline for receiving blocks
+   * that only a few peers say they have.
+   */
   deadlineMs: number
   /** The height that this node must reach. Set when the answers are in. */
   target: number | undefined
@@ -61,9 +72,15 @@ export class HeadCheck {
   readonly #heights = new Map<NodeId, number>()
   /** The unanswered probe of each peer. A peer has only one at a time, because answers cannot be told apart. */
   readonly #open = new Map<NodeId, { readonly round: Round; readonly atMs: number }>()
-  /** Sealers that have missed a deadline. No round waits for them until they answer in time again. */
+  /**
+   * Sealers that have not answered a probe in time. Later checks do not wait for them until they
+   * answer in time again.
+   */
   readonly #silent = new Set<NodeId>()
-  /** Peers that have claimed blocks that never came. Their claims are ignored until enough sealers confirm their height. */
+  /**
+   * Peers that have announced blocks which never came. The height that such a peer announces is
+   * ignored until enough sealers confirm it.
+   */
   readonly #distrusted = new Set<NodeId>()
   readonly #everHeard = new Set<NodeId>()
   #meetsUntilMs = Infinity
@@ -75,12 +92,15 @@ export class HeadCheck {
     this.#host = host
   }
 
-  /** Returns a ticket for the present moment, to be passed to {@link hasPassed}. Later tickets are higher. */
+  /**
+   * Returns a number (a *ticket*) that marks the current moment. Pass it to {@link hasPassed} to
+   * learn whether this node has all blocks that existed at that moment. Later tickets are higher.
+   */
   ticket(): number {
     return (this.#issued += 1)
   }
 
-  /** Whether this node has the blocks that existed when the ticket was taken. */
+  /** Whether this node has all blocks that existed when {@link ticket} returned this number. */
   hasPassed(ticket: number): boolean {
     return ticket <= this.#passed
   }
@@ -131,7 +151,10 @@ export class HeadCheck {
     return blocks.slice(1)
   }
 
-  /** Sends probes and checks their deadlines. Call this repeatedly while a ticket has not passed. */
+  /**
+   * Asks the sealers for their heights, and checks the deadlines. Call this repeatedly while {@link
+   * hasPassed} returns `false`.
+   */
   advance(): void {
     if (this.hasPassed(this.#issued)) return
     const nowMs = this.#host.clock.nowMs()
@@ -184,14 +207,15 @@ export class HeadCheck {
   #ask(id: NodeId, round: Round, nowMs: number): void {
     const askedAtMs = this.#open.get(id)?.atMs ?? -Infinity
     if (!this.#heights.has(id) || nowMs < askedAtMs + ASK_AGAIN_MS) return
-    // An answer may still belong to the first probe, so a repeated probe stays with the round of the first.
+    // Answers cannot be told apart, so the next one may belong to the earlier request. A repeated
+    // request therefore counts for the round in which the peer was first asked.
     this.#open.set(id, { round: this.#open.get(id)?.round ?? round, atMs: nowMs })
     this.#host.ask(id)
   }
 
   /**
-   * The highest height that a trusted peer claims. One claim is enough, because the node that gave a client its receipt
-   * may be the only one with that block.
+   * The highest block number that any trusted peer has announced. One peer is enough, because the
+   * node that gave a client its receipt may be the only one with that block.
    */
   #claimedHeight(): number {
     const certain = this.#certainHeight() ?? 0
@@ -203,7 +227,10 @@ export class HeadCheck {
     return claimed
   }
 
-  /** Whether this node has reached the round's target. After the deadline, the target falls to the height that certainly exists. */
+  /**
+   * Whether this node has reached the highest block number that peers have announced in this round.
+   * After the deadline, the height that enough sealers confirm is sufficient.
+   */
   #hasBlocks(round: Round, nowMs: number): boolean {
     if (round.target === undefined) return false
     const height = this.#host.chain.height()
@@ -216,8 +243,10 @@ export class HeadCheck {
   }
 
   /**
-   * The height that certainly exists: the lowest of the f + 1 highest claims of sealers. Unlike `credibleBlock`, this
-   * never believes a single peer that has sent blocks before, and does not ignore a sealer that is slow to send them.
+   * The chain height that certainly exists. With at most f faulty sealers, that is the lowest of
+   * the f + 1 highest heights that sealers have announced. Unlike `credibleBlock`, this never
+   * believes a single peer that has sent blocks before, and does not ignore a sealer that is slow
+   * to send them.
    */
   #certainHeight(): number | undefined {
     const { sealers, self } = this.#host.view()

@@ -25,7 +25,10 @@ export interface ReceivedPacket {
   readonly signers: Uint8Array | undefined
   /** The nodes that have these transactions already. */
   readonly holders: readonly NodeId[]
-  /** Identifies the source of `signers`, which is distrusted after a false claim. See `claimantOf`. */
+  /**
+   * Identifies who supplied `signers`. Keys from that source are ignored for a while after a wrong
+   * one. See `claimantOf`.
+   */
   readonly claimant: string
   readonly isByTree: boolean
 }
@@ -66,7 +69,8 @@ export class TransactionInbox {
   #taken = 0
   readonly #slots = new SlotSupply()
   readonly #byHash = new SlotIndex()
-  // For each slot, the packet that contains its transaction, and the position in that packet.
+  // For each slot (the number of a queued transaction), the packet that contains the transaction,
+  // and its position in that packet.
   readonly #packets: (ReceivedPacket | undefined)[] = []
   readonly #positions: number[] = []
   readonly #bytesOf = new Map<NodeId, number>()

@@ -12,8 +12,8 @@ const TAKEN = 1
 const BUCKET_WORDS = WAYS * WORDS
 
 /**
- * Remembers about 50,000 hashes in one array, which the garbage collector does not visit. A new hash replaces the
- * oldest one of its bucket, so use it only to save work.
+ * Remembers about 50,000 hashes in one array, which the garbage collector does not visit. A new
+ * hash replaces the oldest one of its bucket, so callers must tolerate that a hash is forgotten.
  */
 export class RecentHashes {
   readonly #words = new Int32Array(BUCKETS * BUCKET_WORDS)

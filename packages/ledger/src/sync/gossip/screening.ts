@@ -1,15 +1,14 @@
 /**
- * In a group with C++ members, executes the transactions of clients before gossip passes them on (protocol/shares §8).
- * A C++ leader executes whatever its pool has, even a call that crashes it.
- *
- * Invariants:
- * - A transaction runs only when this node has every block that existed at its arrival.
- * - A run that has found no contract at an address gives no verdict, until the transaction has waited for that contract.
- * - Senders take turns, and the transactions of one sender are passed on in their order.
- * - A transaction runs after the pending ones of its sender, and also without them, because a C++ leader keeps no order.
- * - A transaction is refused only when its sender has no earlier pending one. Until then, an unsafe or too costly one waits.
- * - Screening uses at most half of the time, because it pauses for as long as a batch has taken.
- * @module
+ * In a group with C++ members, test-executes ("screens") the transactions of clients before gossip
+ * passes them on (protocol/shares §8). A C++ leader executes whatever its pool has, even a call
+ * that crashes it. The rules follow. A transaction is tested only when this node has every block
+ * that existed at its arrival. If it calls an address without a contract, another transaction may
+ * be about to create one there, so it waits once and is tested again. Senders take turns, and the
+ * transactions of one sender are passed on in their order. A transaction is tested twice: after its
+ * sender's earlier transactions that are in no block yet, and without those, because a C++ leader
+ * may execute them in any order. An unsafe or too expensive transaction is refused only once those
+ * earlier ones have left the pool, since they may be the cause. Screening uses at most half of the
+ * thread's time, because it pauses for as long as each batch has taken. @module
  */
 import { type Clock, isBcosError, type Logger, messageOf } from '@bcos-ts/common'
 import { inBackground } from '@bcos-ts/common/internal'
@@ -23,13 +22,20 @@ import type { HeadCheck } from './head-check.ts'
 /** Time in which transactions are collected for one batch. */
 const GATHER_MS = 5
 const BATCH_MAX = 512
-/** Time limit of a batch. Only its first new transaction may run beyond it. */
+/**
+ * Time limit for test-executing one batch of transactions. Only the first untested transaction of
+ * the batch may run beyond it.
+ */
 const BATCH_MS = 50
-/** Time limit for executing a sender's pending transactions again. If they need longer, the sender waits for a block. */
+/**
+ * Before a sender's new transactions are tested, its earlier uncommitted ones are executed again.
+ * If those take longer than this, the sender waits for the next block.
+ */
 const REPEAT_MS = 200
 /**
- * After its pending transactions were executed again, a sender waits this multiple of the time that they took. So a
- * stream of transactions is screened in few batches.
+ * Each test of a sender's new transactions first executes its earlier uncommitted ones again. The
+ * sender then waits this multiple of the time that those took, so that a stream of transactions is
+ * tested in few batches.
  */
 const REST_FACTOR = 8
 const RETRY_MS = 1000
@@ -54,9 +60,15 @@ export interface ScreeningHost extends Pick<
   readonly logger: Logger
   readonly head: Pick<HeadCheck, 'ticket' | 'hasPassed' | 'advance'>
   readonly isVoting: () => boolean
-  /** Whether screening is needed: the group has C++ members, or it is too early to tell. */
+  /**
+   * Whether transactions must be test-executed before they are passed on: the group has C++
+   * members, or it is too early to tell.
+   */
   readonly isNeeded: () => boolean
-  /** Refuses a transaction, or leaves the decision to the sealers. No `hazard` means that the transaction needs too much work. */
+  /**
+   * Refuses a transaction that failed its test execution, or leaves the decision to the sealers.
+   * `hazard` names its unsafe behaviour, and is `undefined` if it is only too expensive.
+   */
   readonly refuse: (hash: HashText, hazard: Hazard | undefined) => void
 }
 
@@ -65,15 +77,21 @@ export class Screening {
   readonly #passOn: (transaction: Transaction) => void
   readonly #contracts: ContractWait
   /**
-   * The unscreened transactions of each sender, each with the `HeadCheck` ticket of its arrival. The longest waiting
-   * sender is first.
+   * The transactions of each sender that await their test execution. Each has a number from
+   * `HeadCheck.ticket` that marks its arrival. The sender that has waited longest is first.
    */
   readonly #queues = new Map<Address, Map<HashText, number>>()
-  /** Transactions that arrived in a proposal. They are not gossiped unscreened, because the leader tried them only for that block. */
+  /**
+   * Transactions that arrived in a leader's proposal. They too need a test execution before gossip
+   * passes them on, because the leader has tested them only as part of that block.
+   */
   readonly #proposed = new Set<HashText>()
   readonly #passedOn = new Map<Address, HashText[]>()
   readonly #restsUntilMs = new Map<Address, number>()
-  /** Senders whose transactions have failed in reverse order. Their next batch contains only one new transaction. */
+  /**
+   * Senders whose transactions failed when they were test-executed in reverse order. To find the
+   * cause, their next batch contains only one new transaction.
+   */
   readonly #oneByOne = new Set<Address>()
   #refreshed = { height: -1, atMs: 0 }
   /** Cancels the timer of the next batch. Set from the first queued transaction until the pause after the last batch has ended. */
@@ -117,7 +135,10 @@ export class Screening {
     return !isWaiting && this.#host.pool.workRefusalOf(hashText) === undefined
   }
 
-  /** Whether the sender of a transaction may have seen a block that this node lacks. */
+  /**
+   * Whether this node may still lack a block that existed when the transaction arrived, and that
+   * its sender may have relied on.
+   */
   awaitsHead(transaction: Transaction): boolean {
     return !this.#host.head.hasPassed(this.#ticketOf(transaction) ?? 0)
   }
@@ -230,7 +251,8 @@ export class Screening {
       lacking.has(one) && this.#contracts.holds(this.#ticketOf(one) ?? 0)
     if (found === undefined) return this.#before(mustWait, turns)
     if (found.index > first.pending.length) return this.#before(mustWait, cutAt(turns, found.index))
-    // No transaction is refused before a C++ member is known.
+    // The test may run only because it is too early to tell whether the group has C++ members. A
+    // failed transaction then waits, and is not refused.
     const isEarly = !this.#host.pool.hasCppMembers()
     if (first.pending.length > 0 || isEarly || mustWait(first.fresh[0]!))
       this.#waitForBlock(first.sender)
@@ -238,7 +260,10 @@ export class Screening {
     return []
   }
 
-  /** Cuts each sender's new transactions before the first one that must wait. */
+  /**
+   * Returns the batch with each sender's new transactions cut off before the first one for which
+   * `mustWait` is true.
+   */
   #before(mustWait: (one: Transaction) => boolean, turns: readonly Turn[]): readonly Turn[] {
     const before: Turn[] = []
     for (const turn of turns) {
@@ -249,7 +274,10 @@ export class Screening {
     return before
   }
 
-  /** Executes each sender's new transactions in reverse order, because a C++ leader keeps no order. Returns those that have passed. */
+  /**
+   * Test-executes each sender's new transactions in reverse order, because a C++ leader may execute
+   * them in any order. Returns the part of the batch that has passed.
+   */
   #judgeReversed(turns: readonly Turn[]): readonly Turn[] {
     const tried = turns.filter(({ pending, fresh }) => pending.length + fresh.length > 1)
     if (tried.length === 0) return turns
@@ -276,7 +304,8 @@ export class Screening {
     const { pool, refuse } = this.#host
     const transaction = fresh[0]!
     refuse(transaction.hashText, hazard)
-    // The pool keeps a transaction that this node has proposed. One that would crash C++ nodes must still not be passed on.
+    // The pool ignores the refusal if this node has already proposed the transaction. If the
+    // transaction would crash C++ nodes, it must still not be passed on, so its sender waits.
     if (hazard === 'endsCppNodes' && pool.workRefusalOf(transaction.hashText) === undefined)
       this.#waitForBlock(sender)
     else this.#release(transaction)

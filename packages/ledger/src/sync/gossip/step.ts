@@ -10,7 +10,7 @@ import { firstTargets } from '../tree.ts'
 
 /** Maximum number of transactions per packet and per round. */
 export const ROUND_MAX = 1000
-/** Maximum number of bundles of transactions that wait for their announcement. */
+/** Maximum number of sets of transactions whose hashes wait to be announced to peers. */
 export const BUNDLES_MAX = 4096
 /** Maximum number of requests in progress. Each contains at most one packet of hashes. */
 export const REQUESTS_MAX = 256
@@ -18,16 +18,19 @@ export const REQUESTS_MAX = 256
 /** Delay between the arrival and the announcement of transactions, in which the tree distributes them. */
 const ANNOUNCE_DELAY_MS = 50
 /**
- * Delay of the announcement for transactions that travel along the tree, if this node is connected to all consensus
- * nodes. The tree then probably works, and an announcement that overtook it would cause duplicate transfers. Many
- * transactions are mined by then and need no announcement.
+ * How long to wait before announcing the hashes of transactions that are forwarded along the
+ * distribution tree, if this node is connected to all consensus nodes. The tree then probably
+ * works, and an announcement that overtook it would cause duplicate transfers. Many transactions
+ * are committed by then and need no announcement.
  */
 const CONNECTED_DELAY_MS = 1000
 /** Assumed speed of a slow link. Transactions in the tree are announced later by the time that they need at this speed. */
 const NARROW_BYTES_PER_MS = 100
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
-/** Share of the reachable consensus nodes that receive an announcement. */
+/**
+ * Fraction of the connected consensus nodes to which the hashes of new transactions are announced.
+ */
 const ANNOUNCE_SHARE = 0.25
 
 /** How widely a node spreads new transactions. */
@@ -79,8 +82,9 @@ export type GossipEvent = { readonly moment: Moment } & (
       readonly hashes: readonly HashText[]
       readonly holders: readonly NodeId[]
       /**
-       * Whether the pool has a backlog. The transactions are then announced only after a `waiting` event. A sealer can
-       * also request them for a proposal.
+       * Whether many transactions wait in the pool. The hashes of the new ones are then announced
+       * only if they stay there for long (see the `waiting` event). A sealer can also request them
+       * for a proposal.
        */
       readonly isBacklog?: boolean
       /** Whether the transactions travel along the tree. */
@@ -172,8 +176,9 @@ function announceLater(
 }
 
 /**
- * The time for a delayed announcement. Reuses the time of the last one if that is between half the delay and the whole
- * delay away, so that many small packets cause few messages.
+ * Returns the time for a delayed announcement of transaction hashes. Reuses the time of the
+ * previous announcement if that is between half the delay and the whole delay away, so that many
+ * small packets cause few messages.
  */
 function sharedDueMs({ bundles }: GossipState, fromMs: number): number {
   const lastMs = bundles.at(-1)?.dueMs ?? fromMs
@@ -277,7 +282,10 @@ function onSubmitted(
   return { state: announceLater(state, { hashes, holders: to, isByTree, bytes }, moment), effects }
 }
 
-/** Announces the due bundles to a few random sealers. All bundles prefer the same sealers, so that their hashes share packets. */
+/**
+ * Announces the transaction hashes that are due to a few random sealers. All sets of hashes prefer
+ * the same sealers, so that they can share packets.
+ */
 function announcements(
   { view, options }: GossipState,
   bundles: readonly Bundle[],

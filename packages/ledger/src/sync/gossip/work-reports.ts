@@ -8,9 +8,9 @@ import type { Hazard } from '@bcos-ts/protocol/ports'
 const REPORTED_MAX = 4096
 
 /**
- * Collects the reports of sealers that a transaction needs too much work or is unsafe. Only a node that executes the
- * transaction can see that. The reports remove it from the other pools too, and let the node of its sender give the
- * reason.
+ * Collects the reports of sealers that a transaction is too expensive to execute, or unsafe. Only a
+ * node that executes the transaction can see that. The reports let other nodes drop it from their
+ * pools too, and tell its sender the reason.
  */
 export class WorkReports {
   readonly #pool: Pick<CompletePool, 'dropForWork'>

@@ -16,25 +16,43 @@ import { type Share, DEFAULT_TRANSACTION_MS } from './share.ts'
 import { Stopwatch, type Usage } from './stopwatch.ts'
 import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.ts'
 
-/** While no other sender is active, a transaction may take this multiple of `transactionMs`. */
+/**
+ * While no other sender has recent transactions, the time limit of a transaction is this multiple
+ * of the option `transactionMs`.
+ */
 const ALONE_FACTOR = 5
 /**
- * Cap on a transaction's time limit when `transactionMs` is set, so that the leader's trial execution ends before the
- * PBFT view does.
+ * Upper bound for the time limit of one transaction when `transactionMs` is set. A leader executes
+ * its block before proposing it, and must finish before the PBFT view times out.
  */
 const TRIAL_MAX_MS = 2000
-/** A leader skips the trial execution when its block and the previous one both have at least this many transactions. */
+/**
+ * A leader proposes a block without executing it first when that block and the previous one both
+ * have at least this many transactions.
+ */
 const LARGE_BLOCK = 100
 /** After a slow transaction or block, the leader executes every block before proposing it for this long, whatever its size. */
 const FORCED_TRIAL_MS = 600_000
-/** A share that has exceeded its fraction of a block's time rests (gets no turn) for this multiple of the excess. */
+/**
+ * A sender or member that has used more than its fraction of a block's execution time is left out
+ * of the next blocks ("rests"). The rest lasts this multiple of the excess time.
+ */
 const REST_FACTOR = 8
 const REST_MAX_MS = 10_000
-/** After a transaction was too slow, its sender gets no turn for this long, so that another sealer leads in between. */
+/**
+ * After a transaction has exceeded its time limit, this node proposes nothing of its sender for
+ * this long, so that another sealer leads in between.
+ */
 const HELD_MS = 1500
-/** A slow transaction with this much work is slow by itself, and not because the machine has stalled. */
+/**
+ * If a slow transaction has at least this much work (the executor's machine-independent count of
+ * effort), the transaction itself is to blame, and not a stalled machine.
+ */
 const SLOW_BY_ITSELF_WORK = 20_000_000
-/** A share is *heavy* when its transactions take at least this long on average. */
+/**
+ * A sender or member counts as *heavy* when its transactions take at least this long to execute on
+ * average.
+ */
 const HEAVY_MS = 20
 const TOO_SLOW_REMEMBERED = 4096
 
@@ -46,9 +64,12 @@ export interface BudgetParts {
   readonly shareOf: (transaction: Transaction) => Share
 }
 
-/** What the shares have used in one committed block. */
+/** How much execution time the senders have used in one committed block. */
 export interface Bill {
-  /** The usage of each sender in the block, and of the member of each sender. */
+  /**
+   * What each sender has used in the block. In a closed group, each member organisation also has an
+   * entry, with the sum of its accounts.
+   */
   readonly served: ReadonlyMap<Share, Usage>
   readonly leader?: number | undefined
   /** When the block's execution started, and how long it took. `undefined` if this node has not executed it as a proposal. */
@@ -58,9 +79,15 @@ export interface Bill {
 export class Budget implements BlockBudget {
   readonly #parts: BudgetParts
   readonly #tooSlow = new Emitter<HashText>()
-  /** The transactions that have exceeded their time limit in a trial before. */
+  /**
+   * The transactions that have exceeded their time limit before, when this node as the leader
+   * executed a block before proposing it.
+   */
   readonly #wasTooSlow = new LruMap<HashText, true>(TOO_SLOW_REMEMBERED)
-  /** The last successful execution of a proposal. Its time is charged to the shares if that block is committed. */
+  /**
+   * The last successful execution of a proposed block. If that block is committed, its time is
+   * charged to the senders of its transactions.
+   */
   #last:
     | {
         readonly hash: Uint8Array
@@ -74,7 +101,10 @@ export class Budget implements BlockBudget {
   /** The number of transactions in the last committed block. */
   #lastCount = 0
   #forcedTrialUntilMs = -Infinity
-  /** A share that had more transactions waiting after the last block than the next block can take. */
+  /**
+   * A sender or member that had more transactions waiting after the last block than the next block
+   * can take.
+   */
   #backlog: Share | undefined
 
   constructor(parts: BudgetParts) {
@@ -111,8 +141,10 @@ export class Budget implements BlockBudget {
     const { options, clock, shareOf } = this.#parts
     const { blockMs, tableMs, transactionMs } = options
     const startedMs = clock.nowMs()
-    // After a stall of several seconds no share counts as active, although transactions wait. If the block has two
-    // senders, they have its first two turns, so noting those restores their activity.
+    // A sender counts as active only for a few seconds after its last transaction, so after a stall
+    // of the node none does, although transactions wait. Marks the senders of the first two
+    // transactions as active again. Senders take turns in a block, so these two differ if the block
+    // has more than one sender.
     for (const sender of transactions.slice(0, 2).map(shareOf))
       sender.tier.noteActive(sender, startedMs)
     const watch = new Stopwatch({
@@ -123,7 +155,8 @@ export class Budget implements BlockBudget {
       limitOf: isTrial
         ? (index) => this.#limitOf(shareOf(transactions[index]!), startedMs)
         : undefined,
-      // The leader chooses a whole new block at most once in `HELD_MS`. Otherwise many slow senders could keep it from proposing.
+      // A slow transaction makes the leader discard its block and choose a new one, but at most
+      // once in `HELD_MS`. Otherwise many slow senders could keep the leader from ever proposing.
       discardsBlockIfSlow: startedMs > this.#lastTooSlowMs + HELD_MS,
       finishesFirst: this.#parts.hasCppMembers(),
       laneMs: isTrial ? Math.min(blockMs, transactionMs || blockMs) : 0,
@@ -140,7 +173,10 @@ export class Budget implements BlockBudget {
     }
   }
 
-  /** Charges a committed block to its shares. Call it before the pool removes the transactions, which still know their shares. */
+  /**
+   * Charges the execution time of a committed block to the senders of its transactions. Call this
+   * before the pool removes the transactions, because the pool knows whom each one is charged to.
+   */
   charge({ transactions }: Block, hash: Uint8Array): Bill {
     const last = this.#last && equalBytes(this.#last.hash, hash) ? this.#last : undefined
     const served = new Map<Share, Usage & { bytes: number }>()
@@ -168,7 +204,8 @@ export class Budget implements BlockBudget {
     if (last === undefined) return { served, time: undefined }
     for (const [share, usage] of served) {
       const ms = last.watch.timeOf(usage)
-      // The average falls by at most half per transaction, so that one quick transaction does not hide a slow sender.
+      // The sender's average time falls by at most half per transaction, so that one quick
+      // transaction does not hide a slow sender.
       const previousMs = share.averageMs / 2 ** usage.count
       share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, previousMs, ms / usage.count)
       if (share.averageMs >= HEAVY_MS) this.#heavy.add(share)
@@ -190,13 +227,17 @@ export class Budget implements BlockBudget {
   }
 
   #restAfter(share: Share, ms: number, nowMs: number): void {
-    // A share with short transactions gets twice the fraction. Their time is predicted well, so a small excess is noise.
+    // A sender with quick transactions may use twice the usual fraction of a block's time before it
+    // must sit out. Their time is predicted well, so a small excess is only noise.
     const part = share.averageMs < HEAVY_MS ? 2 * SHARE_BLOCK_FRACTION : SHARE_BLOCK_FRACTION
     const excessMs = ms - part * this.#parts.options.blockMs
     if (excessMs > 0) share.rest(nowMs + Math.min(REST_FACTOR * excessMs, REST_MAX_MS))
   }
 
-  /** The time that one transaction of this sender may take in the leader's trial execution. */
+  /**
+   * The time limit for one transaction of this sender, when the leader executes a block before
+   * proposing it.
+   */
   #limitOf(sender: Share, nowMs: number): number {
     const { transactionMs } = this.#parts.options
     if (transactionMs === 0) return Infinity
@@ -204,7 +245,11 @@ export class Budget implements BlockBudget {
     return Math.min(factor * transactionMs, TRIAL_MAX_MS)
   }
 
-  /** Charges the sender of the transaction at which an execution was aborted, because no committed block will charge that time. */
+  /**
+   * After an aborted execution, makes the sender of the transaction that was running sit out for a
+   * while. That time would otherwise cost the sender nothing, because only committed blocks are
+   * charged.
+   */
   #afterFailure(transactions: readonly Transaction[], watch: Stopwatch): void {
     const { clock, shareOf, logger } = this.#parts
     const index = watch.slow ?? watch.index
@@ -228,11 +273,14 @@ export class Budget implements BlockBudget {
     this.#lastTooSlowMs = nowMs
     this.#heavy.add(sender)
     sender.heldUntilMs = nowMs + HELD_MS
-    // The member of the sender rests in proportion to the limit, and the sender itself for the longest time.
+    // Leaves the sender out of blocks for the maximum time. Its member organisation, if it has one,
+    // is left out only for a time in proportion to the exceeded limit.
     sender.rest(nowMs + Math.min(REST_FACTOR * limitMs, REST_MAX_MS))
     sender.restsUntilMs = Math.max(sender.restsUntilMs, nowMs + REST_MAX_MS)
-    // The leader gives up at the second failure. It gives up at the first if another attempt cannot help: the work
-    // explains the time, and the sender already had the longer limit of a sender that is alone.
+    // Reports the transaction as too slow when it exceeds its time limit for the second time.
+    // Reports it the first time if another attempt cannot help: its counted work or the size of its
+    // results explains the time, and it already had the longer limit that applies while no other
+    // sender is active.
     const isSlowByItself = usage.work >= SLOW_BY_ITSELF_WORK || usage.storeMs > limitMs / 2
     const isFinal =
       this.#wasTooSlow.get(hash) ??

@@ -14,13 +14,20 @@ import { SHARE_BLOCK_FRACTION } from './turns.ts'
 /** A transaction that waited this long before a block was made is assumed to have reached the leader. */
 const OLD_MS = 300
 /**
- * Replaces `OLD_MS` for a block that this node has not timed. The node then does not know which shares rest, so it
- * counts only transactions that are older than the longest rest.
+ * Replaces `OLD_MS` for a block whose execution this node has not timed. The node then cannot know
+ * which senders the leader has rightly skipped for using too much time. So it counts only
+ * transactions that have waited longer than a sender is ever skipped.
  */
 const UNMEASURED_OLD_MS = 15_000
-/** Only this many senders are examined. That is enough, because those that have waited longest come first. */
+/**
+ * The search for a transaction that the leader has left out examines only this many senders. That
+ * is enough, because those that have waited longest come first.
+ */
 const SEEN_MAX = 64
-/** A leader is named in a warning after this many omissions within this many of its blocks. */
+/**
+ * A warning is logged when a leader has left out an old transaction in `omissions` of `blocks`
+ * blocks that it has led.
+ */
 const WARNING = { omissions: 8, blocks: 32 }
 
 export interface OmissionTerms extends Bill {
@@ -32,14 +39,20 @@ export interface OmissionTerms extends Bill {
   readonly isSealable: (slot: Slot) => boolean
 }
 
-/** Finds an old transaction that the leader has left out, although the block had room or gave another share a second turn. */
+/**
+ * Finds a long-waiting transaction that the leader has left out of a block, although the block had
+ * room or contained two transactions of another sender.
+ */
 export function findOmitted(shares: Iterable<Share>, terms: OmissionTerms): Slot | undefined {
   const { served, time, nowMs, blockMs } = terms
   const blockHadRoom = terms.hasRoom && (time?.usedMs ?? 0) < SHARE_BLOCK_FRACTION * blockMs
   if (!blockHadRoom && ![...served.values()].some(({ count }) => count > 1)) return undefined
-  // The leader chose the transactions before its own trial, which took about as long as the execution on this node.
+  // Only transactions that had arrived by this time count as left out. The leader chose its
+  // transactions and then executed them before proposing, which took about as long as the execution
+  // on this node.
   const dueMs = time ? time.startedMs - time.usedMs - OLD_MS : nowMs - UNMEASURED_OLD_MS
-  // Skips shares with slow transactions. Leaders measure time differently, so such a share may rest there and not here.
+  // Skips senders with slow transactions. Each node measures time for itself, so the leader may
+  // rightly have made such a sender sit out although this node would not.
   const isDue = (share: Share): boolean =>
     share.restsUntilMs < dueMs && (time ? share.averageMs < 1 : share.servedMs < dueMs)
   const omittedOf = (sender: Share, share: Share): Slot | undefined => {

@@ -3,18 +3,28 @@ export interface ShareOptions {
   /** Time in which a block should execute, ms. Default 500. */
   readonly blockMs: number
   /**
-   * Time that one transaction may take in the leader's trial execution, ms. While no other sender is active, the limit
-   * is five times as high, but at most 2 s. A slower transaction is left out, and dropped when enough sealers report
-   * it. Default 0: none is dropped for time.
+   * Time limit for one transaction when the leader executes a block before proposing it, ms. While
+   * no other sender is active, the limit is five times as high, but at most 2 s. A slower
+   * transaction is left out of the block, and dropped when enough sealers report it. Default 0: no
+   * transaction is dropped for being slow.
    */
   readonly transactionMs: number
-  /** Time that is charged for each new contract or table, ms. Default 1. */
+  /**
+   * Execution time that a sender is charged for each contract or table that it creates, ms. Default
+   * 1.
+   */
   readonly tableMs: number
   /** Whether a PBFT leader executes a block before it proposes it. Default `auto`: except in a run of large blocks. */
   readonly executesFirst: 'auto' | 'always' | 'never'
-  /** First pause of a sender whose transaction was dropped for work or time, ms. Default 5000. */
+  /**
+   * How long a sender may submit nothing after its transaction was dropped as too expensive or too
+   * slow, ms. The pause doubles when that happens again. Default 5000.
+   */
   readonly pauseMs: number
-  /** Maximum size of the waiting transactions of one share, counted as for the whole pool. Default 128 MiB. */
+  /**
+   * Maximum size of the waiting transactions of one sender or, in a closed group, of one member.
+   * Sizes are counted as for the whole pool. Default 128 MiB.
+   */
   readonly bytesMax: number
 }
 

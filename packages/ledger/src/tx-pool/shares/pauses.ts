@@ -1,16 +1,23 @@
 /**
- * Pauses the sender of a transaction that was dropped for work or time (protocol/shares §5). Such a transaction pays no
- * fee, so without a pause its sender could make the sealers execute one after the other for free.
- * @module
+ * Refuses new transactions of a sender for a while (a *pause*) after one of its transactions was
+ * dropped as too expensive or too slow to execute (protocol/shares §5). A dropped transaction pays
+ * no fee, so without the pause its sender could make the sealers execute one after the other for
+ * free. @module
  */
 import { LruMap } from '@bcos-ts/common'
 import { type Address, type HashText, TransactionStatus } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 
 const SENDERS_MAX = 16_384
-/** Each further drop doubles the pause, up to this multiple of the first. */
+/**
+ * A sender may submit nothing for a while after its transaction was dropped as too expensive. This
+ * pause doubles with each further dropped transaction, up to this multiple of the first pause.
+ */
 const FACTOR_MAX = 16
-/** A drop that comes this long after the last pause starts again with the shortest pause. */
+/**
+ * A sender's earlier dropped transactions are forgiven this long after its last pause has ended.
+ * Its next pause is then the shortest one again.
+ */
 const FORGIVEN_MS = 600_000
 
 interface Pause {
@@ -28,7 +35,10 @@ export class Pauses {
     this.#firstMs = firstMs
   }
 
-  /** Pauses a sender because its transaction `hash` was dropped. Returns the end of the pause. */
+  /**
+   * Blocks new submissions of a sender for a while, because its transaction `hash` was dropped.
+   * Returns the time at which this pause ends.
+   */
   begin(sender: Address, hash: HashText, nowMs: number): number {
     const last = this.#pauses.get(sender)
     const isRepeated = last !== undefined && nowMs < last.untilMs + FORGIVEN_MS
@@ -39,7 +49,10 @@ export class Pauses {
     return untilMs
   }
 
-  /** The refusal for a paused sender. It has the status of a full pool, because clients of 2.x try again after that status. */
+  /**
+   * Returns the refusal for a sender that may submit nothing at present, or `undefined`. The
+   * refusal has the status of a full pool, because clients of 2.x try again after that status.
+   */
   refusalOf(sender: Address, nowMs: number): ImportResult | undefined {
     const pause = nowMs < this.#lastEndMs ? this.#pauses.get(sender) : undefined
     if (pause === undefined || nowMs >= pause.untilMs) return undefined

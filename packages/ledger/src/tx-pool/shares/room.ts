@@ -1,14 +1,23 @@
 /**
- * How much of a pool one share may take (protocol/shares §2). An accepted transaction is never pushed out.
- * @module
+ * Decides how much of the pool's capacity one sender or member may take (protocol/shares §2). A
+ * transaction that the pool has accepted is never evicted to make room. @module
  */
 import type { Share } from './share.ts'
 
-/** The fraction of a pool that is its *reserve*, which is kept for the shares that have little in the pool. */
+/**
+ * The fraction of the pool's capacity that is reserved for senders with few waiting transactions.
+ */
 const RESERVE_FRACTION = 1 / 10
-/** Once only the reserve is free, a share may hold at most this fraction of the free room. */
+/**
+ * Once the pool is full except for its reserve, a sender may add a transaction only while its
+ * waiting ones take at most this fraction of the free room.
+ */
 const FREE_ROOM_FRACTION = 1 / 8
-/** A voter may have this much waiting in a full pool. An account may have this much in the full share of its member. */
+/**
+ * A small amount of waiting transactions that is allowed despite other limits: for votes on the
+ * group's administration when the pool is full, and for an account whose member organisation has
+ * used up its part of the pool.
+ */
 const ALLOWANCE = { count: 16, bytes: 262_144 }
 
 export interface Amount {
@@ -22,7 +31,10 @@ export interface Room {
   readonly used: Amount
 }
 
-/** Whether a share stays within the allowance with one more transaction of this size. */
+/**
+ * Whether the waiting transactions in `share`, plus one more of size `bytes`, stay within
+ * `ALLOWANCE`.
+ */
 export function fitsAllowance(share: Amount, bytes: number): boolean {
   return share.count < ALLOWANCE.count && share.bytes + bytes <= ALLOWANCE.bytes
 }
@@ -36,7 +48,8 @@ export function fitsShare(
 ): boolean {
   const share = sender.member ?? sender
   if (share.count === 0) return true
-  // An account with little waiting gets some extra room when other accounts have filled the share of its member.
+  // In a closed group, all accounts of a member have one common limit. An account with few waiting
+  // transactions gets some extra room when the member's other accounts have reached that limit.
   const getsExtraRoom = share.count > sender.count && fitsAllowance(sender, bytes)
   if (share.bytes + bytes > (getsExtraRoom ? 1 + RESERVE_FRACTION : 1) * bytesMax) return false
   const reserve = getsExtraRoom ? RESERVE_FRACTION / 2 : RESERVE_FRACTION

@@ -8,34 +8,52 @@
  */
 import { SlotList } from '../../slots/slot-list.ts'
 
-/** A share counts as active for this time after its last transaction. */
+/**
+ * A sender counts as active, and so as competing for blocks, for this long after its last
+ * transaction arrived or was committed.
+ */
 const ACTIVE_MS = 5000
-/** The time that a transaction of a share is expected to take, until one has been measured. */
+/**
+ * The expected execution time of a sender's transaction, until one of its transactions has been
+ * measured.
+ */
 export const DEFAULT_TRANSACTION_MS = 0.02
 
 export class Share {
   readonly key: string
   readonly tier: Tier
-  /** The waiting transactions in the order of their arrival. The list of a member is empty. */
+  /**
+   * The pool slots of this sender's waiting transactions, in the order of their arrival. Empty if
+   * this record stands for a member organisation, whose accounts have their own records.
+   */
   readonly slots: SlotList = new SlotList()
-  /** Only a member has this queue of turns: the shares of its accounts with waiting transactions. */
+  /**
+   * Set only in the record of a member organisation: its accounts that have waiting transactions,
+   * in the order in which they may add one to a block.
+   */
   senders: Set<Share> | undefined
-  /** In a closed group, the share of the member that has registered this sender. */
+  /** In a closed group, the record of the member organisation that has registered this sender. */
   member: Share | undefined
   /** The number and the size of the waiting transactions. */
   count = 0
   bytes = 0
-  /** The least amount that the waiting transactions will cost. */
+  /** The sum of the minimum fees of the waiting transactions. */
   fees = 0n
-  /** The average time of a transaction of this share in the last block that had one. */
+  /**
+   * The average execution time of this sender's or member's transactions, from the last block that
+   * had one.
+   */
   averageMs: number = DEFAULT_TRANSACTION_MS
-  /** The time of the last commit with a transaction of this share. */
+  /** When a block with a transaction of this sender or member was last committed. */
   servedMs: number = -Infinity
-  /** Until this time the share rests: it gets no turn while another share is active. */
+  /**
+   * A sender that has used too much execution time *rests* until this time: its transactions are
+   * left out of blocks while another sender is active.
+   */
   restsUntilMs: number = -Infinity
   /**
-   * After a transaction was too slow in a trial execution, the share gets no turn before this time, even if no other
-   * share is active.
+   * After one of its transactions has exceeded the leader's time limit, the sender is left out of
+   * blocks until this time, even if no other sender is active.
    */
   heldUntilMs: number = -Infinity
 
@@ -44,22 +62,35 @@ export class Share {
     this.tier = tier
   }
 
-  /** Makes this share and its member rest. Otherwise a member could avoid every rest with new accounts. */
+  /**
+   * Leaves this sender out of blocks until `untilMs` while others are active. The same applies to
+   * its member organisation, which could otherwise avoid the penalty by using new accounts.
+   */
   rest(untilMs: number): void {
     this.restsUntilMs = Math.max(this.restsUntilMs, untilMs)
     this.member?.rest(untilMs)
   }
 
-  /** Whether the share rests, and another share is active that could use its turns. */
+  /**
+   * Whether this sender is currently left out of blocks: it has used too much execution time, and
+   * another sender is active.
+   */
   isResting(nowMs: number): boolean {
     return nowMs < this.restsUntilMs && this.tier.hasActiveRival(this, nowMs)
   }
 }
 
-/** Shares that compete with each other: all senders, all members, or all voters. */
+/**
+ * A set of shares (the pool's records of who has what waiting) that compete with each other for
+ * blocks. The pool has one set each for senders, for member organisations, and for senders of
+ * administrative votes.
+ */
 export class Tier {
   readonly #shares = new Map<string, Share>()
-  /** The two shares that were active last. Two are enough to find, for any share, another one that was active. */
+  /**
+   * The two senders that most recently had a transaction. Two are enough to tell, for any sender,
+   * whether a different one is active.
+   */
   #last: Share | undefined
   #lastMs = -Infinity
   #previous: Share | undefined
@@ -75,7 +106,10 @@ export class Tier {
     return share
   }
 
-  /** Records that a share is active. A resting share is ignored, so that two resting shares cannot keep each other waiting. */
+  /**
+   * Records that a sender has just had a transaction. A sender that is sitting out for using too
+   * much time is ignored, so that two such senders cannot keep each other waiting.
+   */
   noteActive(share: Share, nowMs: number): void {
     if (nowMs < share.restsUntilMs) return
     if (share.key !== this.#last?.key) {
@@ -86,7 +120,10 @@ export class Tier {
     this.#lastMs = nowMs
   }
 
-  /** Whether another share is active, and does not rest. */
+  /**
+   * Whether a different sender of this set has had a transaction recently, and is not sitting out
+   * for using too much time.
+   */
   hasActiveRival({ key }: Share, nowMs: number): boolean {
     const isOther = (other: Share | undefined, atMs: number): boolean =>
       other !== undefined &&
@@ -96,10 +133,14 @@ export class Tier {
     return isOther(this.#last, this.#lastMs) || isOther(this.#previous, this.#previousMs)
   }
 
-  /** Forgets a share without waiting transactions, unless it rests or has just had slow transactions. */
+  /**
+   * Deletes the record of a sender without waiting transactions. Keeps it if the sender is sitting
+   * out for using too much time, or has just had slow transactions.
+   */
   forgetIfIdle(share: Share, nowMs: number): void {
     if (share.count > 0 || nowMs < share.restsUntilMs) return
-    // An idle sender can point to a forgotten share of its member. A newer share with the same key must then stay.
+    // An idle sender can still point to a deleted record of its member organisation. If `share` is
+    // such a record, the newer one under the same key must not be deleted.
     if (this.#shares.get(share.key) !== share) return
     if (share.averageMs < 1 || nowMs > share.servedMs + ACTIVE_MS) this.#shares.delete(share.key)
   }

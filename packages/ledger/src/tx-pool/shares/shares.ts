@@ -44,9 +44,16 @@ import { fitsShare, fitsAllowance, type Room } from './room.ts'
 import { type Share, Tier } from './share.ts'
 import { type BlockRequest, fillInTurns } from './turns.ts'
 
-/** Unless `transactionMs` is set, a share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
+/**
+ * A sender that has used too much execution time is left out of blocks for a while. That ends once
+ * its oldest transaction has waited this long, so that no transaction expires. Does not apply if
+ * `transactionMs` is set.
+ */
 const OVERDUE_MS = 15_000
-/** After a node was behind or cut off, its transactions get this long to reach the leaders before an omission counts. */
+/**
+ * After this node was behind or disconnected, its transactions get this long to reach the leaders.
+ * Only then does it blame a leader for leaving one out of a block.
+ */
 const REJOIN_MS = 30_000
 
 export interface SharesParts {
@@ -81,13 +88,19 @@ export class Shares {
   readonly #senders = new Tier()
   readonly #members = new Tier()
   readonly #voters = new Tier()
-  /** The queue of turns of voters. In each queue, the share that was served longest ago is first. */
+  /**
+   * The senders of administrative votes that have transactions waiting, in the order in which they
+   * may add one to a block. The one that was served longest ago is first.
+   */
   readonly #turnsOfVoters = new Set<Share>()
-  /** The queue of turns of members, and of senders without a member. */
+  /**
+   * The member organisations, and the senders without one, that have transactions waiting, in the
+   * order in which they may add one to a block.
+   */
   readonly #turns = new Set<Share>()
-  /** The share of each waiting transaction, by its slot in the pool. */
+  /** For each pool slot, the record of the sender that its waiting transaction is counted for. */
   readonly #bySlot: (Share | undefined)[] = []
-  /** Links the transactions of each share in the order of their arrival. */
+  /** Links the waiting transactions of each sender in the order of their arrival. */
   readonly #links = new SlotLinks()
   readonly #pauses: Pauses
   readonly #leaders: LeaderTallies
@@ -117,8 +130,11 @@ export class Shares {
   }
 
   /**
-   * Returns the share for a new transaction, or the refusal. A few votes get into a full pool. A pause refuses only the
-   * transactions of clients: one from a peer was accepted there before the pause began, so it is accepted and rests.
+   * Returns the share (the sender's record) in which a new transaction is counted, or the reason to
+   * refuse the transaction. A few administrative votes are accepted even by a full pool. A sender
+   * that is paused after a dropped transaction is refused only if it submits to this node. A
+   * transaction from a peer was accepted there before the pause began, so it is accepted here too,
+   * and waits.
    */
   admit({
     sender,
@@ -183,11 +199,13 @@ export class Shares {
     const nowMs = this.#parts.clock.nowMs()
     const fill = (hasTurn: (share: Share) => boolean): Transaction[] =>
       fillInTurns(this.#inOrder(), { ...request, blockMs, links: this.#links, nowMs, hasTurn })
-    // A group that drops transactions for time expects floods. Its leader proposes nothing of a resting share even if no
-    // other transaction waits, so that it is free when the next honest one arrives.
+    // A group that sets a time limit for transactions expects floods of slow ones. Its leader
+    // proposes nothing of a sender that has used too much time, even if no other transaction waits.
+    // That keeps the leader free for the next honest transaction.
     if (transactionMs > 0) return fill((share) => !isHeldOrResting(share, nowMs))
     const chosen = fill((share) => !share.isResting(nowMs) || this.#isOverdue(share, nowMs))
-    // Resting shares get their turns back when nobody else has anything to seal.
+    // If no other sender has anything to seal, those that have used too much time may fill the
+    // block after all.
     return chosen.length > 0 ? chosen : fill(() => true)
   }
 
@@ -198,9 +216,10 @@ export class Shares {
   }
 
   /**
-   * After a commit, charges the shares for the block, moves them to the end of their queues, and notes what the leader has
-   * omitted. `remove` takes the transactions of the block out of the pool. It returns the hash of a waiting transaction
-   * whose nonce the block has used for another account, which also counts as an omission.
+   * Call this after a commit. Charges the block's execution time to its senders, moves them to the
+   * end of their queues, and records whether the leader has left out an old transaction. `remove`
+   * takes the block's transactions out of the pool. It returns the hash of a waiting transaction
+   * whose nonce the block has used for another account, which also counts as left out.
    */
   settle(block: Block, hash: Uint8Array, remove: () => HashText | undefined): void {
     const { clock, chain, waiting, isSealable } = this.#parts
@@ -226,7 +245,10 @@ export class Shares {
     this.#sealers = chain.membership?.().sealers
   }
 
-  /** Pauses the sender of a waiting transaction that is dropped for work or time. Returns the end of the pause. */
+  /**
+   * Blocks new submissions of a sender for a while, because its transaction is dropped as too
+   * expensive or too slow. Returns the time at which this pause ends.
+   */
   pause(transaction: Transaction, sender: Address): number {
     const share = this.#shareOf(transaction)
     const untilMs = this.#pauses.begin(sender, transaction.hashText, this.#parts.clock.nowMs())
@@ -248,13 +270,19 @@ export class Shares {
     yield* this.#turns
   }
 
-  /** The queue of turns that a share waits in. The accounts of a member take turns in that member's own queue. */
+  /**
+   * The queue in which a sender or member waits for its turn to add a transaction to a block. The
+   * accounts of a member organisation wait in that member's own queue.
+   */
   #queueOf({ member, tier }: Share): Set<Share> {
     if (member !== undefined) return (member.senders ??= new Set())
     return tier === this.#voters ? this.#turnsOfVoters : this.#turns
   }
 
-  /** The share that is charged for a transaction. One that this pool never had is charged to the share of its sender. */
+  /**
+   * The record of the sender that is charged for a transaction's execution time. For a transaction
+   * that was never in this pool, the record is looked up or created by the sender's address.
+   */
   #shareOf(transaction: Transaction): Share {
     const { waiting, suite } = this.#parts
     const slot = waiting.slotOf(transaction)

@@ -12,17 +12,33 @@
 import type { Clock } from '@bcos-ts/common'
 import type { WorkWatch } from '@bcos-ts/protocol/ports'
 
-/** A transaction with less work than this is never blamed for taking long. The cause is then a stalled machine, or uncompiled code. */
+/**
+ * A transaction with less work (the executor's machine-independent count of effort) than this is
+ * never blamed for taking long. The cause is then a stalled machine, or code that is not compiled
+ * yet.
+ */
 const NOTABLE_WORK = 2_000_000
-/** Work that is added to every transaction, for the steps that the executor does not count. */
+/**
+ * A fixed amount that is added to the executor's count of effort (work) of every transaction, for
+ * the steps that the executor does not count.
+ */
 const BASE_WORK = 2000
-/** The usual time of a unit of work. */
+/**
+ * The usual execution time of one unit of work. The executor counts one such unit per gas of
+ * ordinary instructions.
+ */
 const UNIT_MS = 0.000_01
-/** The minimum time of a unit of work. Used to predict a step that cannot be interrupted, before that step runs. */
+/**
+ * The minimum execution time of one unit of the executor's count of effort (work). Used to predict
+ * the time of a step that cannot be interrupted, before that step runs.
+ */
 const LEAST_UNIT_MS = UNIT_MS / 4
 /** Hashing, writing and indexing one byte of results takes this time after the execution. */
 const STORED_BYTE_MS = 0.000_3
-/** The results of an ordinary transaction are smaller than this, and are not charged. */
+/**
+ * This many bytes of a transaction's results are not charged as storage time. An ordinary
+ * transaction produces fewer.
+ */
 const FREE_BYTES = 4096
 
 export interface StopwatchInit {
@@ -30,17 +46,26 @@ export interface StopwatchInit {
   readonly count: number
   readonly blockMs: number
   readonly tableMs: number
-  /** Returns the time that a transaction may take, which can be `Infinity`. Set only for a leader's trial execution. */
+  /**
+   * Returns the time limit of the transaction at `index`, which can be `Infinity`. Set only when
+   * the leader executes its own block before proposing it.
+   */
   readonly limitOf: ((index: number) => number) | undefined
   /** The time after which lanes, the threads that execute transactions in parallel, give up. 0 means no limit. */
   readonly laneMs: number
-  /** Whether a slow transaction ends the whole block, so that the leader chooses again without it. */
+  /**
+   * Whether the leader discards the whole block when one transaction is too slow, and chooses a new
+   * block without that transaction.
+   */
   readonly discardsBlockIfSlow: boolean
   /** Whether the first transaction runs to its end, because only that shows whether it would crash a C++ node. */
   readonly finishesFirst: boolean
 }
 
-/** The work and the storage time that some transactions of a block have used. */
+/**
+ * What some transactions of a block have used: their number, the executor's count of their effort
+ * (`work`), and storage time.
+ */
 export interface Usage {
   count: number
   work: number
@@ -51,26 +76,35 @@ export interface Usage {
 export class Stopwatch implements WorkWatch {
   readonly laneMs: number
   readonly startedMs: number
-  /** Position of a transaction that has exceeded its own limit. */
+  /** The index in the block of a transaction that has exceeded its own time limit, if any. */
   slow: number | undefined
   /** Position of the last transaction that has begun. */
   index = 0
   readonly #init: StopwatchInit
   readonly #work: Float64Array
   readonly #storeMs: Float64Array
-  /** The measured time of each transaction, added up over all passes. */
+  /**
+   * The measured time of each transaction. If the block is run several times to fetch missing rows,
+   * the times of all runs are added up.
+   */
   readonly #spentMs: Float64Array
   #passEndMs = Infinity
   #readMs = 0
   #earlierStoreMs = 0
   #isOfLane = false
   #hasBegunInTime = false
-  /** The work of the earlier transactions of this pass that began after the time of the block was over. */
+  /**
+   * The counted effort (work) of the transactions in this run that started after the block's time
+   * limit had passed, without the current one.
+   */
   #lateWork = 0
   #earlierWork = 0
-  /** Whether only transactions with little work came before the current one. */
+  /** Whether only cheap transactions came before the current one in the block. */
   #isFirstLong = false
-  /** Once the trial has been ended: the number of transactions that stay in the block. */
+  /**
+   * Once the execution was cut short for taking too long: how many transactions stay in the
+   * leader's block.
+   */
   #fitting = Infinity
   #unitMs = UNIT_MS
 
@@ -84,8 +118,9 @@ export class Stopwatch implements WorkWatch {
   }
 
   /**
-   * Starts a run through the block. All runs share the time of one block, but each gets at least a quarter, to fill a
-   * useful block.
+   * Starts one run through the block. The executor needs several if it must fetch rows from a
+   * database server. All runs share the block's time limit, but each gets at least a quarter of it,
+   * so that the block does not become tiny.
    */
   startPass(): void {
     const { clock, blockMs } = this.#init
@@ -123,25 +158,32 @@ export class Stopwatch implements WorkWatch {
       this.slow = index
       return (this.#fitting = this.#init.discardsBlockIfSlow ? 0 : index)
     }
-    // A lane has executed this transaction already, so leaving it out would save only the time of storing it.
+    // If a parallel thread (lane) has executed this transaction already, leaving it out would save
+    // only the time of storing its results. So only storage time is compared with the limit.
     const leftMs = this.#isOfLane ? blockMs : this.#passEndMs - nowMs
     return this.#earlierStoreMs + storeMs <= leftMs
       ? undefined
       : this.#afterBlockTime(limitOf(index))
   }
 
-  /** Decides after the time of the block is over. Returns the number of transactions that stay, or `undefined` to go on. */
+  /**
+   * Decides whether to cut the block short now that its time limit has passed. Returns the number
+   * of transactions that stay in the block, or `undefined` to continue executing.
+   */
   #afterBlockTime(limitMs: number): number | undefined {
     const { index } = this
-    // A few small transactions may follow. Otherwise a stalled machine would make tiny blocks, which cost more time.
+    // A few cheap transactions may still run after the block's time limit. Otherwise a stalled
+    // machine would make tiny blocks, which cost more time overall.
     if (this.#storeMs[index] === 0 && this.#lateWork + this.#work[index]! < NOTABLE_WORK)
       return undefined
-    // The first long transaction may finish if its own limit is within the time of a block. If it were left out, each next leader would spend the same time on it,
-    // because other nodes charge a sender only for a committed block.
+    // The block's first expensive transaction may finish if its own time limit is at most that of a
+    // block. If it were left out, each following leader would waste the same time on it, because
+    // other nodes charge a sender only for a committed block.
     if (this.#isFirstLong && limitMs <= this.#init.blockMs) return undefined
     if (index > 0) return (this.#fitting = index)
-    // If the first transaction overruns, it gets a block of its own. Its trial execution is cut short, because it would
-    // outlast the view.
+    // The very first transaction has used up the block's time, so it gets a block of its own.
+    // Unless it has its own time limit or must finish, the leader stops executing it and proposes
+    // it at once, before the PBFT view times out.
     return limitMs === Infinity && !this.#init.finishesFirst ? 1 : undefined
   }
 
@@ -162,8 +204,8 @@ export class Stopwatch implements WorkWatch {
   }
 
   /**
-   * Estimates the time of some transactions from their part of the block's work. They cannot be timed directly, because
-   * lanes run several at once.
+   * Estimates the execution time of some transactions from their fraction of the block's counted
+   * effort (work). They cannot be timed directly, because parallel threads run several at once.
    */
   timeOf({ work, storeMs }: Usage): number {
     const unitMs = work < NOTABLE_WORK ? Math.min(UNIT_MS, this.#unitMs) : this.#unitMs

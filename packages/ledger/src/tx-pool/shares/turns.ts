@@ -15,11 +15,20 @@ import type { Share } from './share.ts'
 
 /** Time that is charged per byte of a transaction, for hashing, sending and storing it. */
 export const BYTE_MS = 0.000_04
-/** While other shares are active, a share gets no further turn after this fraction of the time of a block. */
+/**
+ * While other senders are active, one sender adds no more transactions to a block once they are
+ * expected to take this fraction of the block's time limit.
+ */
 export const SHARE_BLOCK_FRACTION: number = 1 / 4
-/** A leader fills only this fraction of the time of a block, because a block that overruns is cut and executed again. */
+/**
+ * A leader plans for only this fraction of a block's time limit, because a block that takes too
+ * long is cut short and executed again.
+ */
 export const PLANNED_BLOCK_FRACTION = 0.8
-/** A share misses a round while it has used this much more time than the share that has used the least. */
+/**
+ * A block is filled in rounds of one transaction per sender. A sender sits out a round while its
+ * chosen transactions take this much longer than those of the sender that has used the least time.
+ */
 const LEAD_MS = 1
 
 export interface BlockRequest {
@@ -39,7 +48,10 @@ interface Filling extends BlockRequest {
   readonly hasTurn: (share: Share) => boolean
 }
 
-/** Fills a block in rounds, in which each share adds one transaction. `shares` are in the order of their first turn. */
+/**
+ * Fills a block in rounds, in which each sender or member (a *share*) adds one transaction.
+ * `shares` gives their order in the first round.
+ */
 export function fillInTurns(shares: Iterator<Share>, terms: Filling): Transaction[] {
   const draft = new Draft(terms)
   const rounds = new Rounds(shares, draft)
@@ -71,18 +83,25 @@ class Draft {
     if (this.#bytes + length > this.terms.bytesMax && this.chosen.length > 0) return false
     this.chosen.push(transaction)
     this.#bytes += length
-    // A transaction counts for at most half a block, so that one long transaction leaves room for short ones.
+    // A transaction counts for at most half of the block's time limit, so that one slow transaction
+    // leaves room for quick ones.
     this.ms += Math.min(expectedMs + BYTE_MS * length, this.terms.blockMs / 2)
     return true
   }
 }
 
-/** Tracks one share while a block is filled: its next transaction, and the time that it has used. */
+/**
+ * Tracks one sender or member while a block is filled: its next transaction, and the predicted time
+ * of those that it has added.
+ */
 class Portion {
   usedMs = 0
   readonly #share: Share
   readonly #draft: Draft
-  /** For the share of a member: the rounds of its accounts. */
+  /**
+   * Set only for a member organisation: lets its accounts take turns in adding the member's
+   * transactions.
+   */
   readonly #senders: Rounds | undefined
   #next: Slot
   readonly #maxMs: number
@@ -117,19 +136,31 @@ class Portion {
   }
 }
 
-/** In each round, every share that is not ahead of the others adds one transaction. */
+/**
+ * Lets senders add transactions to a block in rounds. In each round every sender adds one, unless
+ * it has used more execution time than the others.
+ */
 class Rounds {
   readonly #draft: Draft
-  /** The shares that have not had a first turn. Read lazily, because the block may be full before all are needed. */
+  /**
+   * The senders that have not yet had their first chance to add a transaction. Read lazily, because
+   * the block may be full before all are needed.
+   */
   #unread: Iterator<Share> | undefined
   readonly #portions: Portion[] = []
-  /** The position in `#portions` of the next turn of this round. */
+  /** The index in `#portions` of the sender that is next in this round. */
   #at = 0
-  /** The first `#kept` entries of `#portions` take part in the next round. The others have nothing more to add. */
+  /**
+   * The first `#kept` entries of `#portions` are the senders that take part in the next round. The
+   * others have no more transactions to add.
+   */
   #kept = 0
-  /** A portion that has used more time than this misses the current round. */
+  /** A sender whose chosen transactions take longer than this sits out the current round. */
   #levelMs = Infinity
-  /** The least time that a portion of the current round has used. It determines `#levelMs` of the next round. */
+  /**
+   * The least execution time that any sender of the current round has used. It determines
+   * `#levelMs` of the next round.
+   */
   #leastMs = Infinity
 
   constructor(shares: Iterator<Share>, draft: Draft) {
@@ -168,7 +199,10 @@ class Rounds {
   }
 }
 
-/** Chooses transactions in the order of their arrival, for a pool whose shares are switched off. */
+/**
+ * Chooses transactions in the order of their arrival. Used when fair sharing of blocks among
+ * senders is switched off.
+ */
 export function fillInOrder(waiting: Waiting, request: BlockRequest): Transaction[] {
   const draft = new Draft({
     ...request,
