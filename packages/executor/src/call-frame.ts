@@ -90,8 +90,10 @@ export class CallFrames implements VmHost {
   #onNativeLog: ((entry: LogEntry) => void) | undefined
   #onNativeWork: ((ms: number) => boolean) | undefined
   /**
-   * Whether a refused creation has rolled the tables back. The savepoints of open frames are then too high, so that a
-   * failure could undo only part of a native call. Later native calls are therefore static.
+   * Whether a refused contract creation has rolled the tables back to the start of the transaction.
+   * The savepoints of the running frames then lie beyond the end of the undo log, so a failure
+   * could undo only part of a native contract's writes. Later calls of native contracts are
+   * therefore read-only.
    */
   #hasRefusedCreation = false
 
@@ -185,12 +187,18 @@ export class CallFrames implements VmHost {
     return code
   }
 
-  /** Reports an address without a contract. The signer's address is exempt, because no contract can ever be created there. */
+  /**
+   * Tells the caller of the executor that code has used an address without a contract. The signer's
+   * address is not reported, because no contract can ever be created there.
+   */
   #noteMissing(address: Address): void {
     if (address !== this.context.origin) this.#world.work?.noteMissingContract()
   }
 
-  /** The failure for a frozen origin account, which is checked for the transaction itself and for every creation. */
+  /**
+   * The result of a frame whose transaction was signed by a frozen account. That is checked for the
+   * outermost call and for every contract creation.
+   */
   #frozenOrigin(gasLeft: number): Outcome {
     const output = errorOutput(`Frozen account:0x${this.context.origin}`, this.#world)
     return { status: Status.accountFrozen, gasLeft, output }
@@ -228,7 +236,8 @@ export class CallFrames implements VmHost {
       mayWork: (this.#onNativeWork ??= this.#mayWork.bind(this)),
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
-    // Throws the work limit error again if the native contract has caught it.
+    // Counts the call towards the limit on execution effort (work). This also throws the limit's
+    // error again if the native contract has caught it.
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
       this.substate.note(noteOfNativeCall(message, outcome.output, this.#world))
@@ -329,7 +338,10 @@ export class CallFrames implements VmHost {
       : undefined
   }
 
-  /** The managers of a new contract: the origin and, if a contract creates it, that contract's managers. */
+  /**
+   * The accounts that may freeze and unfreeze a new contract (its managers): the transaction's
+   * signer and, if a contract creates it, that contract's managers.
+   */
   #managers(sender: Address): Address[] {
     const { origin } = this.context
     if (!this.#world.rules.hasManagers) return []
@@ -450,8 +462,9 @@ export function newAddress(message: VmMessage, nonce: bigint, suite: CryptoSuite
 }
 
 /**
- * Adds to an outcome what remains of the message's spare gas, the part that a `number` cannot hold. Spare gas is lost
- * when the other gas is. All of it is returned when no code ran, or after a failure in `KEEPS_ALL_GAS`.
+ * Gas beyond what a `number` holds exactly travels separately, as `spareGas`. This adds what
+ * remains of it to a frame's outcome. It is lost when the ordinary gas is. All of it is returned
+ * when no code ran, or after a failure in `KEEPS_ALL_GAS`.
  */
 function withSpareGas(outcome: Outcome, message: VmMessage, result?: VmResult): Outcome {
   const { spareGas } = message
@@ -461,7 +474,7 @@ function withSpareGas(outcome: Outcome, message: VmMessage, result?: VmResult): 
   return { ...outcome, spareGas: isWhole ? spareGas : (result.spareGas ?? 0n) }
 }
 
-/** The result that the caller's code sees. */
+/** Converts the outcome of a nested call into the result that the calling contract sees. */
 function nestedResult(outcome: Outcome): NestedResult {
   const { status, gasLeft, output, spareGas, createdAddress } = outcome
   const result = { isSuccess: status === Status.none, gasLeft, returnData: output }

@@ -40,7 +40,10 @@ export class InvalidBlockError extends ExecutorError<
   }
 }
 
-/** A proposed block, or one of its transactions, needs too much work. */
+/**
+ * A proposed block, or one of its transactions, exceeds the limit on work. Work is a count of
+ * execution effort that also covers what gas does not.
+ */
 export class WorkLimitError extends ExecutorError<'EXECUTOR_WORK_LIMIT', WorkExcess> {
   constructor(details: WorkExcess) {
     const { scope, index, limit } = details
@@ -58,7 +61,10 @@ const HAZARDS: Readonly<Record<Hazard, string>> = {
   indirectAdministration: 'a contract administers the group with the rights of its signer',
 }
 
-/** A proposed block has a valid transaction that sealers refuse. */
+/**
+ * A proposed block has a transaction that is valid but unsafe, so that sealers refuse it.
+ * `details.hazard` names the unsafe behaviour.
+ */
 export class UnsafeTransactionError extends ExecutorError<
   'EXECUTOR_UNSAFE_TRANSACTION',
   UnsafeTransaction
@@ -109,7 +115,7 @@ export class CallTooLongError extends ExecutorError<
   }
 }
 
-/** Too many expensive calls are waiting. */
+/** A read-only call was refused, because too many expensive calls already wait on this node. */
 export class CallsWaitError extends ExecutorError<
   'EXECUTOR_CALLS_WAIT',
   { readonly waiting: number }

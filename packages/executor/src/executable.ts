@@ -21,7 +21,10 @@ export interface ExecutableTransaction {
    * and sender's code are not checked, it pays no fee if it offers none, and the output of a creation is the code.
    */
   readonly ethereum?: EthereumTerms | undefined
-  /** Set if sealers have found that the transaction needs too much work (extension `work_receipts`). It then fails without running. */
+  /**
+   * Set if sealers have found that the transaction exceeds their limit on execution effort
+   * (extension `work_receipts`). It then fails without running.
+   */
   readonly isOverWorkLimit?: true
 }
 
@@ -36,6 +39,9 @@ export type EthereumTerms = Pick<
 export type UnrootedReceipt = Omit<Receipt, 'stateRoot' | 'gasUsed'> & {
   stateRoot: Uint8Array
   gasUsed: bigint
-  /** Facts for the index, such as payments, that no hash covers. They are moved into the notes of the block. */
+  /**
+   * Facts for the node's search index, such as payments, that no hash covers. After execution they
+   * are moved from the receipts to the executed block.
+   */
   notes?: readonly ExecutionNote[] | undefined
 }

@@ -48,7 +48,10 @@ export interface ExecutorComponents extends WorldComponents {
   readonly openTables: (parentNumber: number) => TrackedTables
   /** Additional threads (lanes) for parallel execution. If absent, transactions are executed serially. */
   readonly parallel?: ParallelInit
-  /** The kinds of unsafe behaviour that a proposed block may contain nevertheless. @default nothing */
+  /**
+   * The kinds of unsafe transactions that this node accepts in a proposed block instead of refusing
+   * them. @default none
+   */
   readonly tolerated?: readonly Hazard[] | undefined
 }
 
@@ -65,7 +68,8 @@ class TableBlockExecutor implements BlockExecutor {
   constructor(components: ExecutorComponents) {
     this.#components = components
     const { parallel, rules = DEFAULT_RULES } = components
-    // No parallel execution if the state root includes tables that were only read, because lanes do not report those.
+    // In some chain versions the state root also covers tables that were only read. Those chains
+    // run serially, because the parallel threads do not report such tables.
     const hasLanes = parallel !== undefined && !rules.countsReadTables
     this.#parallel = hasLanes ? new ParallelExecution(parallel, components) : undefined
   }
@@ -74,14 +78,16 @@ class TableBlockExecutor implements BlockExecutor {
     let run = this.#prepare(block, options)
     let receipts: UnrootedReceipt[] | undefined
     try {
-      // Lanes know neither the header's work limit mark nor `onMissingContract`, so such blocks run serially.
+      // Runs serially if the header marks the last transaction as too expensive, or if the caller
+      // wants to hear of calls to missing contracts. The parallel threads support neither.
       const isSerial = isMarked(block.header, run.world) || options?.onMissingContract !== undefined
       const parallel = isSerial ? undefined : this.#parallel
       receipts = parallel === undefined ? executeInOrder(run) : parallel.execute(run)
       receipts ??= executeInOrder((run = this.#prepare(block, options)))
     } catch (error) {
-      // With `work_receipts`, marks the last transaction as over the limit and executes again, without counting work.
-      // Otherwise rethrows.
+      // With the extension `work_receipts`, a last transaction that exceeds the limit on execution
+      // effort gets a failed receipt: the header marks it, and the block is executed again without
+      // the limit. In all other cases `markedAfter` throws.
       return this.execute(markedAfter(error, block, run.world))
     }
     const executed = this.#conclude(block, run.place, receipts)
@@ -89,9 +95,10 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   /**
-   * If a committed block's roots differ from the result, executes it again without the checks of custom native
-   * contracts, and returns that result if it matches. An earlier release without those checks may have committed the
-   * block. A proposal has no receipts root, and is always checked.
+   * Handles a committed block whose roots differ from this node's result. An earlier release may
+   * have committed it without today's checks on custom native contracts. So this executes the block
+   * again without those checks, and returns that result if it matches. A proposed block, recognised
+   * by its empty receipts root, never gets this second chance.
    */
   #asCommitted(block: Block, checked: ExecutedBlock): ExecutedBlock | undefined {
     const native = this.#components.native.unchecked

@@ -87,7 +87,8 @@ class TransactionRun {
       const output = errorOutput(refusal, this.#world)
       return { ...this.#unexecuted(Status.permissionDenied, txGasLimit), output }
     }
-    // Closing or extending the group precedes the gas checks, which any account of an open group could use to block it.
+    // A transaction that closes the group or enables an extension is handled before the gas checks.
+    // Otherwise any account of an open group could block it through the gas settings.
     if (to === GROUP_MEMBERS_ADDRESS && native.gate?.close(data) === true) {
       return this.#unexecuted(Status.none, txGasLimit)
     }
@@ -136,7 +137,7 @@ class TransactionRun {
       remainGas: this.#remainGas() ?? 0n,
       logs: substate.logs,
     }
-    // A failed transaction keeps no notes, because all its writes are undone.
+    // A failed transaction keeps no notes for the search index, because all its writes are undone.
     const notes = outcome.status === Status.none ? substate.notes : undefined
     if (notes !== undefined) receipt.notes = notes
     return receipt
@@ -160,7 +161,10 @@ class TransactionRun {
     return refunds < cap ? refunds : cap
   }
 
-  /** Returns the gas used after refunds. With account gas, also deducts it from the sender's account (protocol/execution §14). */
+  /**
+   * Returns the gas used after refunds. If the group charges gas to accounts, also deducts it from
+   * the sender's prepaid gas balance (protocol/execution §14).
+   */
   #settle(left: bigint, refund: bigint): bigint {
     const { txGasLimit, charging, accounts } = this.#world
     if (!charging.isOn) return txGasLimit - left - refund
@@ -175,8 +179,8 @@ class TransactionRun {
   }
 
   /**
-   * The gas limit minus the base gas. If negative, the result wraps around as in 2.x, so that the transaction costs an
-   * account nothing.
+   * The gas limit minus the base gas. A negative result wraps around to a huge number as in 2.x,
+   * with the effect that nothing is deducted from the sender's gas balance.
    */
   #gasAfterBase(): bigint {
     return BigInt.asUintN(256, this.#world.txGasLimit - BigInt(this.#baseGas))
@@ -186,7 +190,10 @@ class TransactionRun {
     return this.#world.charging.isOn && this.#transaction.isSigned && !this.#isAdministrative()
   }
 
-  /** Whether the transaction needs no account gas, because it governs the group or its sender is exempt. */
+  /**
+   * Whether nothing is deducted from the sender's prepaid gas balance, because the transaction
+   * governs the group or its sender is exempt.
+   */
   #isAdministrative(): boolean {
     const { to, origin } = this.#transaction
     const { charging, native } = this.#world
@@ -200,8 +207,8 @@ class TransactionRun {
   }
 
   /**
-   * The receipt of a transaction that does not run. Its gas is settled as usual: an account pays nothing, but its gas
-   * row is written again.
+   * The receipt of a transaction that does not run. The usual gas accounting still happens: the
+   * sender pays nothing, but the row with its gas balance is written again.
    */
   #unexecuted(status: number, left: bigint): UnrootedReceipt {
     return {

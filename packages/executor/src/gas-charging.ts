@@ -6,8 +6,10 @@ import type { GasCharging } from './world.ts'
 export const NO_CHARGING: GasCharging = { isOn: false, isExempt: () => false }
 
 /**
- * Whether account gas is charged, and who is exempt: committee members and chargers, according to the state before the
- * block (protocol/execution §14, protocol/system-contracts §10).
+ * Reads whether the group deducts the gas of each transaction from a prepaid balance of its sender,
+ * and who is exempt from that. Exempt are the governing committee and the "chargers", the accounts
+ * that may top up those balances. Uses the state before the block (protocol/execution §14,
+ * protocol/system-contracts §10).
  */
 export function gasCharging(tables: StateTables): GasCharging {
   if (committedConfig(tables, 'enable_charge_mgr') !== 'on') return NO_CHARGING

@@ -40,9 +40,9 @@ export interface WorldComponents {
   readonly vm: VirtualMachine
   readonly isFreeStorage: boolean
   /**
-   * Mirrors `tx_execute.enable_parallel=false` on a chain before 2.3. All nodes need the same value, because the
-   * planning step of C++ nodes changes the state roots. The option does not affect whether this node uses lanes.
-   * @default false
+   * Mirrors `tx_execute.enable_parallel=false` on a chain before 2.3. C++ nodes then skip their
+   * planning of parallel execution, which changes the state roots, so all nodes need the same
+   * value. The option does not affect whether this node executes in parallel. @default false
    */
   readonly isWithoutPlan?: boolean
   /** Replaces parameters of the extension `ethereum`, for Ethereum's own tests. */
@@ -92,8 +92,8 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
 }
 
 /**
- * Builds the execution environment for a block, or for a batch in a lane. Both get the same object shape, which keeps
- * hot code fast.
+ * Builds the execution environment for a block, or for the part of it that one parallel thread
+ * executes. Both get the same object shape, so that V8 keeps hot code optimised.
  */
 export function worldOfBlock(world: World, work: World['work'], onTip?: World['onTip']): World {
   const { suite, rules, tables, accounts, native, ethereum, vm, header, blockHash } = world

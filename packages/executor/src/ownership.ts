@@ -15,8 +15,8 @@ const ECRECOVER: Address = '1'.padStart(40, '0')
 const ADDRESS_BYTES = 20
 
 /**
- * If a transaction is a successor's call in the name of a retired account, returns the call to run instead. The signer
- * still pays the gas.
+ * The key of a retired account is out of use, and a successor account may act in its name. If the
+ * transaction is such a call, returns the call to run instead. The signer still pays the gas.
  */
 export function successorCallOf(
   { origin, to, value, data }: ExecutableTransaction,
@@ -24,7 +24,8 @@ export function successorCallOf(
 ): SuccessorCall | undefined {
   if (to !== SUCCESSORS_ADDRESS || value !== 0n) return undefined
   const call = native.successorCall(origin, data)
-  // A frozen signer gets no successor call. Its transaction runs as an ordinary one, and so fails.
+  // A frozen signer may not act for a retired account. Its transaction runs as an ordinary one, and
+  // so fails.
   return call === undefined || accounts.isFrozen(origin) ? undefined : call
 }
 
@@ -39,7 +40,11 @@ export function logOfSuccessor(
   return { address: SUCCESSORS_ADDRESS, topics, data: EMPTY_BYTES }
 }
 
-/** Runs a precompiled contract of Ethereum. ECRECOVER finds no signer for a retired or frozen key, so that its permits and orders are void. */
+/**
+ * Runs a precompiled contract of Ethereum. With the extension `ownership`, ECRECOVER finds no
+ * signer for a key that is frozen or retired (out of use), so that the permits and orders signed
+ * with it are void.
+ */
 export function runPrecompiled(
   address: Address,
   input: Uint8Array,

@@ -3,7 +3,10 @@ import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeTransaction } from './execute-transaction.ts'
 import type { World } from './world.ts'
 
-/** Executes the next transaction of a block, within its limit of work. */
+/**
+ * Executes the next transaction of a block. If the block's execution effort (work) is limited,
+ * counts the transaction towards that limit.
+ */
 export function executeNext(transaction: ExecutableTransaction, world: World): UnrootedReceipt {
   world.work?.beginTransaction()
   const receipt = executeTransaction(transaction, world)
@@ -25,7 +28,7 @@ export function executeInOrder({
   return receipts
 }
 
-/** Like {@link executeInOrder}, and also records the cells that each transaction writes. */
+/** Like {@link executeInOrder}, and also records the table keys that each transaction writes. */
 export function traceInOrder({
   calls,
   world,
@@ -50,9 +53,10 @@ export function traceInOrder({
 }
 
 /**
- * Opens the tables that C++ nodes open while they plan parallel execution. That determines which access lists apply in
- * the block (protocol/permissions §2, protocol/parallel-execution §1). With account gas, C++ nodes do not plan, so
- * nothing is opened.
+ * Opens the tables that C++ nodes open while they plan parallel execution. That has a visible
+ * effect: it determines which lists of write permissions apply in the block (protocol/permissions
+ * §2, protocol/parallel-execution §1). If the group charges gas to prepaid balances, C++ nodes do
+ * not plan, so nothing is opened.
  */
 export function openConflicts(
   calls: readonly Pick<ExecutableTransaction, 'to' | 'data'>[],

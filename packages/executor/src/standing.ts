@@ -1,6 +1,6 @@
 /**
- * Checks the sender of a pool transaction against the committed state: its member, its right to vote, and its funds
- * (protocol/shares §1).
+ * Determines the *standing* of a pool transaction's sender from the committed state: which member
+ * organisation it belongs to, whether it may vote, and whether it can pay (protocol/shares §1).
  * @module
  */
 import {
@@ -32,7 +32,10 @@ const GOVERNANCE: Address = addressOfNative('chainGovernance')
 /** The tables are reopened after this many lookups, because they cache what they read, and any sender can choose the keys. */
 const LOOKUPS_MAX = 10_000
 
-/** Waiting transactions that were found to lack the signatures of all nodes. Cached, because that check is slow. */
+/**
+ * Waiting transactions that would close or extend the group, but were found to lack the signatures
+ * of all nodes. Cached, because that check is slow.
+ */
 const unsigned = new WeakSet<Transaction>()
 
 /**
@@ -44,7 +47,10 @@ export class Standings {
   readonly #closed: ClosedGroup | undefined
   readonly #committee: ReadonlySet<Address>
   readonly #isPriced: boolean
-  /** Cache of the standing of a closed group's registered accounts, for their ordinary transactions. */
+  /**
+   * Caches, for each registered account of a closed group, the member organisation that its
+   * ordinary transactions are counted for.
+   */
   readonly #registered = new Map<Address, SenderStanding>()
   #world: World
   #lookups = 0
@@ -59,16 +65,19 @@ export class Standings {
   }
 
   /**
-   * The standing of a transaction's sender, or a refusal. `reserved` is the sum of the fees of the sender's other
+   * Returns what the pool must know about a transaction (its sender's member, whether it is a vote,
+   * and its minimum fee), or a refusal. `reserved` is the sum of the fees of the sender's other
    * waiting transactions.
    */
   of(transaction: Transaction, sender: Address, reserved: bigint): SenderStanding | ImportResult {
     const { to, ethereum } = transaction
     const is2x = ethereum === undefined
-    // A heartbeat gets the priority of a vote. The pool accepts heartbeats only from sealers.
+    // A heartbeat, which makes an idle group produce a block, gets the same priority in the pool as
+    // an administrative vote. The pool accepts heartbeats only from sealers.
     if (is2x && to === HEARTBEAT_ADDRESS && this.#world.extension !== undefined) return VOTE
     const standing = this.#closed ? this.#ofMember(this.#closed, sender, to) : ORDINARY
-    // An Ethereum transaction is never a vote, which would overtake earlier nonces. The pool checks its fee.
+    // An Ethereum transaction never gets the priority of a vote, because it would overtake its
+    // sender's earlier nonces. Its fee is not checked here either, because the pool does that.
     if (!is2x || 'status' in standing) return standing
     if (to === GROUP_MEMBERS_ADDRESS && this.#isOfAllNodes(transaction)) return OF_NODES
     if (this.#isVote(sender, transaction)) return { ...standing, isVote: true }
@@ -93,10 +102,12 @@ export class Standings {
     if (reason !== undefined) {
       return { status: Status.permissionDenied, reason: `SenderNotRegistered: ${reason}` }
     }
-    // An account that several members have registered gets a separate share, so that no member can draw another's
-    // account into its own.
+    // The accounts of one member have a common quota in the pool. An account that several members
+    // have registered gets a separate quota, so that no member can draw another's account into its
+    // own.
     const standing = { member: this.#membersOf(group, sender, 'write').join() || sender }
-    // Observers and nodes may write only to these two contracts, so a write there proves no registration and is not cached.
+    // Observers and nodes may write to these two contracts without being registered. So a permitted
+    // write there does not prove that the sender is registered, and is not cached.
     if (to !== group.observerContract && to !== DOCUMENTS_ADDRESS)
       this.#registered.set(sender, standing)
     return standing
@@ -114,7 +125,7 @@ export class Standings {
   /** Whether a transaction carries the node signatures that close or extend an open group. Any account may submit those. */
   #isOfAllNodes(transaction: Transaction): boolean {
     if (this.#closed !== undefined || unsigned.has(transaction)) return false
-    // The check writes rows, so it runs on separate tables.
+    // Checking the signatures also writes rows, so it runs on fresh tables that are then discarded.
     if (this.#open().native.gate?.close(transaction.data) === true) return true
     unsigned.add(transaction)
     return false

@@ -19,14 +19,18 @@ const NOTHING: ReadonlySet<Address> = new Set()
 export class Substate {
   readonly logs: LogEntry[] = []
   /**
-   * Whether a refused creation has undone earlier writes, and no frame that began before those writes has failed since.
-   * Sealers refuse such a transaction, and the index marks it.
+   * Whether a refused contract creation has undone earlier writes of the transaction, as it does in
+   * 2.x. Reset when a frame that began before those writes fails, because that would have undone
+   * them anyway. Sealers refuse such a transaction, and the search index marks it.
    */
   hasUndoneWrites = false
   #notes: ExecutionNote[] | undefined
   readonly #destroyed: Address[] = []
   #refund = 0
-  /** The savepoint at the start of the transaction, once a refused creation has returned to it. */
+  /**
+   * The savepoint of the tables at the start of the transaction. Set when a refused contract
+   * creation rolls the tables back to there.
+   */
   #start = 0
 
   get refund(): number {
@@ -53,12 +57,16 @@ export class Substate {
     this.#destroyed.push(address)
   }
 
-  /** Records that a refused creation has rolled the tables back from the savepoint `from` to `start`, that of the transaction. */
+  /**
+   * Records that a refused contract creation has rolled the tables back, from the savepoint `from`
+   * to `start`, which is the start of the transaction.
+   */
   noteRollback(from: number, start: number): void {
     this.hasUndoneWrites ||= from > start
     this.#start = start
-    // Blanks the logs of undone hidden payments, because such a log proves a payment. The entries stay, because open
-    // frames have counted them.
+    // Blanks the logs of the encrypted (hidden) payments that were just undone, because such a log
+    // serves as proof of payment. The entries stay in the list, because the running frames have
+    // recorded its length.
     for (const [at, { address, topics }] of this.logs.entries())
       if (address === HIDDEN_ASSET_ADDRESS && topics.length === 1)
         this.logs[at] = { address, topics: [], data: EMPTY_BYTES }

@@ -1,10 +1,9 @@
 /**
- * The extension `work_receipts`: an Ethereum transaction above the limit of work fails with a receipt and uses its nonce
- * (protocol/ethereum-execution §7).
- *
- * Only sealers count work. They record the result as a mark in the header, so the hash of a committed block never depends
- * on the count of the node that executes it again. The mark always refers to the last transaction of its block.
- * @module
+ * The extension `work_receipts`: an Ethereum transaction that exceeds the limit on execution effort
+ * (*work*) fails with a receipt and uses its nonce (protocol/ethereum-execution §7). Only sealers
+ * count work. They record the failure as a mark in the block header, so a node that executes the
+ * committed block again gets the same hash without counting. The mark always refers to the last
+ * transaction of its block. @module
  */
 import { equalBytes, utf8 } from '@bcos-ts/common'
 import type { Block, BlockHeader } from '@bcos-ts/protocol'
@@ -14,17 +13,26 @@ import type { World } from './world.ts'
 
 const MARK = utf8('over_work_limit')
 
-/** The error text for a transaction above the work limit. Receipts contain it, so changing it would change the hashes of blocks. */
+/**
+ * The error text for a transaction that exceeds the limit on execution effort (work). Receipts
+ * contain it, so changing it would change the hashes of blocks.
+ */
 export const TOO_MUCH_WORK =
   'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
-/** Whether the header marks the block's last transaction as above the work limit, so that it fails without running. */
+/**
+ * Whether the header marks the block's last transaction as exceeding the limit on execution effort
+ * (work). That transaction then fails without running.
+ */
 export function isMarked({ extraData }: BlockHeader, { extension }: World): boolean {
   const [first] = extraData
   return extension?.hasWorkReceipts === true && first !== undefined && equalBytes(first, MARK)
 }
 
-/** The transactions of a block, with `isOverWorkLimit` set on the last one if the header has the mark. */
+/**
+ * Returns the transactions of a block, with `isOverWorkLimit` set on the last one if the header
+ * marks it as too expensive to execute.
+ */
 export function applyMark(
   calls: readonly ExecutableTransaction[],
   header: BlockHeader,
@@ -36,9 +44,11 @@ export function applyMark(
 }
 
 /**
- * Returns `block` with the work limit mark in its header, after its execution has thrown `error`. Rethrows any error
- * that the extension does not cover. If other transactions follow the one above the limit, throws a limit error that
- * ends the block after it.
+ * Call this when the execution of `block` has thrown `error`. If its last transaction is an
+ * Ethereum transaction that exceeded the limit on execution effort (work), returns the block with a
+ * header mark that makes this transaction fail. If other transactions follow that one, throws a
+ * limit error that cuts the block after it. Rethrows any other error, and all errors without the
+ * extension `work_receipts`.
  */
 export function markedAfter(error: unknown, block: Block, { extension }: World): Block {
   if (!(error instanceof WorkLimitError) || extension?.hasWorkReceipts !== true) throw error

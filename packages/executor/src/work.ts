@@ -1,7 +1,8 @@
 /**
- * Counts the work of a proposed block (protocol/execution §20). Gas does not limit time: a frame that runs out of gas
- * returns it, and the prices of native contracts are fixed. The unit is one gas of ordinary instructions.
- * @module
+ * Counts the *work* of a proposed block: a measure of execution time that is the same on every
+ * machine (protocol/execution §20). Gas cannot limit time, because in 2.x a frame that runs out of
+ * gas gets it back, and native contracts have fixed prices. One unit of work equals one gas of
+ * ordinary instructions. @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import type { CompleteTables } from '@bcos-ts/protocol/internal/parts'
@@ -15,43 +16,65 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
-/** Work limits of a transaction and of a block, as multiples of the gas limit of a transaction. */
+/**
+ * The limits on the execution effort (work) of a transaction and of a block, as multiples of the
+ * gas limit of a transaction.
+ */
 const TRANSACTION_FACTOR = 1.5
 const BLOCK_FACTOR = 5
 
-/** Work limits and prices in groups with the extension `ethereum` (protocol/ethereum-execution §7). One unit takes at most 10 ns. */
+/**
+ * Limits and prices of execution effort (work) in groups with the extension `ethereum`
+ * (protocol/ethereum-execution §7). One unit of work takes at most 10 ns.
+ */
 const ETHEREUM = {
   /**
-   * The limits of a transaction and of a block, at the default gas limit. Work that the gas of instructions pays for is
-   * *exempt*: it does not count towards the transaction's limit. An endless loop therefore gets its receipt and uses
-   * its nonce, so that later transactions can follow.
+   * The limits on the execution effort (work) of a transaction and of a block, at the default gas
+   * limit. The work of instructions, which gas already limits, is *exempt*: it does not count
+   * towards the transaction's limit. An endless loop therefore runs out of gas instead of being
+   * dropped. It gets its receipt and uses its nonce, so that the sender's later transactions can
+   * follow.
    */
   transaction: 125_000_000,
   block: 120_000_000,
-  /** Work per gas of instructions, set for the slowest ones. */
+  /**
+   * Units of execution effort (work) that are counted per gas of instructions. Chosen for the
+   * slowest instructions.
+   */
   gas: 4,
   receiptByte: 4,
   /**
-   * Each byte of output and logs reduces the exempt work by this much. That exceeds what its gas adds, because receipts
-   * must fit into a block.
+   * The effort of instructions normally does not count towards a transaction's limit. For each byte
+   * of output and logs, this many units do count. That is more than the byte's gas adds, so that
+   * the receipts still fit into a block.
    */
   unexemptByte: 64,
   /**
-   * The part of the work for a key that is exempt from the transaction's limit. About as many keys then fit as without
-   * the extension.
+   * Of the effort that is counted for reading a table key (`WORK.key`), this much does not count
+   * towards the transaction's limit. A transaction can then read about as many keys as without the
+   * extension `ethereum`.
    */
   exemptKey: 7500,
-  /** The exempt work per gas of a precompiled contract, enough for the hash functions and ecrecover. */
+  /**
+   * For each gas that a precompiled contract costs, up to this much of its effort does not count
+   * towards the transaction's limit. That covers the hash functions and ecrecover.
+   */
   exemptPrecompiledGas: 5,
   /**
-   * Bytes of code that a transaction may load without being charged. Kept low, because the transactions of a block
-   * together could evict the caches.
+   * Bytes of contract code that a transaction may load before loading counts as execution effort.
+   * Kept low, because the transactions of a block together could evict the code caches.
    */
   freeCodeBytes: 131_072,
-  /** Work per byte of init code in addition to `codeByte`, for the worst case of very short basic blocks. */
+  /**
+   * Execution effort per byte of a creation's init code, in addition to `WORK.codeByte`. Covers the
+   * worst case of very short basic blocks.
+   */
   initCodeByte: 48,
   message: 300,
-  /** From this call depth on, a message costs `deepMessage`, because its frame must allocate a stack. */
+  /**
+   * From this call depth on, a call counts as `deepMessage` units of effort instead of `message`,
+   * because its frame must allocate a new stack.
+   */
   shallowDepth: 64,
   deepMessage: 5000,
   contract: 5000,
@@ -61,53 +84,82 @@ const ETHEREUM = {
 } as const
 
 /**
- * The parts of Ethereum's gas prices that pay for storage space or for its trie. They cost no time here, so they do not
- * count as work.
+ * The parts of Ethereum's gas prices that pay for storage space or for its state trie. They cost no
+ * time here, so they are deducted from the count of execution effort (work).
  */
 export const IDLE_GAS = {
   newSlot: 19_500,
   changedSlot: 2400,
   coldSlot: 1800,
   coldAccount: 2000,
-  /** Gas that is discounted for a log, and again for each of its topics. */
+  /**
+   * Gas that is not counted as execution effort, once per log and once more for each of its topics.
+   */
   logWord: 250,
 } as const
 
-/** Prices of the work that gas does not cover. */
+/**
+ * The execution effort (work) that is counted for steps whose time gas does not cover. One unit
+ * equals one gas of ordinary instructions.
+ */
 const WORK = {
-  /** Work per byte for copying the input of a call. */
+  /** Units of execution effort per byte for copying the input of a call. */
   copiedByte: 1 / 32,
-  /** Work per byte for preparing code that is in no cache. */
+  /** Units of execution effort per byte for preparing contract code that is in no cache. */
   codeByte: 8,
   nativeCall: 1500,
-  /** Work per byte for decoding the input of a native contract, or encoding its output. */
+  /**
+   * Units of execution effort per byte for decoding the input of a native contract, or encoding its
+   * output.
+   */
   nativeByte: 4,
-  /** Work per millisecond of cryptography, as estimated by a native contract. */
+  /**
+   * Units of execution effort per millisecond that a native contract estimates for its
+   * cryptography.
+   */
   nativeMs: 100_000,
   searchedField: 10,
   searchedByte: 1 / 2,
   writtenByte: 10,
-  /** Work for reading a key that may be in no cache. A database server needs a round trip for it. */
+  /**
+   * Units of execution effort for reading a table key that may be in no cache. A database server
+   * needs a round trip for it.
+   */
   key: 10_000,
-  /** Work per byte of output and logs. These stay in the block, which must fit into one network message. */
+  /**
+   * Units of execution effort per byte of output and logs. These stay in the block, which must fit
+   * into one network message.
+   */
   receiptByte: 32,
 } as const
 
 const WORD_BYTES = 32
-/** A key that was read may also be written, so it is charged as this many stored bytes, and as `KEY_TABLES` of a new table. */
+/**
+ * A table key that was read may also be written later. So the estimate of storage time counts it as
+ * `KEY_BYTES` stored bytes, plus the fraction `KEY_TABLES` of a new table.
+ */
 const KEY_BYTES = 100
 const KEY_TABLES = 1 / 128
 
-/** Work between two progress reports to the `WorkWatch`: about a millisecond. */
+/**
+ * The watcher that can abort a slow block (`WorkWatch`) gets a progress report after this many
+ * units of execution effort, which is about a millisecond.
+ */
 const NOTED_WORK = 100_000
 
 /** The caches of the virtual machine keep the prepared form of this many bytes of code. */
 const CACHED_CODE_BYTES = 1_048_576
 
-/** The first reads of a transaction are free and not tracked. Ordinary transactions stay below this number. */
+/**
+ * This many table reads of a transaction are neither counted as execution effort nor tracked.
+ * Ordinary transactions stay below this number.
+ */
 const FREE_READS = 128
 
-/** Counts the work that one transaction causes in the tables. */
+/**
+ * Counts the execution effort (work) that one transaction causes by reading, searching and writing
+ * tables.
+ */
 class TableWork implements TableMeter {
   created = 0
   /** Estimated number of bytes that the transaction stores, including its receipt. */
@@ -148,7 +200,10 @@ class TableWork implements TableMeter {
     this.endsCppNodes = true
   }
 
-  /** Returns the work since the last call, and resets it. */
+  /**
+   * Returns the execution effort that table accesses have caused since the last call, and resets
+   * that count.
+   */
   take(): number {
     const work = this.#work
     this.#work = 0
@@ -167,8 +222,8 @@ class TableWork implements TableMeter {
 }
 
 /**
- * Counts the work of a block's transactions, and enforces the limits. The same block on the same state gives the same
- * counts on every node.
+ * Counts the execution effort (work) of a block's transactions, and enforces its limits. Unlike
+ * measured time, the counts are the same on every node for the same block and state.
  */
 export class WorkMeter {
   readonly #tables = new TableWork()
@@ -180,7 +235,10 @@ export class WorkMeter {
   #index = -1
   #ofEarlier = 0
   #used = 0
-  /** The part of the used work that does not count towards the transaction's limit. Only with the extension `ethereum`. */
+  /**
+   * The part of `#used` that does not count towards the transaction's limit on execution effort,
+   * because gas already limits it. Used only with the extension `ethereum`.
+   */
   #exempt = 0
   #hasReports = false
   #watch: WorkWatch | undefined
@@ -205,12 +263,15 @@ export class WorkMeter {
     this.#blockMax = hasEthereum ? scaled(ETHEREUM.block) : BLOCK_FACTOR * gas
   }
 
-  /** Work of the current transaction. */
+  /** The execution effort (work) that has been counted for the current transaction so far. */
   get used(): number {
     return this.#used
   }
 
-  /** Number of tables that the current transaction has created, plus a fraction for each key beyond its free reads. */
+  /**
+   * Number of tables that the current transaction has created, for the estimate of storage time.
+   * Each key that it has read after its first `FREE_READS` reads adds a small fraction.
+   */
   get tables(): number {
     return this.#tables.created
   }
@@ -224,7 +285,10 @@ export class WorkMeter {
     return this.#watch?.laneMs ?? 0
   }
 
-  /** Reports the progress of the block to `watch`, which can end it. Call this before the first transaction. */
+  /**
+   * Reports the progress of the block's execution to `watch`, which can abort it. Call this before
+   * the first transaction.
+   */
   reportTo(watch: WorkWatch): void {
     this.#watch = watch
     watch.startPass()
@@ -236,7 +300,10 @@ export class WorkMeter {
     if (watch !== undefined) this.reportTo(watch)
   }
 
-  /** Counts the next transaction with the figures of the lane that has executed it. */
+  /**
+   * Counts the next transaction of the block, which another thread has already executed. The
+   * arguments are what that thread has counted for it.
+   */
   adopt(work: number, tables: number, storedBytes: number): void {
     this.beginTransaction(true)
     this.#used = work
@@ -245,7 +312,10 @@ export class WorkMeter {
     this.#note(0)
   }
 
-  /** Starts counting the next transaction. Throws {@link WorkLimitError} when the block has no work left for it. */
+  /**
+   * Starts counting the next transaction. Throws {@link WorkLimitError} if the earlier transactions
+   * have already exceeded the block's limit on execution effort.
+   */
   beginTransaction(isOfLane = false): void {
     this.#index += 1
     this.#watch?.begin(this.#index, isOfLane)
@@ -260,7 +330,10 @@ export class WorkMeter {
     throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#blockMax })
   }
 
-  /** Adds `work`, and the work in the tables since the last call, to the current transaction. Throws {@link WorkLimitError}. */
+  /**
+   * Adds `work` units of execution effort to the current transaction, plus the effort of its table
+   * accesses since the last call. Throws {@link WorkLimitError} when a limit is exceeded.
+   */
   count(work: number): void {
     this.#used += work + this.#tables.take()
     const limit = this.#transactionMax
@@ -283,13 +356,15 @@ export class WorkMeter {
   }
 
   /**
-   * Refuses the current transaction for unsafe behaviour that it has not reverted. Throws {@link
-   * UnsafeTransactionError}, unless that hazard is tolerated.
+   * Refuses the current transaction because it has done something unsafe (`hazard`) that was not
+   * reverted. Throws {@link UnsafeTransactionError}, unless this node tolerates that kind of
+   * behaviour.
    */
   refuse(hazard: Hazard): void {
     if (this.#tolerated.includes(hazard)) return
-    // An earlier transaction's rows or objects may be the cause. So the block ends here, and this one is judged first
-    // in a later block.
+    // The call would crash C++ nodes, but the cause may be what an earlier transaction of the block
+    // has done. So the block is cut before this transaction. It is refused only if it does the same
+    // as the first transaction of a later block.
     if (hazard === 'endsCppNodes' && this.#index > 0)
       throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#ofEarlier })
     throw new UnsafeTransactionError({ index: this.#index, hazard })
@@ -301,7 +376,10 @@ export class WorkMeter {
     this.count(this.#hasEthereum ? ETHEREUM.gas * work : work)
   }
 
-  /** Counts the gas of a frame that ran out of gas as its work, unless the virtual machine reports its work itself. */
+  /**
+   * Counts all gas of a frame that ran out of gas as execution effort. Skipped if the virtual
+   * machine reports the instructions that it executes, because those are counted already.
+   */
   countReturned(gas: number): void {
     if (!this.#hasReports) this.count(gas)
   }
@@ -315,13 +393,18 @@ export class WorkMeter {
     this.count(depth < ETHEREUM.shallowDepth ? ETHEREUM.message : ETHEREUM.deepMessage)
   }
 
-  /** Counts the work of a precompiled contract before it runs. Only for groups with the extension `ethereum`. */
+  /**
+   * Counts the execution effort of a precompiled contract before it runs. Only for groups with the
+   * extension `ethereum`.
+   */
   countPrecompiled(work: number, gas: number): void {
     this.#exempt += Math.min(work, ETHEREUM.exemptPrecompiledGas * gas)
     this.count(work)
   }
 
-  /** Counts the work of creating the table of a new contract, and of storing its code. */
+  /**
+   * Counts the execution effort of creating the table of a new contract, and of storing its code.
+   */
   countContract(managers: number, codeBytes = 0): void {
     this.count(ETHEREUM.contract + ETHEREUM.manager * managers + WORK.writtenByte * codeBytes)
   }
@@ -330,17 +413,23 @@ export class WorkMeter {
     this.count(ETHEREUM.authorization)
   }
 
-  /** Counts the work for the accounts and slots of an access list. */
+  /** Counts the execution effort for the accounts and slots in a transaction's access list. */
   countListed(keys: number): void {
     this.count(ETHEREUM.listedKey * keys)
   }
 
-  /** Subtracts gas that a frame has paid, but that costs no time ({@link IDLE_GAS}), from the work. */
+  /**
+   * Reduces the counted execution effort by gas that a frame has paid but that costs no time here
+   * (see {@link IDLE_GAS}).
+   */
   discount(gas: number): void {
     this.#used -= ETHEREUM.gas * gas
   }
 
-  /** Counts the work of preparing called code. Code is free while all code of the transaction fits into the caches. */
+  /**
+   * Counts the execution effort of preparing a called contract's code. Nothing is counted while all
+   * code of the transaction fits into the caches.
+   */
   countCode({ bytes, hash }: VmCode): void {
     const isNew = !this.#codes.has(hash)
     if (isNew) this.#codeBytes += bytes.length

@@ -55,11 +55,12 @@ export interface World {
   readonly charging: GasCharging
   /** Limits the time of a read-only call. */
   readonly deadline?: Deadline | undefined
-  /** Limits the work of a proposed block. */
+  /** Counts and limits the execution effort (work) of a proposed block. */
   readonly work?: WorkMeter | undefined
   /**
-   * Set in a lane, to intercept tips. Must call `pay`, which adds the tip to the sealer's balance. The transaction has
-   * not otherwise used that balance.
+   * Set during parallel execution, so that each thread can add up the sealer's tips separately. The
+   * callback must call `pay`, which adds the tip to the sealer's balance. It is called only for
+   * transactions that have not otherwise used that balance.
    */
   readonly onTip?: ((tip: bigint, pay: () => void) => void) | undefined
   readonly tracer?: CallTracer | undefined
@@ -87,11 +88,20 @@ export interface Extension extends EthereumParameters {
   readonly vm: EthereumMachine
   /** Whether the extension was enabled by a vote after genesis, so that contracts from before it may exist. */
   readonly hasOlderContracts: boolean
-  /** Whether the group has the extension `direct_calls`. @default false */
+  /**
+   * Whether the group has the extension `direct_calls`, with which a contract cannot administer the
+   * group in the name of its caller. @default false
+   */
   readonly hasDirectCalls?: boolean
-  /** Whether the group has the extension `work_receipts`. @default false */
+  /**
+   * Whether the group has the extension `work_receipts`, with which an Ethereum transaction that is
+   * too expensive to execute gets a failed receipt instead of being dropped. @default false
+   */
   readonly hasWorkReceipts?: boolean
-  /** Opens a fresh session of native contracts, without the objects that earlier transactions created. */
+  /**
+   * Opens the native contracts afresh, without the temporary objects, such as opened tables, that
+   * earlier transactions created.
+   */
   readonly openNative: () => CompleteSession
 }
 
@@ -110,8 +120,9 @@ export interface CallTracer extends VmTracer {
   /** Called for SELFDESTRUCT, before its frame exits. */
   destroy?(address: Address, beneficiary: Address, balance: bigint): void
   /**
-   * At the end of a transaction under Ethereum's rules: the accounts and slots that were warm at some time, without
-   * precompiled and native contracts.
+   * Called at the end of a transaction under Ethereum's rules, with the accounts and slots that it
+   * has accessed (EIP-2929), even in reverted frames. Precompiled and native contracts are left
+   * out.
    */
   accessed?(list: readonly AccessListEntry[]): void
 }
@@ -124,7 +135,10 @@ export interface FrameEnd {
   readonly createdAddress?: Address | undefined
 }
 
-/** Who pays account gas (protocol/execution §14). */
+/**
+ * Whether the group deducts the gas of transactions from a prepaid balance of their sender, and
+ * which accounts are exempt (protocol/execution §14).
+ */
 export interface GasCharging {
   readonly isOn: boolean
   readonly isExempt: (account: Address) => boolean
@@ -139,8 +153,9 @@ export function errorOutput(
 }
 
 /**
- * A note for the index on the hidden payment that a successful native call has made, if any. The note is needed because
- * hidden assets of version 1 have neither logs nor records.
+ * If a successful call of a native contract has paid with a hidden asset (one with encrypted
+ * amounts), returns a note on that payment for the node's search index. The note is needed because
+ * hidden assets of version 1 write neither logs nor payment records.
  */
 export function noteOfNativeCall(
   { codeAddress, data }: VmMessage,

@@ -65,9 +65,8 @@ export interface GroupInit {
   /** Storage of the chain. Already started; stopped last. */
   readonly storage: Pick<Startable, 'stop'>
   /**
-   * Time limit for stopping the parts. Set it if the storage may be closed during a write, and its database server may
-   * never answer.
-   * @default no limit
+   * Time limit for stopping the group's components. Set it if the storage has a database server
+   * that may never answer, and may be closed during a write. @default no limit
    */
   readonly stopLimit?: StopLimit | undefined
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */

@@ -29,11 +29,20 @@ import {
   type TxPool,
 } from '@bcos-ts/protocol/ports'
 
-/** Number of idle blocks that follow a block with Ethereum transactions, as its confirmations. */
+/**
+ * After a block with Ethereum transactions, an idle group produces this many further blocks,
+ * because Ethereum's tools wait for them as confirmations.
+ */
 const CONFIRMATIONS = 5
-/** Interval between confirmation blocks. Shorter than the second after which an idle leader gives up its turn. */
+/**
+ * Interval between the blocks that an idle group produces as confirmations. Shorter than the second
+ * after which a leader without transactions hands over to the next one.
+ */
 const CONFIRMATION_MS = 900
-/** While a client polls the height, confirmation blocks continue up to this number, at this interval. */
+/**
+ * While a client polls the block number, an idle group keeps producing blocks at `intervalMs`,
+ * until the last Ethereum transaction has this many confirmations.
+ */
 const WATCHED = { confirmations: 64, intervalMs: 2000 }
 /** If the latest block is older than `ageMs`, a client's request triggers a new block and waits up to `waitMs` for it. */
 const FRESH = { ageMs: 15_000, waitMs: 3000 }
@@ -42,7 +51,11 @@ const FRESH = { ageMs: 15_000, waitMs: 3000 }
  * limit per client keeps one that polls for ever from using up the total.
  */
 const REQUESTS_MAX = { all: 256, ofAsker: 16 }
-/** Recipients of the transactions that sealers send themselves: heartbeats, and the rPBFT rotation that idle blocks make due. */
+/**
+ * Recipients of the transactions that sealers send themselves, and that do not count as user
+ * activity: heartbeats (transactions without effect that make a block), and the rPBFT rotation of
+ * sealers that those blocks can trigger.
+ */
 const SEALER_RECIPIENTS: ReadonlySet<string | undefined> = new Set([
   HEARTBEAT_ADDRESS,
   addressOfNative('workingSealerManager'),
@@ -202,8 +215,9 @@ class IdleBlocks implements Startable {
 }
 
 /**
- * Submits a heartbeat if this node is a working sealer. The heartbeats of all sealers have the same nonce and expire
- * with the next block, so that block contains only one.
+ * Submits a heartbeat, a transaction without effect that makes the group produce a block, if this
+ * node is a voting sealer. The heartbeats of all sealers have the same nonce and expire with the
+ * next block, so that block contains only one.
  */
 function submitHeartbeat(init: IdleBlocksInit): void {
   const { chain, pool, self, keys, suite } = init

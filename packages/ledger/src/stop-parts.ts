@@ -8,7 +8,10 @@ export interface StopLimit {
   readonly onOverdue: (part: string) => void
 }
 
-/** Stops in reverse order. After the limit, the remaining parts are still told to stop, but nobody waits for them. */
+/**
+ * Stops the components of a group in reverse order. Once the time limit has passed, the remaining
+ * ones are still told to stop, but nobody waits for them.
+ */
 export async function stopParts(
   parts: readonly (readonly [name: string, part: Startable])[],
   limit: StopLimit | undefined,

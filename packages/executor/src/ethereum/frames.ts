@@ -83,7 +83,10 @@ export class Frames {
     return end
   }
 
-  /** The refusal if the acting account may not create contracts or set delegations; otherwise `undefined`. */
+  /**
+   * Returns a refusal if the account whose permissions apply may not create contracts or set
+   * EIP-7702 delegations. Otherwise returns `undefined`.
+   */
   deployRefusal(): Refusal | undefined {
     const { actor } = this.#host
     return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(actor) === false
@@ -132,7 +135,9 @@ export class Frames {
     const delegate = delegateIn(code.bytes)
     if (delegate !== undefined) {
       if (accounts.isFrozen(address)) return this.#refused(message.gas, frozenAccount(address))
-      // An account that may not write still accepts plain payments, so that its successor can withdraw what contracts owe it.
+      // The called account delegates to a contract (EIP-7702) but may not write, so that code does
+      // not run. A payment without data still succeeds, so that the account that has replaced this
+      // one (its successor) can withdraw what contracts owe it.
       if (this.#world.native.isBarred(address))
         return message.data.length === 0 ? done(message.gas) : this.#refused(message.gas, BARRED)
       if (this.#host.isBuiltIn(delegate)) return done(message.gas)
@@ -172,8 +177,10 @@ export class Frames {
   }
 
   /**
-   * Calls a native contract, and refuses or flags a nested call that administers the group. The depth tells whether a
-   * call is direct. The sender does not, because a delegated account runs code as the origin.
+   * Calls a native contract. If a contract, and not the transaction itself, makes a call that
+   * administers the group, that call is refused or marked as unsafe. The call depth tells the two
+   * apart. The sender does not, because an account with an EIP-7702 delegation runs code under the
+   * signer's own address.
    */
   #callNative(message: VmMessage): FrameEnd {
     const { native, block } = this.#host
@@ -220,7 +227,8 @@ export class Frames {
       },
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
-    // Throws the work limit error again if the native contract has caught it.
+    // Counts the call towards the limit on execution effort (work). This also throws the limit's
+    // error again if the native contract has caught it.
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
@@ -292,7 +300,7 @@ export function frozenAccount(address: Address): Refusal {
   return [Status.accountFrozen, `Frozen account:0x${address}`]
 }
 
-/** The result that the caller's code sees. */
+/** Converts the outcome of a nested call into the result that the calling contract sees. */
 function nestedResult({ status, gasLeft, output, createdAddress }: FrameEnd): NestedResult {
   const isSuccess = status === Status.none
   return createdAddress === undefined

@@ -45,14 +45,17 @@ export class Host implements EthereumHost {
     return this.payment?.receiver ?? this.context.origin
   }
 
-  /** Whether an address has a precompiled or native contract. Those are always warm, and a delegation to one runs no code. */
+  /**
+   * Whether an address has a precompiled or native contract. Such an address always counts as
+   * already accessed (warm, EIP-2929), and an EIP-7702 delegation to it runs no code.
+   */
   isBuiltIn(address: Address): boolean {
     return this.world.ethereum.has(address) || this.native.isNative(address)
   }
 
   /**
-   * Whether a contract was deployed before the group enabled the extension. Such a contract sees times in milliseconds,
-   * and chain id 0.
+   * Whether a contract was deployed before the group enabled the extension `ethereum`. Such a
+   * contract sees times in milliseconds, and chain id 0.
    */
   isOlder(address: Address): boolean {
     return this.block.hasOlderContracts && this.state.isOlder(address)
@@ -99,8 +102,8 @@ export class Host implements EthereumHost {
   }
 
   /**
-   * The account that needs the permission to write this contract's storage. For the receiver of a plain payment, that
-   * is the payer.
+   * The account that needs the permission to write this contract's storage. If the contract is
+   * running because it has received a payment without data, that is the payer.
    */
   writerOf(address: Address): Address {
     return address === this.payment?.receiver ? this.payment.payer : this.actor
@@ -155,7 +158,10 @@ export class Host implements EthereumHost {
     this.addLog(entry)
   }
 
-  /** Records a log without adjusting the work count. Native contracts call this directly. */
+  /**
+   * Records a log. Native contracts call this instead of `emitLog`, which also deducts part of the
+   * log's gas from the count of execution effort (work).
+   */
   addLog(entry: LogEntry): void {
     this.state.logs.push(entry)
     this.world.tracer?.log(entry)

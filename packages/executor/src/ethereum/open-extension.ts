@@ -34,7 +34,10 @@ function machineOf(vm: VirtualMachine): EthereumMachine {
   throw new OlderPartError(`the virtual machine "${vm.name}"`, 'ofEthereum')
 }
 
-/** Returns a copy of a 2.x execution environment that follows the rules of the extension instead. Throws {@link OlderPartError}. */
+/**
+ * Returns a copy of a 2.x execution environment that follows the rules of the extension `ethereum`
+ * instead. Throws {@link OlderPartError} if a component does not support those rules.
+ */
 export function withExtension(
   world: World,
   openNative: () => CompleteSession,

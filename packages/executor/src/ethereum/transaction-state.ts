@@ -43,7 +43,10 @@ class Account {
   slots: Map<string, Slot> | undefined = undefined
   storedCode: VmCode | undefined = undefined
   newCode: (VmCode & { readonly digest: Uint8Array }) | undefined = undefined
-  /** The managers of the contract. Set only if this transaction has created it. */
+  /**
+   * The accounts that may freeze and unfreeze the contract. Set only if this transaction has
+   * created the contract.
+   */
   managers: readonly Address[] | undefined = undefined
   isDestroyed = false
   isWarm = false
@@ -72,8 +75,9 @@ export class TransactionState implements NativeBalances {
   readonly notes: ExecutionNote[] = []
   refund = 0
   /**
-   * Gas of cold accesses that is deducted from the work count. A frame may fail to pay for an access, so only
-   * successful frames count.
+   * The part of the gas for first (cold) accesses to accounts and slots that costs no time here. It
+   * is deducted from the count of execution effort (work) at the end. A frame may fail before it
+   * has paid for an access, so only successful frames add to it.
    */
   idleGas = 0
   readonly #world: World
@@ -269,8 +273,9 @@ export class TransactionState implements NativeBalances {
   }
 
   /**
-   * Commits, and pays the tip to the sealer. Unless the transaction has read the sealer's balance, the tip is paid in a
-   * separate step, so that parallel lanes can add tips in any order.
+   * Writes the transaction's changes to the tables, and pays the tip to the sealer. Unless the
+   * transaction has read the sealer's balance, the tip is paid in a separate step. Parallel threads
+   * can then add up their tips in any order without a conflict.
    */
   commitWithTip(sealer: Address, tip: bigint): void {
     const isSeparate = tip > 0n && this.#accounts.get(sealer)?.balance.stored === undefined

@@ -63,8 +63,9 @@ export function runTransaction(
 }
 
 /**
- * The receipt of a 2.x transaction that uses no gas: a heartbeat, a vote for an extension, or one that a closed group
- * refuses. `undefined` for any other transaction.
+ * Returns the receipt of a 2.x transaction that uses no gas, or `undefined` for any other. These
+ * use none: a heartbeat (which only makes an idle group produce a block), a vote for an extension,
+ * and a transaction whose sender a closed group refuses.
  */
 function withoutGas(
   { origin, to, data, isSigned }: ExecutableTransaction,
@@ -79,8 +80,9 @@ function withoutGas(
 }
 
 /**
- * The failed receipt of a transaction whose key is retired, or `undefined`. Such a key pays no fee, because otherwise a
- * leader could burn its coins by proposing transactions that no pool accepts.
+ * Returns a failed receipt if the transaction's key is retired (put out of use for good), and
+ * otherwise `undefined`. Such a key pays no fee, because otherwise a leader could burn its coins by
+ * proposing transactions that no pool accepts.
  */
 function ofRetiredKey(
   { origin, isSigned }: ExecutableTransaction,
@@ -218,7 +220,11 @@ class TransactionRun {
     return to === undefined || delegates === true ? this.#frames.deployRefusal() : undefined
   }
 
-  /** Refuses a payment to a retired account. Also refuses a successor's call if the retired account is frozen or lacks the value. */
+  /**
+   * Applies the rules for retired accounts, whose keys are out of use. Refuses a payment to one.
+   * Also refuses a call that a successor account makes in the name of a retired one, if that one is
+   * frozen or cannot pay the value.
+   */
   #refusalByOwnership(): Refusal | undefined {
     const { native, accounts } = this.#world
     const { to, value } = this.#successorCall ?? this.#transaction

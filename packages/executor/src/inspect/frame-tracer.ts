@@ -92,7 +92,8 @@ export class FrameTracer implements CallTracer {
   }
 
   skipped(message: VmMessage): void {
-    // Charges the call's data even if the frame is left out, because copying it cost little gas.
+    // Counts the call's data towards the size limit of the trace even though the frame is left out,
+    // because copying the data took time but cost little gas.
     if (this.#options.onlyTopCall === true) return this.#budget.spend(message.data.length)
     this.enter(message)
     if (message.depth > DEPTH_MAX) this.current!.stop = 'tooDeep'

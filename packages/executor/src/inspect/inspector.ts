@@ -17,7 +17,10 @@ export interface InspectorInit {
 /** Creates an inspector, which reads, simulates and traces on the state after any block that `source` can provide. */
 export function createInspector(init: InspectorInit): StateInspector {
   const { chain, source, run = (job) => inspect(job, source) } = init
-  /** The highest block whose history record was found damaged. Older states cannot be rebuilt. */
+  /**
+   * The highest block whose record in the state history was found damaged. The states before it
+   * cannot be rebuilt.
+   */
   let damaged = 0
   const oldestBlock = (): number => Math.min(chain.height(), Math.max(init.oldestBlock(), damaged))
   const unknown = (block: number) => new NoHistoryError(block, oldestBlock(), chain.height())

@@ -11,7 +11,8 @@ export function leastGasLimit(
   isEnough: (limit: bigint) => boolean,
 ): bigint {
   let high = enough
-  // Refunds of 2.x can make the gas used wrap around.
+  // Ignores `used` as a lower bound if it exceeds the limit. Under the rules of 2.x, a large refund
+  // can make it wrap around to a huge number.
   let low = used > 0n && used <= high ? used - 1n : 0n
   const narrow = (gas: bigint): void => {
     if (gas <= low || gas >= high) return

@@ -24,7 +24,10 @@ import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from '.
 
 /** Maximum number of runs to find an access list. Each list changes the gas, and so may lead the code along another path. */
 const LIST_ROUNDS_MAX = 16
-/** Hazards that a gas estimate tolerates, because whether sealers refuse them depends on settings that it does not know. */
+/**
+ * The kinds of unsafe transactions that do not make a gas estimate fail. Whether sealers refuse
+ * them depends on settings that the estimate does not know.
+ */
 const BY_SETTING = ['indirectAdministration', 'endsCppNodes'] as const
 
 /** Runs one simulation any number of times. */
@@ -87,7 +90,8 @@ export class Simulator {
       const tracer = new AccessTracer()
       const result = this.#run({ accessList }, tracer)
       const found = tracer.list()
-      // A list warms all its entries, so the next list is never shorter. An equal size therefore means an equal list.
+      // Every entry of the given access list counts as accessed, so the list that a run finds is
+      // never shorter. An equal size therefore means an equal list.
       if (sizeOf(found) === sizeOf(accessList) || round === LIST_ROUNDS_MAX) {
         return { ...result, accessList: found }
       }
@@ -95,7 +99,10 @@ export class Simulator {
     }
   }
 
-  /** Runs with the work limit of a proposal. A transaction with too much work fails, because sealers would drop it. */
+  /**
+   * Runs the simulation under the limit on execution effort (work) that applies to proposed blocks.
+   * A transaction above that limit fails, because sealers would drop it.
+   */
   #runAsProposed(gas: bigint): SimulationResult {
     try {
       return this.#run({ gas }, undefined, true)
@@ -198,7 +205,10 @@ export function affordableGas(
 
 /** Collects the accessed accounts and slots that belong in an access list. */
 class AccessTracer implements CallTracer {
-  /** Accounts that are warm without an access list. Such an account is listed only if its slots are accessed. */
+  /**
+   * Accounts that count as already accessed (warm, EIP-2929) without an access list. Such an
+   * account is listed only if its slots are accessed.
+   */
   readonly #warm = new Set<Address | undefined>()
   #accessed: readonly AccessListEntry[] = []
 

@@ -32,7 +32,8 @@ export function traceSteps(
     throw new OlderPartError(`the virtual machine "${world.vm.name}"`, 'tracer.step', 'trace steps')
   }
   return {
-    // Refunds of 2.x can make the gas negative.
+    // Under the rules of 2.x, a large refund can make the gas used negative. The trace shows 0
+    // then.
     gas: Math.max(0, Number(BigInt.asIntN(256, gasUsed))),
     failed: status !== Status.none,
     returnValue: hex(output.length > 0 ? output : tracer.output),

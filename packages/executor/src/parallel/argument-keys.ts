@@ -1,8 +1,9 @@
 /**
- * Learns the conflict keys of functions that have declared none. Two conflicting calls mostly have a value in common that
- * few other calls have, such as the key of a row. Its position among the arguments then gives a key of later calls.
- * A wrong guess costs only time.
- * @module
+ * Learns conflict keys for contract functions that have declared none. A conflict key is a value
+ * that keeps all calls which share it on one thread of parallel execution. Two calls that
+ * conflicted mostly have an argument in common that few other calls have, such as the key of a row.
+ * The argument at that position then serves as a key for later calls. A wrong guess costs only
+ * time. @module
  */
 import { LruMap, rangeToHex } from '@bcos-ts/common'
 import type { ExecutableTransaction } from '../executable.ts'
@@ -10,13 +11,25 @@ import type { ExecutableTransaction } from '../executable.ts'
 const KINDS_MAX = 4096
 const SELECTOR_BYTES = 4
 const WORD = 32
-/** Number of candidate positions for a key: the sender at position 0, and then the first eight arguments. */
+/**
+ * Number of places in a call that may hold the value on which it conflicts with other calls: the
+ * sender at position 0, and then the first eight arguments.
+ */
 const POSITIONS = 9
-/** Only this many leading bytes of a string or bytes argument are used as a key. */
+/**
+ * Only this many leading bytes of a string or bytes argument are compared to predict whether two
+ * calls conflict.
+ */
 const TEXT_BYTES_MAX = 64
-/** A value that occurs in more than this fraction of the calls is not used as a key, because it would group too many calls. */
+/**
+ * A value that more than this fraction of a block's calls have in common is not used to predict
+ * conflicts, because it would put too many calls on one thread.
+ */
 const COMMON = 1 / 8
-/** Learned keys are forgotten at this interval of blocks, because two conflicting calls can share a value by chance. */
+/**
+ * What was learned about the arguments that cause conflicts is forgotten at this interval of
+ * blocks, because two conflicting calls can share a value by chance.
+ */
 const BLOCKS_KEPT = 4096
 
 interface Calls {
@@ -33,13 +46,19 @@ export class ArgumentKeys {
     this.#positions.clear()
   }
 
-  /** The learned conflict keys of a call. `undefined` when nothing was learned about its function. */
+  /**
+   * The values on which this call probably conflicts with others, taken from the argument positions
+   * that were learned for its function. `undefined` when none were learned.
+   */
   of(call: ExecutableTransaction, kind: string): readonly string[] | undefined {
     if (this.#positions.isEmpty) return undefined
     return this.#positions.get(kind)?.flatMap((position) => valueAt(call, position) ?? [])
   }
 
-  /** Learns key positions from pairs of indexes of conflicting calls. Returns whether it has found a new position. */
+  /**
+   * Learns which arguments cause conflicts. Each entry of `conflicts` holds the indexes of two
+   * calls that conflicted. Returns whether a new argument position was found.
+   */
   learn({ calls, kinds }: Calls, conflicts: readonly (readonly number[])[]): boolean {
     const values = calls.map((call) =>
       Array.from({ length: POSITIONS }, (_, position) => valueAt(call, position)),

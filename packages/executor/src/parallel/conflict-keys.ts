@@ -1,6 +1,7 @@
 /**
- * Predicts what a transaction will conflict on. A wrong prediction costs only time.
- * @module
+ * Predicts a transaction's conflict keys: values, such as addresses, that stand for the state it
+ * will use. Transactions with a common key are executed on the same thread. A wrong prediction
+ * costs only time. @module
  */
 import { rangeToHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'
@@ -9,7 +10,10 @@ import type { ExecutableTransaction } from '../executable.ts'
 import type { World } from '../world.ts'
 import { selectorNumber } from './profile.ts'
 
-/** Functions of ERC-20 and ERC-721, each with the number of leading arguments that are conflict keys beside the sender. */
+/**
+ * Functions of ERC-20 and ERC-721, each with the number of leading arguments that name an account
+ * whose state it uses. Calls that share such an account, or their sender, are expected to conflict.
+ */
 const TOKEN_FUNCTIONS = [
   ['transfer(address,uint256)', 1],
   ['transferFrom(address,address,uint256)', 2],
@@ -35,7 +39,8 @@ export class ConflictKeys {
   }
 
   /**
-   * The predicted conflict keys of a transaction, or `undefined` if it must run serially. Opens the same tables as
+   * Predicts the values (conflict keys) on which a transaction conflicts with others, or returns
+   * `undefined` if it must run serially. As a side effect, opens the same tables as
    * `openConflicts`.
    */
   of(call: ExecutableTransaction, world: World): readonly string[] | undefined {
@@ -52,8 +57,9 @@ export class ConflictKeys {
   }
 
   /**
-   * The conflict keys that follow from the called function: declared ones, and those of token functions. `undefined` if
-   * there are none.
+   * The values on which a call is expected to conflict with others because of its function: those
+   * that the contract has declared, and the accounts in a token function. `undefined` if there are
+   * none.
    */
   ofFunction(
     { origin, to, data }: ExecutableTransaction,

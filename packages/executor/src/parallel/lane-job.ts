@@ -6,22 +6,28 @@ import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { EthereumTerms, ExecutableTransaction } from '../executable.ts'
 import { sealerOf, type SeenHeader } from '../world.ts'
 
-/** What a lane needs to know about the block whose segment it executes. */
+/**
+ * What a thread of parallel execution needs to know about the block whose transactions it executes.
+ */
 export interface LaneBlock {
   readonly header: SeenHeader
   readonly parentNumber: number
   readonly parentHash: Uint8Array
-  /** The packed state of the block's tables before the segment. */
+  /** The encoded state of the block's tables, just before the transactions of this job. */
   readonly state: Uint8Array
   readonly isWorkLimited: boolean
-  /** Time after which a lane gives up. 0: no limit. */
+  /** Time after which a thread stops executing its transactions. 0 means no limit. */
   readonly limitMs: number
 }
 
-/** Transactions that one lane executes, in the order of the block. */
+/** Transactions that one thread of parallel execution runs together, in the order of the block. */
 export interface LaneBatch {
   readonly calls: readonly ExecutableTransaction[]
-  /** For each call, the predicted number of native contract objects, such as opened tables, that the block creates before it. */
+  /**
+   * For each call, the predicted number of temporary objects, such as opened tables, that native
+   * contracts create in the block before it. That number determines the addresses of the call's own
+   * objects.
+   */
   readonly objectsBefore: Float64Array
 }
 
@@ -47,7 +53,10 @@ export function packJob(block: LaneBlock, batches: readonly LaneBatch[]): Uint8A
   return to.finish()
 }
 
-/** Decodes a job. `bytes` may be shared memory, so each batch is copied before contracts see its data. */
+/**
+ * Decodes the transactions that were sent to a thread for parallel execution. `bytes` may be shared
+ * memory, so each batch is copied before contracts see its data.
+ */
 export function unpackJob(bytes: Uint8Array): {
   readonly block: LaneBlock
   readonly batchAt: (index: number) => LaneBatch

@@ -9,7 +9,7 @@ import { isWorthIt, type PlanOptions } from './planner.ts'
 
 /** Costs in microseconds, which decide whether parallel execution pays. */
 export interface Overhead {
-  /** Overhead to start the lanes. */
+  /** Fixed cost of handing one range of a block's transactions to the parallel threads. */
   readonly segment: number
   /** Overhead to send one transaction and to merge its result. */
   readonly transaction: number
@@ -19,25 +19,47 @@ export interface Overhead {
 const MEASURED: Overhead = { segment: 1000, transaction: 2 }
 /** A deliberately high overhead, with which only expensive calls run in parallel. */
 const CAUTIOUS: Overhead = { segment: 2000, transaction: 100 }
-/** Cheap calls run in parallel only with at least this many lanes. With fewer cores, signatures and storage need them all. */
+/**
+ * Cheap calls run in parallel only if at least this many threads (lanes) are available. With fewer
+ * cores, signature checks and storage need them all.
+ */
 const CHEAP_CALL_LANES = 4
-/** Beyond `CHEAP_CALL_LANES`, a block gets one lane per this many microseconds of its average call, because each thread costs memory. */
+/**
+ * A block may use more than `CHEAP_CALL_LANES` threads only if its calls are slow: one thread per
+ * this many microseconds of the average call. Each thread costs memory.
+ */
 const CALL_US_PER_LANE = 25
 /**
- * No block runs in parallel until execution has taken this many segment overheads (100 ms). Before the JIT has compiled
- * the executor, cheap calls look expensive.
+ * No block runs in parallel until the total execution time has reached this multiple of the cost of
+ * starting the threads (100 ms by default). Before the JIT has compiled the executor, cheap calls
+ * look expensive.
  */
 const WARM_UP = 50
-/** After this many calls, the measured costs of cheap calls are reliable too. */
+/**
+ * After this many executed calls, the JIT has warmed up enough that the measured times of cheap
+ * calls are reliable too.
+ */
 const WARM_CALLS = 20_000
-/** Worker threads are started when this many consecutive plans have had a parallel segment. */
+/**
+ * Worker threads are started once this many consecutive blocks have had a part that is worth
+ * executing in parallel.
+ */
 const PLANS_BEFORE_START = 4
 const FULL_BLOCK = 1000
-/** The speed of new threads is ignored for this many microseconds of jobs, because the JIT must compile their code first. */
+/**
+ * New threads are not judged by their speed during their first this many microseconds of execution,
+ * because the JIT must compile their code first.
+ */
 const THREAD_WARM_UP_US = 3_000_000
-/** Cap on the savings that are carried over from earlier blocks, as a multiple of the latest block's duration. */
+/**
+ * Time that parallel execution has saved in earlier blocks can make up for a slow one. That credit
+ * is capped at this multiple of the latest block's duration.
+ */
 const GAINS_KEPT = 3
-/** Every n-th block is measured even if the last blocks were cheap. */
+/**
+ * Every n-th block is timed and considered for parallel execution, even if the last blocks were too
+ * cheap for it.
+ */
 const SAMPLED = 16
 
 export class LanePolicy {
@@ -50,9 +72,12 @@ export class LanePolicy {
   /** Microseconds that all blocks so far have taken. */
   #total = 0
   #calls = 0
-  /** Number of consecutive plans with a parallel segment. */
+  /** Number of consecutive blocks whose plan had a part that is worth executing in parallel. */
   #parallelPlans = 0
-  /** Number of consecutive blocks that `#payoff` has kept from parallel execution. */
+  /**
+   * Number of consecutive blocks that ran serially because `#payoff` advised against parallel
+   * execution.
+   */
   #refusals = 0
   #hasThreads = false
   #coldUs = 0
@@ -88,7 +113,8 @@ export class LanePolicy {
 
   /** The options for planning a block; `undefined` when parallel execution would not pay off even without conflicts. */
   optionsFor(calls: number, expectedUs: number): PlanOptions | undefined {
-    // A pause of the process can inflate a function's cost. So before threads start, the last block's average must confirm it.
+    // A pause of the process can inflate the measured time of a function. So until threads have
+    // been started, the expected time of a call is capped at the last block's average.
     const needsProof = !this.#hasThreads && this.#cautious.segment > 0
     const cost = Math.min(expectedUs / calls, needsProof ? this.#average : Infinity)
     const useful = Math.max(CHEAP_CALL_LANES, Math.floor(cost / CALL_US_PER_LANE))
@@ -102,7 +128,9 @@ export class LanePolicy {
       )
     const isWarm = this.#total >= WARM_UP * this.#cautious.segment
     if (!isWarm || !pays(calls)) {
-      // Keeps the count if a full block would pay off, because a short block between full ones says nothing about them.
+      // This block is not worth running in parallel. The count of consecutive parallel plans is
+      // still kept if a full block would be, because a short block between full ones says nothing
+      // about them.
       if (!pays(FULL_BLOCK)) this.#parallelPlans = 0
       return undefined
     }
@@ -110,7 +138,10 @@ export class LanePolicy {
     return this.#refusals === 0 ? { lanes, overhead } : undefined
   }
 
-  /** The number of lanes that can execute a plan now, including the caller's own thread. Starts worker threads when they are due. */
+  /**
+   * Returns how many threads can execute the planned block now, including the caller's own. Starts
+   * the worker threads once enough consecutive plans could have used them.
+   */
   lanesFor({ lanes }: PlanOptions, isParallel: boolean): number {
     this.#parallelPlans = isParallel ? this.#parallelPlans + 1 : 0
     const isFree = this.#hasThreads || this.#cautious.segment === 0
@@ -125,7 +156,8 @@ export class LanePolicy {
   noteLanes(serialUs: number, tookUs: number): void {
     this.#coldUs -= tookUs
     if (this.#coldUs > 0) return
-    // Earlier savings offset a single pause or conflict, which would otherwise make many blocks run serially.
+    // Credits the time saved in earlier blocks. Otherwise a single pause or conflict would make
+    // many following blocks run serially.
     this.#payoff.note(serialUs + this.#gainedUs, tookUs)
     const gainedUs = this.#gainedUs + serialUs - tookUs / PAYS_BELOW
     this.#gainedUs = Math.max(0, Math.min(gainedUs, GAINS_KEPT * tookUs))

@@ -4,28 +4,46 @@
  * @module
  */
 
-/** A segment of a block, encoded for execution by several lanes. */
+/**
+ * A range of a block's transactions, encoded so that several threads (lanes) can execute it in
+ * parallel.
+ */
 export interface LaneJob {
-  /** All data for a lane, packed. See `runLaneJob`. */
+  /** The encoded transactions and state that each thread needs. Pass them to `runLaneJob`. */
   readonly bytes: Uint8Array<ArrayBuffer>
-  /** Number of batches. A lane takes one as a unit of work. */
+  /** Number of batches of transactions in the job. A thread takes one batch at a time. */
   readonly unitCount: number
 }
 
-/** A running job. All lanes, including the caller's own thread, take batches until none is left. */
+/**
+ * A running job of parallel execution. All threads, including the caller's own, take batches of
+ * transactions until none is left.
+ */
 export interface LaneWork {
   /** Claims the next batch for the caller's own thread; `undefined` when none is left. */
   take(): number | undefined
-  /** Waits for the other lanes and returns their packed results. A failed lane returns nothing. */
+  /**
+   * Waits for the other threads and returns their encoded results. A thread that has failed returns
+   * nothing.
+   */
   finish(): readonly Uint8Array[]
 }
 
 /** The other threads that execute batches of a block. The node supplies them. */
 export interface LanePool {
-  /** Number of other lanes that plans may count on. @default 1 */
+  /**
+   * Number of threads, beside the caller's own, that can be expected for parallel execution.
+   * @default 1
+   */
   readonly size?: number
-  /** Starts up to `wanted` other lanes, by default all, and returns how many are ready. Later calls may return more. */
+  /**
+   * Starts up to `wanted` other threads, by default all, and returns how many are ready. Later
+   * calls may return more.
+   */
   ready(wanted?: number): number
-  /** Hands a job to the other lanes. Synchronous, like block execution. */
+  /**
+   * Hands transactions to the other threads, which start executing them. Synchronous, like block
+   * execution.
+   */
   begin(job: LaneJob): LaneWork
 }

@@ -1,6 +1,6 @@
 /**
- * The result of a batch, and its encoding for other threads.
- * @module
+ * The result of a batch of transactions that one thread has executed, and its encoding for the
+ * transfer between threads. @module
  */
 import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
@@ -11,9 +11,15 @@ export interface BatchResult {
   readonly batch: number
   /** The receipts up to the first transaction that must be executed serially. If any is missing, the result cannot be used. */
   readonly receipts: readonly UnrootedReceipt[]
-  /** For each transaction: its work, new tables and stored bytes. Zeros when work is not counted. */
+  /**
+   * Three numbers for each transaction: its count of execution effort (work), the tables that it
+   * created, and the bytes that it stores. Zeros when work is not counted.
+   */
   readonly work: Float64Array
-  /** For each transaction, the number of native contract objects that it has created, or {@link NO_OBJECTS}. */
+  /**
+   * For each transaction, the number of temporary objects, such as opened tables, that native
+   * contracts have created for it, or {@link NO_OBJECTS}.
+   */
   readonly objects: Float64Array
   /** The tips that the sealer has earned in this batch. `changes` does not include them. */
   readonly tips: bigint
@@ -25,8 +31,9 @@ export interface BatchResult {
 export const WORK_NUMBERS = 3
 
 /**
- * Marks a transaction that has neither created nor used a native contract object, so that its result does not depend on
- * their numbering.
+ * Marks a transaction that has neither created nor used a temporary object of a native contract,
+ * such as an opened table. Its result then does not depend on how many such objects earlier
+ * transactions have created.
  */
 export const NO_OBJECTS = -1
 
@@ -54,8 +61,8 @@ export function packResults(results: readonly BatchResult[]): Uint8Array<ArrayBu
 }
 
 /**
- * Decodes the results of a lane. Receipts without logs share the array `emptyBloom`, so that equal ones can be
- * recognised by identity.
+ * Decodes the results that another thread has sent. Receipts without logs share the array
+ * `emptyBloom`, so that an empty Bloom filter can be recognised by identity.
  */
 export function unpackResults(bytes: Uint8Array, emptyBloom: Uint8Array): BatchResult[] {
   const from = new Unpacker(bytes)

@@ -1,6 +1,6 @@
 /**
- * Executes batches of a block on copies of its tables, in the thread of the block and in others.
- * @module
+ * Executes batches of a block's transactions, each on its own copy of the tables. Runs both in
+ * worker threads and in the thread that executes the block. @module
  */
 import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common'
 import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/ports'
@@ -14,15 +14,20 @@ import { packResults, type BatchResult, NO_OBJECTS, WORK_NUMBERS } from './lane-
 
 /** The components with which a thread executes batches of a block. */
 export interface LaneComponents extends WorldComponents {
-  /** Creates tables on the state after block `parentNumber`. Throws if this lane sees another state. */
+  /**
+   * Creates tables on the state after block `parentNumber`. Throws if this thread sees the state of
+   * another block.
+   */
   readonly openTables: (parentNumber: number) => TrackedTables
   /** Hash of a committed block. */
   readonly hashOf: (number: number) => Uint8Array | undefined
-  /** Measures the time limit of a lane. @default monotonicClock */
+  /** The clock for the time limit after which a thread stops executing. @default monotonicClock */
   readonly workClock?: Clock
 }
 
-/** Executes batches until none is left. */
+/**
+ * Executes the batches of transactions whose indexes `take` returns, until it returns `undefined`.
+ */
 export function runBatches(
   { block, batchAt }: ReturnType<typeof unpackJob>,
   components: LaneComponents,
@@ -30,7 +35,8 @@ export function runBatches(
 ): BatchResult[] {
   const watch = block.limitMs > 0 ? timeLimit(block.limitMs, components.workClock) : undefined
   const results: BatchResult[] = []
-  // Opens the tables once first, so that a lane with the wrong state fails before it takes a batch.
+  // Opens the tables once first, so that a thread that sees the wrong state fails before it takes a
+  // batch away from the others.
   components.openTables(block.parentNumber)
   for (let batch = take(); batch !== undefined; batch = take()) {
     results.push({ batch, ...runBatch(batchAt(batch), block, components, watch) })
@@ -50,7 +56,8 @@ function runBatch(
   assert(copies !== undefined, 'a lane has the same kind of tables as its block')
   copies.loadState(block.state)
   const opened = openWorld(components, { header, tables, parentHash, hashOf: components.hashOf })
-  // A lane tolerates no unsafe transaction. The block's own thread executes it again, and decides.
+  // Here every unsafe transaction throws, whatever the node's settings tolerate. The thread that
+  // owns the block then executes that transaction again, and applies the settings.
   const meter = block.isWorkLimited
     ? new WorkMeter(opened.tables, opened.txGasLimit, opened.extension !== undefined)
     : undefined
@@ -82,7 +89,9 @@ function executeWhilePossible(
       numbering?.restartAfter(before)
       const receipt = executeNext(call, world)
       const usesObjects = world.native.usesObjects()
-      // Stops if the changes cannot be merged exactly, or if the transaction used an object of an earlier one, which a lane lacks.
+      // Stops the batch if its changes cannot be merged exactly into the block's tables. Also stops
+      // if the transaction used a temporary object, such as an opened table, that an earlier
+      // transaction created outside of this batch.
       if (tables.isExact === false || (usesObjects && numbering?.hasMissed !== false)) break
       if (usesObjects) objects[receipts.length] = numbering!.count - before
       const at = WORK_NUMBERS * (receipts.push(receipt) - 1)
@@ -97,7 +106,10 @@ function executeWhilePossible(
   return receipts
 }
 
-/** A watch that stops a lane after `laneMs`. That changes no result, because the block's own thread then executes the transactions. */
+/**
+ * Creates a watcher that stops a thread of parallel execution after `laneMs`. That changes no
+ * result, because the thread that owns the block then executes the transactions serially.
+ */
 function timeLimit(laneMs: number, clock: Clock = monotonicClock): WorkWatch {
   const endMs = clock.nowMs() + laneMs
   const note = (): number | undefined => (clock.nowMs() > endMs ? 0 : undefined)

@@ -1,15 +1,23 @@
 /**
- * Predicts how many objects a call creates, such as opened tables and entries. Their addresses are consecutive through the
- * block, so a lane needs the number of all earlier ones. The block checks each prediction, and a wrong one costs only time.
- * @module
+ * Predicts how many temporary objects, such as opened tables, native contracts create during a
+ * call. Each object gets the next address from a counter that runs through the whole block. So a
+ * thread that executes a call in parallel must be told how many objects all earlier calls create.
+ * The actual counts are compared with the predictions afterwards, so a wrong prediction costs only
+ * time. @module
  */
 import { LruMap } from '@bcos-ts/common'
 
 const KINDS_MAX = 4096
-/** Cap on `lead`, so that the prediction follows a function whose count has changed after about this many calls. */
+/**
+ * Cap on `Majority.lead`. If a function starts to create a different number of objects, the
+ * prediction then follows after about this many calls.
+ */
 const LEAD_MAX = 16
 
-/** A majority vote: the object count that most recent calls had, and by how many calls it leads over all other counts. */
+/**
+ * A running majority vote on how many objects the calls of one function create. `count` is the
+ * number that most recent calls had, and `lead` is its margin in calls.
+ */
 interface Majority {
   count: number
   lead: number
@@ -18,7 +26,10 @@ interface Majority {
 export class ObjectCounts {
   readonly #kinds = new LruMap<string, Majority>(KINDS_MAX)
 
-  /** The predicted number of objects that each call creates, by the kind of the call. */
+  /**
+   * Predicts for each call how many temporary objects native contracts will create. `kinds` names
+   * the contract and function of each call.
+   */
   of(kinds: readonly (string | undefined)[]): Float64Array {
     const counts = new Float64Array(kinds.length)
     if (this.#kinds.isEmpty) return counts

@@ -1,6 +1,6 @@
 /**
- * Executes a block in lanes with the result of serial execution. See `docs/explanation/parallel-execution.md`.
- * @module
+ * Executes a block on several threads (lanes), with the same result as serial execution. See
+ * `docs/explanation/parallel-execution.md`. @module
  */
 import type { UnrootedReceipt } from '../executable.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
@@ -26,8 +26,8 @@ export interface ParallelInit {
    */
   readonly spent?: () => number
   /**
-   * Overhead of lanes in microseconds.
-   * @default { segment: 1000, transaction: 2 } for warm code on four lanes or more, else { segment: 2000, transaction: 100 }
+   * Overhead of parallel execution in microseconds. @default { segment: 1000, transaction: 2 } for
+   * JIT-compiled code on four threads or more, else { segment: 2000, transaction: 100 }
    */
   readonly overhead?: Overhead
   /** The costs and conflicts of earlier calls, from which blocks are planned. @default measured by this executor */
@@ -41,19 +41,29 @@ interface Progress extends LaneRun {
   readonly kinds: readonly (string | undefined)[]
 }
 
-/** Up to this many consecutive calls of one kind are timed together, because reading the clock costs half as much as a cheap call. */
+/**
+ * Up to this many consecutive calls of the same function are timed together, because reading the
+ * clock costs half as much as a cheap call.
+ */
 const TIMED_TOGETHER = 16
-/** From this many microseconds of work on, a lane gets several batches, so that a fast lane can help a slow one. */
+/**
+ * If a thread's transactions are expected to take at least this many microseconds, they are split
+ * into several batches, so that a fast thread can take some over from a slow one.
+ */
 const SEVERAL_BATCHES_US = 20_000
 /**
- * If the average call takes this long, a lane gets several batches even with less work. Few calls leave few changes to
- * copy per batch.
+ * If the average call takes this many microseconds, a thread's transactions are split into several
+ * batches even below `SEVERAL_BATCHES_US`. That is cheap then, because few calls leave few changes
+ * to copy for each batch.
  */
 const EXPENSIVE_CALL_US = 250
 /** Minimum duration of a batch in microseconds, because each batch has the overhead of opening its own tables. */
 const BATCH_US_MIN = 1000
 const ROUNDS_MAX = 6
-/** A segment is planned to take at most this fraction of the lanes' time limit, because its work is lost if it exceeds the limit. */
+/**
+ * A range of transactions that runs in parallel is planned to take at most this fraction of the
+ * threads' time limit, because all its results are lost if it exceeds the limit.
+ */
 const SEGMENT_OF_LIMIT = 1 / 4
 
 export class ParallelExecution {
@@ -76,12 +86,14 @@ export class ParallelExecution {
   }
 
   /**
-   * Executes a block, in parallel where that pays off. Returns `undefined` if a call needed a native contract object
-   * that only a lane had. The caller must then execute the block again, on new tables.
+   * Executes a block, in parallel where that pays off. Returns `undefined` if a call needed a
+   * temporary object of a native contract, such as an opened table, that existed only in another
+   * thread. The caller must then execute the block again, serially and on new tables.
    */
   execute(run: BlockRun): UnrootedReceipt[] | undefined {
     const { world, calls, place } = run
-    // With account gas, every transaction depends on earlier ones of the same sender. C++ nodes execute them serially.
+    // If the group charges gas to prepaid balances, every transaction depends on the earlier ones
+    // of its sender. C++ nodes execute such blocks serially, and so does this node.
     const isSerial = world.charging.isOn || place.tables.copies === undefined
     if (isSerial || calls.length < 2) return executeInOrder(run)
     const start = this.#spent()
@@ -99,7 +111,8 @@ export class ParallelExecution {
       const receipts = this.#executePlanned({ place, world, calls, kinds, objects, receipts: [] })
       if (world.native.objects?.hasMissed !== true) return receipts
     } catch (error) {
-      // A call that missed an object of a lane can throw anything, so its error is ignored.
+      // A call that needed an object which existed only in another thread can throw anything. That
+      // error is ignored, because the block is executed again.
       if (world.native.objects?.hasMissed !== true) throw error
     }
     for (const [index, kind] of kinds.entries())
@@ -159,7 +172,10 @@ export class ParallelExecution {
     })
   }
 
-  /** Executes a block up to the end of its last parallel segment, or until lanes cannot be used. The caller executes the rest. */
+  /**
+   * Executes a block up to the end of the last range of transactions that the plan runs in
+   * parallel, or until the threads cannot be used. The caller executes the rest serially.
+   */
   #executeInLanes(
     run: Progress,
     plan: readonly Segment[],
@@ -171,7 +187,8 @@ export class ParallelExecution {
     for (const segment of plan) {
       if (segment.type === 'serial') continue
       this.#executeUntil(segment.start, run)
-      // Stops using lanes when their time is used up, or when the block's changes cannot be copied to them exactly.
+      // Stops executing in parallel when the threads have used up their time limit, or when the
+      // block's changes so far cannot be copied to them exactly.
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
       if (run.world.native.objects?.hasMissed === true) break
       const startUs = now()
@@ -179,14 +196,20 @@ export class ParallelExecution {
       const rejection = this.#executeSegment(run, batches, limitUs - tookUs)
       tookUs += now() - startUs
       if (rejection === undefined) savedUs += segment.cost
-      // Learns only from a rejection within the time limit, because a timeout is not the fault of a function.
+      // The parallel results were discarded. Learns from that only if the threads stayed within
+      // their time limit, because a timeout is not the fault of a contract function.
       else if (tookUs < limitUs) hasLearned = this.#learnFrom(rejection, run) || hasLearned
     }
-    // After new keys were learned, the time of this block says nothing about the next one.
+    // Records whether parallel execution paid off, unless new causes of conflicts were just
+    // learned. The next block is then planned differently, so this one's time says nothing about
+    // it.
     if (!hasLearned) this.#policy.noteLanes(savedUs, planUs + tookUs)
   }
 
-  /** Executes a segment in lanes. If the predicted object counts were wrong, tries once more with the corrected ones. */
+  /**
+   * Executes a range of transactions in parallel. If it was mispredicted how many temporary objects
+   * (such as opened tables) the calls create, tries once more with the actual numbers.
+   */
   #executeSegment(run: Progress, batches: BatchPlan, leftUs: number): Rejection | undefined {
     const { pool, now } = this.#init
     const start = run.receipts.length
@@ -219,15 +242,17 @@ export class ParallelExecution {
       const cost = (after - before) / (index - first)
       before = after
       if (kind === undefined) continue
-      // A much lower cost gets more weight, because it shows that the known cost came from a pause or from uncompiled code.
+      // A time far below the function's known average gets more weight, because it shows that the
+      // average came from a pause or from code that was not compiled yet.
       const weight = 2 * cost > this.#profile.costOf(kind) ? 1 : index - first
       for (let i = 0; i < weight; i++) this.#profile.noteCost(kind, cost)
     }
   }
 
   /**
-   * Learns conflict keys from a rejected segment, and returns whether it found new ones. Otherwise the functions that
-   * caused the rejection run serially for a while.
+   * After parallel results were discarded, tries to learn which arguments caused the conflicts, and
+   * returns whether it found new ones. If not, the contract functions involved run serially for a
+   * while.
    */
   #learnFrom({ type, causes }: Rejection, run: Progress): boolean {
     if (type === 'conflicts' && this.#learnedKeys.learn(run, causes)) return true
@@ -236,8 +261,8 @@ export class ParallelExecution {
   }
 
   /**
-   * Makes the functions of conflicting calls run serially for a while. If some of the calls have no known keys, only
-   * those are blamed.
+   * Makes the contract functions of conflicting calls run serially for a while. If the conflicts of
+   * some of these functions cannot be predicted at all, only those are blamed.
    */
   #penalize({ calls, kinds, world }: Progress, indexes: readonly number[]): void {
     const unknown = indexes.filter(

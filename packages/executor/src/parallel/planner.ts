@@ -1,15 +1,19 @@
 /**
- * Plans parallel execution from the conflict keys of a block's transactions.
- *
- * Transactions that share a key, directly or through others, form a unit. Units are dealt into batches for the lanes. A
- * transaction that cannot run in parallel is a barrier: everything before it is finished first, as in C++ nodes
- * (protocol/parallel-execution §2). Segments between barriers are executed serially when a second lane is not worthwhile.
- * @module
+ * Plans the parallel execution of a block. Each transaction has conflict keys: values that stand
+ * for the state it is expected to use. Transactions that share a key, directly or through others,
+ * form a *unit*. Units are distributed over *batches*, each of which one thread (*lane*) executes.
+ * A transaction that cannot run in parallel is a barrier: everything before it is finished first,
+ * as in C++ nodes (protocol/parallel-execution §2). The range between two barriers is a *segment*,
+ * and runs serially when a second thread is not worthwhile. @module
  */
 
 /** What the planner knows about a transaction. */
 export interface PlannedCall {
-  /** The transaction's conflict keys. With an empty list, parallel execution is tried. With `undefined`, it runs alone. */
+  /**
+   * Values that stand for the state that the transaction will use. Transactions with a common value
+   * run on the same thread. With an empty list, no conflict is expected. With `undefined`, the
+   * transaction runs alone.
+   */
   readonly keys: readonly string[] | undefined
   /** Expected execution time in microseconds. */
   readonly cost: number
@@ -19,24 +23,35 @@ export type Segment =
   | { readonly type: 'serial'; readonly start: number; readonly end: number }
   | ParallelSegment
 
-/** The division of a segment among lanes. */
+/**
+ * How a range of a block's transactions is divided into batches, each of which one thread executes.
+ */
 export interface BatchPlan {
   /** For each batch, the indexes of its transactions in ascending order. No batch is empty. */
   readonly indexes: readonly (readonly number[])[]
-  /** The batch of each transaction of the segment. */
+  /** For each transaction of the range, the index of its batch. */
   readonly batchOf: Int32Array
 }
 
 export interface PlanOptions {
-  /** Number of lanes, including the caller's own. */
+  /** Number of threads that execute in parallel, including the caller's own. */
   readonly lanes: number
-  /** Microseconds to start the lanes, and to merge one result. */
+  /**
+   * Overhead in microseconds: `segment` for handing a range of transactions to the threads, and
+   * `transaction` for sending one and merging its result.
+   */
   readonly overhead: { readonly segment: number; readonly transaction: number }
-  /** A segment ends once it has reached this cost and has at least one transaction per lane. @default Infinity */
+  /**
+   * A range of transactions that runs in parallel ends once its expected time has reached this many
+   * microseconds, and it has at least one transaction per thread. @default Infinity
+   */
   readonly costMax?: number
 }
 
-/** Divides a block into serial and parallel segments. The segments are in block order, and cover every transaction. */
+/**
+ * Divides a block into ranges of transactions (segments) that run serially or in parallel. The
+ * segments are in block order, and cover every transaction.
+ */
 export function planBlock(calls: readonly PlannedCall[], options: PlanOptions): Segment[] {
   const segments: Segment[] = []
   const { lanes, costMax = Infinity } = options
@@ -56,20 +71,29 @@ interface Load {
   readonly start: number
   readonly end: number
   readonly cost: number
-  /** Cost of the most expensive unit, which is a set of transactions linked by conflict keys. */
+  /**
+   * Expected time of the slowest group of conflicting transactions. Such a group must run on one
+   * thread, so parallel execution cannot be faster than this.
+   */
   readonly longest: number
 }
 
 function segmentOf(calls: readonly PlannedCall[], load: Load, options: PlanOptions): Segment {
-  // Checks the total cost first. That rules out most blocks before their transactions are grouped.
+  // First checks whether parallel execution could pay off even without conflicts. That rules out
+  // most blocks before their transactions are grouped by conflicts.
   const segment = isWorthIt(load, options) ? new ParallelSegment(calls, load) : undefined
   if (segment !== undefined && isWorthIt(segment, options)) return segment
   return { type: 'serial', start: load.start, end: load.end }
 }
 
-/** Minimum saving as a fraction of the serial time. Smaller savings are within the measurement error. */
+/**
+ * Parallel execution is planned only if it is expected to save this fraction of the serial time.
+ * Smaller savings are within the measurement error.
+ */
 const GAIN_MIN = 0.15
-/** Microseconds to copy the changes of an earlier transaction of the block to the lanes. */
+/**
+ * Microseconds to copy the changes of one earlier transaction of the block to the parallel threads.
+ */
 const EARLIER = 4
 
 export function isWorthIt(
@@ -82,7 +106,10 @@ export function isWorthIt(
   return cost - Math.max(cost / lanes, longest) - extra > GAIN_MIN * cost
 }
 
-/** Units that cost less than this fraction of a batch are assigned to batches without sorting. */
+/**
+ * A group of conflicting transactions that takes less than this fraction of an average batch is
+ * assigned to a batch without being sorted by its cost.
+ */
 const SMALL = 1 / 16
 
 class ParallelSegment implements Load {
@@ -91,9 +118,15 @@ class ParallelSegment implements Load {
   readonly end: number
   readonly cost: number
   readonly longest: number
-  /** For each transaction, the index of the first transaction of its unit. Indexes count from the start of the segment. */
+  /**
+   * For each transaction, the index of the first transaction in its group of conflicting ones.
+   * Indexes count from `start`.
+   */
   readonly #firsts: Int32Array
-  /** The total cost of each unit, stored at the index of its first transaction. */
+  /**
+   * The expected time of each group of conflicting transactions, stored at the index of the group's
+   * first transaction.
+   */
   readonly #costs: Float64Array
 
   constructor(calls: readonly PlannedCall[], { start, end, cost }: Load) {
@@ -116,8 +149,9 @@ class ParallelSegment implements Load {
   }
 
   /**
-   * Divides the segment into at most one batch per lane and round. A round has half the cost of the one before it, and
-   * the last two are equal, so that lanes of different speeds end at about the same time.
+   * Divides these transactions into at most `lanes * rounds` batches, where `lanes` is the number
+   * of threads. The batches of each round take half as long as those of the round before, and the
+   * last two rounds are equal. Threads of different speeds then finish at about the same time.
    */
   batches(lanes: number, rounds = 1): BatchPlan {
     const count = lanes * rounds
@@ -131,7 +165,10 @@ class ParallelSegment implements Load {
     })
   }
 
-  /** Assigns each unit to the batch that `choose` returns. Units that cost at least `large` go first, by descending cost. */
+  /**
+   * Assigns each group of conflicting transactions (a unit) to the batch that `choose` returns.
+   * Groups that cost at least `large` are assigned first, the most expensive first.
+   */
   #deal(large: number, choose: (unit: number) => number): BatchPlan {
     const [firsts, costs] = [this.#firsts, this.#costs]
     const early: number[] = []

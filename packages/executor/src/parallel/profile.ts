@@ -35,7 +35,10 @@ export function selectorNumber(data: Uint8Array): number {
   return (data[0]! << 24) | (data[1]! << 16) | (data[2]! << 8) | data[3]!
 }
 
-/** {@link kindOf} for each call of a block, computed once for equal adjacent calls. A creation has no kind. */
+/**
+ * Returns the contract and function ({@link kindOf}) of each call of a block, computed once for
+ * equal adjacent calls. A contract creation gives `undefined`.
+ */
 export function kindsOf(calls: readonly ExecutableTransaction[]): (string | undefined)[] {
   let lastTo: Address | undefined
   let lastSelector = 0
@@ -51,12 +54,21 @@ export function kindsOf(calls: readonly ExecutableTransaction[]): (string | unde
 
 /** Statistics per kind of call (contract and function), from which parallel execution is planned. */
 export interface Profile {
-  /** Expected time of a call in microseconds; 0 for an unknown kind. */
+  /**
+   * Expected time of a call of this contract function in microseconds, or 0 if it was never
+   * measured.
+   */
   costOf(kind: string): number
   noteCost(kind: string, microseconds: number): void
-  /** Whether a call of this kind may run in parallel. A refusal counts towards the end of the kind's penalty. */
+  /**
+   * Whether a call of this contract function may run in parallel. After a conflict, a number of its
+   * calls must run serially, and each `false` counts as one of them.
+   */
   mayRunBeside(kind: string): boolean
-  /** Records that the parallel result of a call of this kind could not be used. */
+  /**
+   * Records that a call of this contract function ran in parallel, and its result had to be
+   * discarded.
+   */
   noteConflict(kind: string): void
 }
 

@@ -1,8 +1,9 @@
 /**
- * Executes one segment of a block in lanes. Each batch runs in the order of the block on its own copy of the tables. If no
- * batch has written what another has used, and each transaction was told the right number of earlier objects, every
- * transaction has seen the same as in serial execution.
- * @module
+ * Executes a range of a block's transactions (a *segment*) on several threads (*lanes*). The
+ * segment is divided into batches, and each batch runs in block order on its own copy of the
+ * tables. The result equals that of serial execution under two conditions. No batch may have
+ * written what another has used. And each transaction must have been told correctly how many
+ * temporary objects, such as opened tables, the earlier ones create. @module
  */
 import { logBloom } from '@bcos-ts/protocol'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
@@ -23,13 +24,14 @@ export interface BlockRun {
   readonly calls: readonly ExecutableTransaction[]
 }
 
-/** A block whose next segment goes to the lanes. */
+/** A partly executed block whose next range of transactions is about to run in parallel. */
 export interface LaneRun extends BlockRun {
-  /** The receipts of all calls before the segment. */
+  /** The receipts of the calls that have been executed so far. */
   readonly receipts: UnrootedReceipt[]
   /**
-   * For each call of the block, the number of native contract objects that it creates. Lanes replace predictions with
-   * actual counts.
+   * For each call of the block, the number of temporary objects, such as opened tables, that native
+   * contracts create for it. These are predictions, until parallel execution replaces them with the
+   * actual numbers.
    */
   readonly objects: Float64Array
 }
@@ -37,22 +39,32 @@ export interface LaneRun extends BlockRun {
 interface Lanes {
   readonly pool: LanePool
   readonly components: Omit<LaneComponents, 'hashOf'>
-  /** Time after which a lane gives up, or 0 for no limit. */
+  /**
+   * Time after which a thread of parallel execution stops executing its transactions. 0 means no
+   * limit.
+   */
   readonly limitMs: number
 }
 
-/** Why the parallel results of a segment were discarded. */
+/** Why the results of transactions that ran in parallel were discarded. */
 export interface Rejection {
   /**
-   * `refused`: a lane did not finish its batch. `miscounted`: the predicted object counts were wrong, and the corrected
-   * ones allow another attempt. `conflicts`: a batch wrote what another one used.
+   * `refused`: a thread did not finish its batch of transactions. `miscounted`: it was mispredicted
+   * how many temporary objects (such as opened tables) the calls create, and the corrected numbers
+   * allow another attempt. `conflicts`: a batch wrote what another one used.
    */
   readonly type: 'refused' | 'miscounted' | 'conflicts'
-  /** For each cause, the indexes of the transactions involved. A lane that has failed without a result adds no cause. */
+  /**
+   * For each cause, the indexes of the transactions involved. A thread that has failed without a
+   * result adds no cause.
+   */
   readonly causes: readonly (readonly number[])[]
 }
 
-/** Executes a segment in lanes, and adds its receipts and changes to the block. If it returns a rejection, both are unchanged. */
+/**
+ * Executes the block's next transactions on several threads, and adds their receipts and changes to
+ * the block. If the results cannot be used, returns the reason and leaves the block unchanged.
+ */
 export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Rejection | undefined {
   const { indexes } = batches
   const results = resultsOf(run, batches, lanes).toSorted((a, b) => a.batch - b.batch)
@@ -73,7 +85,10 @@ export function runInLanes(run: LaneRun, batches: BatchPlan, lanes: Lanes): Reje
   return undefined
 }
 
-/** The description of a block that lanes receive, including its current state. */
+/**
+ * Describes a block, including its current state, for the threads that execute its transactions in
+ * parallel.
+ */
 function laneBlockOf({ place, world }: BlockRun, limitMs: number): LaneBlock {
   const { header, tables, parentHash } = place
   return {
@@ -114,8 +129,9 @@ function resultsOf(run: LaneRun, { indexes, batchOf }: BatchPlan, lanes: Lanes):
 }
 
 /**
- * Replaces the predicted counts of native contract objects with the actual ones. If a transaction has used objects
- * whose numbering was wrong, returns the index of the first call whose count was mispredicted.
+ * Replaces the predicted number of temporary objects (such as opened tables) of each call with the
+ * actual one. A wrong prediction shifts the addresses of all later objects. If a later transaction
+ * has used objects, returns the index of the first mispredicted call.
  */
 function correctObjects(
   results: readonly BatchResult[],
@@ -136,7 +152,11 @@ function correctObjects(
   return isWrong ? first : undefined
 }
 
-/** Appends the lanes' receipts and pays their tips. Counts their work in block order, which throws if the block exceeds its limit. */
+/**
+ * Appends the receipts of the parallel threads to the block, and pays their tips to the sealer.
+ * Adds up their execution effort (work) in block order, which throws if the block exceeds its
+ * limit.
+ */
 function adopt(
   results: readonly BatchResult[],
   { batchOf }: BatchPlan,

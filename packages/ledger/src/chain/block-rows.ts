@@ -56,7 +56,10 @@ export function addBlockRows(
   })
 }
 
-/** The positions of the transactions that were not skipped, by ascending hash. `undefined` if a hash occurs twice. */
+/**
+ * The positions of the block's transactions, sorted by ascending hash. Leaves out those that
+ * execution skipped. `undefined` if a hash occurs twice.
+ */
 function settledByHash(
   { transactions, receipts }: Block,
   hashes: Uint8Array,

@@ -67,7 +67,10 @@ const Counter = {
   failed: 'total_failed_transaction_count',
 } as const
 
-/** Key of the row with the commit proof of the latest block, in the table of the chain's counters. C++ nodes lack it. */
+/**
+ * Key of the row that stores the proof that the latest block was committed. The row is in the table
+ * of the chain's counters, and C++ nodes lack it.
+ */
 const COMMIT_PROOF = 'commit_proof'
 /** Fixed id of the commit proof's row. The id is below those that tables assign, so it collides with no other row. */
 const COMMIT_PROOF_ID = 2
@@ -367,8 +370,9 @@ class TableBlockStore implements BlockStore {
   }
 
   /**
-   * The row that stores the latest commit proof, or no row if no block has had a proof. The row has a fixed id, because
-   * the ids that tables assign must be equal on all nodes.
+   * The row that stores the proof that the latest block was committed, or no row if no block has
+   * had such a proof. The row has a fixed id, because the ids that tables assign must be equal on
+   * all nodes, and not every node has a proof.
    */
   #proofRow(blockNumber: number, proof: Uint8Array | undefined): readonly RowsOfKey[] {
     if (proof === undefined && this.commitProof() === undefined) return []

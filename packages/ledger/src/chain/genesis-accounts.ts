@@ -23,8 +23,9 @@ const CREATE2_DEPLOYER: GenesisAccount = {
 }
 
 /**
- * Writes the accounts of the genesis file, with the rows that a contract creation would write, but without a manager.
- * The extension `ethereum` must already be enabled in `tables`.
+ * Writes the accounts of the genesis file, with the rows that a contract creation would write, but
+ * without a manager (an account that may freeze the contract). The extension `ethereum` must
+ * already be enabled in `tables`.
  */
 export function writeAccounts(
   tables: StateTables,

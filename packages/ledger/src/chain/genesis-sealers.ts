@@ -7,8 +7,10 @@ import {
 } from '@bcos-ts/protocol'
 
 /**
- * rPBFT: the working sealers of the first epoch. All sealers if there are enough places, otherwise a deterministic
- * random selection (protocol/blocks §7). Empty in versions where sealers work in turn.
+ * The sealers that vote in the first epoch of an rPBFT chain. These are all sealers if
+ * `epochSealerCount` allows that many, and otherwise a deterministic random selection
+ * (protocol/blocks §7). Empty for other consensus types, and in versions where sealers rotate in a
+ * fixed order.
  */
 export function workingSealersOfGenesis(
   genesis: GenesisParameters,

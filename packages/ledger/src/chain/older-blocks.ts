@@ -23,12 +23,16 @@ import { CorruptChainError } from './errors.ts'
 export const FIRST_BLOCK = 'first_block'
 /** Fixed id of the `FIRST_BLOCK` row. The id is below those that tables assign, and differs from that of the commit proof. */
 const FIRST_BLOCK_ID = 3
-/** Id for the rows of an older block. Real ids come from execution, but each of these rows is alone under its key, so any id works. */
+/**
+ * The row id for the blocks that are downloaded after joining from a snapshot. Row ids normally
+ * come from executing the block, but each of these rows is alone under its key, so any id works.
+ */
 const INDEX_ROW_ID = 0
 
 /**
- * Builds the row that says that the node has every block from `first` on. The row is dated to the snapshot's block
- * `joinedAt`. So it stays out of later incremental backups, which do not contain the added blocks either.
+ * Builds the row that says that the node has every block from `first` on. The row is stored as if
+ * the snapshot's block `joinedAt` had written it. That keeps it out of later incremental backups,
+ * which do not contain the older blocks either.
  */
 export function firstBlockRow(first: number, joinedAt: number): RowsOfKey {
   const fields = new Map([
@@ -60,7 +64,10 @@ export function readOlderBlock(
   }
 }
 
-/** The same rows that a node writes when it commits the block. */
+/**
+ * Builds the rows that store a block and its indexes, as a node writes them when it commits the
+ * block.
+ */
 function rowsOf({ block, hash }: DecodedBlock, bytes: Uint8Array): readonly RowsOfKey[] {
   const { header, transactions } = block
   const number = String(header.number)

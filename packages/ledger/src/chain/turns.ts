@@ -5,7 +5,10 @@
 import { type NodeId, SystemTableName } from '@bcos-ts/protocol'
 import type { Membership, TableStorage } from '@bcos-ts/protocol/ports'
 
-/** Working sealers of the block after `height`. `sealers` are in ascending order. */
+/**
+ * The sealers that vote on the block after `height`, in rPBFT with a fixed rotation. `sealers` must
+ * be in ascending order.
+ */
 export function workersInTurn(
   storage: Pick<TableStorage, 'select'>,
   sealers: readonly NodeId[],

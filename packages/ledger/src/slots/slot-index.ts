@@ -9,8 +9,9 @@ const NEXT = 2
 const WORD_DIGITS = 8
 
 /**
- * Finds slots by 64 bits of a hash or a fingerprint, given as signed halves. Several slots can have one key. Secret
- * multipliers choose the bucket, so a sender cannot choose hashes that collide.
+ * A hash index that finds slots (the small integers that stand for transactions) by a 64-bit key,
+ * given as two signed halves. Several slots can have one key. Secret multipliers choose the bucket,
+ * so a sender cannot choose hashes that collide.
  */
 export class SlotIndex {
   readonly #multipliers = new Int32Array(new Uint8Array(systemRandom.bytes(8)).buffer).map(

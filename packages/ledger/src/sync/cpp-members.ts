@@ -19,7 +19,10 @@ export class CppMembers {
   /** The last list of nodes that contained no C++ node. Cached, because the pool asks for each transaction. */
   #without: readonly NodeId[] | undefined
 
-  /** `setting` is `sync.cpp_members`, if it is set. */
+  /**
+   * `setting` is the configuration key `sync.cpp_members`, if set. With `true`, a member counts as
+   * a C++ node until it shows otherwise.
+   */
   constructor(
     setting: boolean | undefined,
     parts: CppMembersParts,
@@ -31,8 +34,9 @@ export class CppMembers {
   }
 
   /**
-   * Classifies a member after its status message. bcos-ts nodes mark their statuses (see `status-mark.ts`). One
-   * unmarked status shows a C++ node, but several marks are needed for bcos-ts, because one can occur by chance.
+   * Classifies a member as a C++ or a bcos-ts node after its status message. bcos-ts nodes hide a
+   * mark in the time of their statuses (see `status-mark.ts`). One unmarked status shows a C++
+   * node, but several marks are needed for bcos-ts, because one can occur by chance.
    */
   note(id: NodeId, peer: { readonly isMarked: boolean; readonly hasMark: boolean }): void {
     this.#without = undefined
@@ -47,7 +51,10 @@ export class CppMembers {
     return false
   }
 
-  /** Whether a member that has sent no status yet may be a C++ node: neither the setting nor an extension decides it. */
+  /**
+   * Whether a member that has sent no status yet may be a C++ node. Not if `sync.cpp_members`
+   * decides the question, or if the group has an extension that C++ nodes cannot run.
+   */
   isOpenToCpp(): boolean {
     const { chain, rules = DEFAULT_RULES } = this.#parts
     return this.#setting === undefined && !hasOnlyBcosTs(chain, rules)

@@ -17,12 +17,18 @@ export function isMember(view: GroupView): boolean {
   return view.members.includes(view.self)
 }
 
-/** Time and randomness of a step. With both as arguments, a step is a pure function. */
+/**
+ * The time and the random seed for one step of a state machine. With both as arguments, the step is
+ * a pure function.
+ */
 export interface Moment {
   readonly nowMs: number
   /** A random integer from 0 to 2^32 - 1. */
   readonly seed: number
-  /** Whether a downloaded block must wait for evidence of its commit without a time limit. @default false */
+  /**
+   * Whether a downloaded block must wait, without a time limit, for evidence that it was committed.
+   * @default false
+   */
   readonly needsEvidence?: boolean
   /** The peers from which a message is still arriving that may contain an awaited block. @default none */
   readonly sending?: readonly NodeId[]

@@ -31,9 +31,16 @@ export interface SynchronizerInit {
   readonly groupId: number
   readonly blocks?: Partial<BlockSyncOptions>
   readonly transactions?: Partial<GossipOptions>
-  /** Whether the claim of a single sealer is believed, as in Raft. @default false */
+  /**
+   * Whether a single sealer's word is believed, as in Raft, where no sealer is assumed to be
+   * malicious. @default false
+   */
   readonly trustsSealers?: boolean
-  /** Whether `blocks.undecidedWaitMs` also applies to a group with an extension. @default false */
+  /**
+   * Whether `blocks.undecidedWaitMs` also applies to a group with an extension. Such a group
+   * otherwise waits without a time limit for evidence that a downloaded block was committed.
+   * @default false
+   */
   readonly isWaitExplicit?: boolean
   /** The setting `sync.cpp_members`, if set. With `true`, a member is treated as a C++ node until it shows otherwise. */
   readonly hasCppMembers?: boolean | undefined

@@ -1,7 +1,8 @@
 /**
- * The six packets of module 9 (protocol/synchronisation §2): the type plus one in a raw byte, then one RLP list. Types from 0x40 on
- * exist only between bcos-ts nodes and are never sent to C++ nodes.
- * @module
+ * Encodes and decodes the packets of synchronisation, which is P2P module 9
+ * (protocol/synchronisation §2). A packet is one byte with its type plus one, followed by one RLP
+ * list. 2.x has six types. Types from 0x40 on exist only between bcos-ts nodes and are never sent
+ * to C++ nodes. @module
  */
 import { concatBytes, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
 import {
@@ -89,7 +90,10 @@ export type SyncPacket =
       readonly type: 'transactions'
       /** The list of transactions, encoded as in protocol/blocks §3. */
       readonly list: Uint8Array
-      /** Position of the first sender in the tree (protocol/synchronisation §8); absent without trees. */
+      /**
+       * The index of the consensus node at which the packet entered the distribution tree
+       * (protocol/synchronisation §8). Absent if the packet does not travel along a tree.
+       */
       readonly startIndex: number | undefined
     }
   /** Transactions with the public keys of their signers: 64 bytes per transaction, zeros for an unknown key. */

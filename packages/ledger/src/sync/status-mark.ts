@@ -9,7 +9,10 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { NodeStatus } from './packet.ts'
 
 const SECOND_MS = 1000
-/** Consecutive marked statuses that identify a bcos-ts node. One in a thousand random times has the mark by chance. */
+/**
+ * A peer counts as a bcos-ts node after this many consecutive statuses whose time has the bcos-ts
+ * mark. One is not enough, because one in a thousand times has the mark by chance.
+ */
 const MARKS_NEEDED = 3
 
 type Hash = Pick<CryptoSuite, 'hash'>
@@ -20,12 +23,18 @@ export function markStatus(status: NodeStatus, suite: Hash): NodeStatus {
   return { ...status, timeMs: SECOND_MS * second + markOf(status, second, suite) }
 }
 
-/** Counts the consecutive marked statuses of one peer. */
+/**
+ * Counts how many consecutive status messages of one peer carry the mark by which bcos-ts nodes
+ * recognise each other.
+ */
 export class MarkedPeer {
   #marks = 0
   #lastMs = 0
 
-  /** Records a status, and returns whether the last three statuses with different times were all marked. */
+  /**
+   * Records a peer's status. Returns whether its last three statuses with different times all
+   * carried the mark of a bcos-ts node.
+   */
   note(status: NodeStatus, suite: Hash): boolean {
     const { timeMs } = status
     if (timeMs !== this.#lastMs) {
@@ -37,7 +46,7 @@ export class MarkedPeer {
     return this.isMarked
   }
 
-  /** Whether the latest time was marked. */
+  /** Whether the peer's latest status carried the mark of a bcos-ts node. */
   get hasMark(): boolean {
     return this.#marks > 0
   }

@@ -61,11 +61,11 @@ import { MarkedPeer } from './status-mark.ts'
 import { ViewSource } from './view-source.ts'
 
 const ORDINARY = 0
-/** A larger step between two clock readings counts as a change of the system clock. Usual steps are 0.2 s, or one block. */
+/** Clock readings further apart than this mean that the system clock was changed. */
 const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
-/** Interval at which a sealer reports that the group has C++ members. The report names `NO_TRANSACTION`. */
+/** How often a sealer tells the others that the group has C++ members. */
 const CPP_REPORT_INTERVAL_MS = 2000
 const NO_TRANSACTION: HashText = '0'.repeat(64)
 
@@ -134,7 +134,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#workReports = new WorkReports(components.pool, !isRaft)
     this.#cpp = new CppMembers(init.hasCppMembers, components, this.#isBcosTsPeer)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
-    // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
+    // Deadlines use a clock that ignores changes of the system time.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
@@ -270,10 +270,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#gossip.mayLackBlockFor(transaction)
   }
 
-  /**
-   * Handles a transaction that failed its test execution. A PBFT sealer also uses up its nonce,
-   * since a C++ node may have a copy.
-   */
+  /** Handles a transaction that failed its test execution before gossip. */
   #refuseScreened(hash: HashText, hazard: Hazard | undefined): void {
     const { pool } = this.#components
     const { self, consensusNodes } = this.#views.view
@@ -281,8 +278,7 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
-    // Other unsafe behaviour is left to the sealers, because an observer does not know what their
-    // settings tolerate.
+    // Leaves other unsafe behaviour to the sealers, whose settings may tolerate it.
     else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }
 
@@ -335,10 +331,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
   }
 
-  /**
-   * Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so it
-   * is dropped only after several reports.
-   */
+  /** Reports a slow transaction to peers, unless a C++ leader would propose it anyway. */
   #reportSlow(hash: HashText): void {
     const { self, consensusNodes } = this.#views.view
     if (this.#cpp.isAmong(consensusNodes)) return
@@ -379,7 +372,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#components.network.multicast(to, { protocolId: this.#protocolId, packetType, payload })
   }
 
-  /** Decodes and dispatches a peer's packet. An invalid packet never throws, and is ignored. */
+  /** Decodes and dispatches a peer's packet. An invalid one is ignored. */
   #receive(message: P2pMessage, from: NodeId): void {
     this.#count.bytesIn(message.payload.length)
     try {
@@ -396,8 +389,7 @@ class GroupSynchronizer implements CompleteSync {
   #dispatch(packet: SyncPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'status':
-        // Takes clock samples only from connected members, so that all nodes compute their median
-        // time from the same peers.
+        // Uses only connected members' clocks, so that all nodes get the same median time.
         if (this.#rules.statusHasTime && this.#members.has(from) && this.#connected.has(from))
           this.#components.peerClock?.observe(from, packet.status.timeMs)
         this.#noteStatus(from, packet.status)

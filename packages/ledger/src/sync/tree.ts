@@ -23,7 +23,9 @@ export function firstTargets(tree: ConsensusTree, startIndex: number): readonly 
   if (consensusNodes.includes(self)) return placeInTree(tree, startIndex).children
   const start = consensusNodes[startIndex]
   if (start !== undefined && reachable.has(start)) return [start]
-  // `startIndex` serves as both position and offset, because C++ nodes do that and their receivers expect it.
+  // The start node is unreachable, so the packet goes to its children. `startIndex` serves as both
+  // the position in the tree and the tree's offset, because C++ nodes do that and their receivers
+  // expect it.
   return childrenOf(wholeTree(tree, startIndex), startIndex)
 }
 

@@ -17,7 +17,10 @@ export function claimsOfStatuses(
   return claims
 }
 
-/** Records a peer's claim if it is about the block after `head`. Returns the same map when nothing has changed. */
+/**
+ * Records the hash that a peer says a block has, if that block is the one after `head`. Returns the
+ * same map when nothing has changed.
+ */
 export function withClaim(
   head: ChainPoint,
   claims: ReadonlyMap<NodeId, HashText>,

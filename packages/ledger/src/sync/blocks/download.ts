@@ -135,12 +135,15 @@ export function expireRequests(
   const over = state.shards.filter((one) => one.deadlineMs <= nowMs && !sending.includes(one.peer))
   if (over.length === 0) return { state, effects: [] }
   const effects: BlockSyncEffect[] = []
-  // Backs off only for blocks that certainly exist, so that a peer with false claims cannot lengthen the wait for real ones.
+  // Lengthens the time limit of later requests only if the unanswered ones were for blocks that
+  // certainly exist. Otherwise a peer that announces false heights could lengthen the wait for real
+  // blocks.
   const isReal = over.some(({ first }) => first <= credibleBlock(state, nowMs).number)
   let next: BlockSyncState = { ...state, unanswered: state.unanswered + (isReal ? 1 : 0) }
   for (const shard of over) {
     const { peer, first, last } = shard
-    // A peer is at fault if it has sent nothing, even when consensus has delivered the blocks in the meantime.
+    // Does not blame a peer that has answered, if no requested block is still missing. A peer that
+    // has sent nothing is blamed even when consensus has delivered the blocks in the meantime.
     if (!next.shards.includes(shard) || (shard.bytes > 0 && !lacks(state, shard))) continue
     const reason = `incomplete answer to a request for blocks ${first} to ${last}`
     const avoided = avoid(next, { peer, isLie: false, reason, nowMs })
@@ -220,7 +223,10 @@ function runEnd(
   return end
 }
 
-/** Number of blocks that memory allows for a request that starts at `start`. */
+/**
+ * How many blocks a request that starts at block `start` may ask for without exceeding the memory
+ * limit of the download queue.
+ */
 function fittingBlocks(state: BlockSyncState, shards: readonly Shard[], start: number): number {
   const { averageBytes, options, queueBytes, head } = state
   if (averageBytes === 0) return Number.POSITIVE_INFINITY

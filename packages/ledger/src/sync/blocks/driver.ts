@@ -68,9 +68,12 @@ export interface BlockSyncHost {
     candidate: BlockCandidate,
     rules: Omit<ImportRules, 'onDifference'>,
   ) => Promise<ImportOutcome>
-  /** Requests proofs from peers that support them. */
+  /** Asks the peers that run bcos-ts for a proof that this block was committed. */
   readonly requestProof: (to: readonly NodeId[], hash: HashText) => void
-  /** Whether a block must wait for evidence of its commit without a time limit. See {@link Moment.needsEvidence}. */
+  /**
+   * Whether a downloaded block must wait, without a time limit, for evidence that it was committed.
+   * See {@link Moment.needsEvidence}.
+   */
   readonly needsEvidence?: () => boolean
   /** Called when the chain has passed the height at which this node's execution result differed from the group's. */
   readonly onResumed: () => void
@@ -193,8 +196,9 @@ export class BlockSyncDriver {
   }
 
   /**
-   * Answers a peer that checks this node's height by requesting block 0 (protocol/shares §8). The answer is a status
-   * and an empty list of blocks, because the peer has block 0 already.
+   * Answers a peer's request for block 0, which peers send only to learn this node's current height
+   * (protocol/shares §8). The answer is a status message and an empty list of blocks, because the
+   * peer has block 0 already.
    */
   answerHeadCheck(to: NodeId): void {
     this.#runEffect({ type: 'sendStatus', to: [to] })
@@ -224,7 +228,10 @@ export class BlockSyncDriver {
     return this.#state.isDownloading && this.#behind() > 0
   }
 
-  /** Whether this node is the only sealer, and its next block could replace one that another member has. */
+  /**
+   * Whether this node must not seal now: it is the group's only sealer, and another member may have
+   * a block that its next one would replace.
+   */
   holdsSealing(): boolean {
     return this.#guard?.holdsSealing(this.#state) === true
   }
@@ -302,7 +309,10 @@ export class BlockSyncDriver {
     }
   }
 
-  /** The peers from which an incoming message may contain a block that this node would otherwise request now. */
+  /**
+   * The peers that may be sending this node a block right now. While a message from one of them is
+   * still arriving, the node neither requests the block nor lets its request expire.
+   */
   #awaitedPeers(event: DriverEvent): readonly NodeId[] {
     const { behindSinceMs, isDownloading, shards, view, head } = this.#state
     const isAhead = event.type === 'status' && event.status.number > head.number
@@ -342,7 +352,8 @@ export class BlockSyncDriver {
       this.#logProgress(number)
     }
     this.submit({ type: 'applied', number, from, outcome })
-    // The result differed, but the chain has already passed that block. So the node did not halt, and the report is closed.
+    // This node's result for the block differed, but meanwhile the chain has grown past that
+    // height. So synchronisation did not halt, and the report on the difference is closed.
     if (outcome.type === 'differs' && this.#state.halt === undefined) this.#host.onResumed()
   }
 

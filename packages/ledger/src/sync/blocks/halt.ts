@@ -69,7 +69,10 @@ function withHeard(halt: Halt, from: NodeId): ReadonlySet<NodeId> {
   return heard
 }
 
-/** Repeats the log message about the halt at intervals. */
+/**
+ * Repeats, at intervals, the log message that synchronisation has halted because a block has a
+ * different result on this node.
+ */
 export function remind(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
   const { halt } = state
   if (halt === undefined || nowMs < halt.remindAtMs) return { state, effects: [] }
@@ -80,7 +83,10 @@ export function remind(state: BlockSyncState, { nowMs }: Moment): BlockSyncTrans
   }
 }
 
-/** While halted, requests the block of that height from a peer that has not sent its version yet. */
+/**
+ * While synchronisation is halted at a block whose result differs on this node, requests that
+ * height from a peer that has not sent it yet. That peer may have a different block.
+ */
 export function requestOther(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const { halt, shards, applying, queue } = state
   const isBusy = shards.length > 0 || applying !== undefined
@@ -96,7 +102,10 @@ export function requestOther(state: BlockSyncState, moment: Moment): BlockSyncTr
   }
 }
 
-/** Reports the end of a halt when the chain has reached the height at which it halted. */
+/**
+ * Reports that synchronisation continues, once the chain has reached the height at which it had
+ * halted for a differing execution result.
+ */
 export function resumed({ halt }: BlockSyncState, head: ChainPoint): readonly BlockSyncEffect[] {
   if (halt === undefined || head.number < halt.number) return []
   return [{ type: 'report', report: { type: 'resumed', number: halt.number } }]

@@ -14,9 +14,10 @@ interface HeadProofHost {
 type Request = (hash: HashText) => readonly NodeId[]
 
 /**
- * Fetches the commit proof of this node's latest block when a peer asks for it. A node has no such proof if it accepted
- * the block because enough sealers claimed it. A peer that is connected to fewer sealers needs the proof, and would
- * otherwise wait for ever on an idle chain.
+ * Fetches a proof that this node's latest block was committed, when a peer asks for one. This node
+ * has no proof of its own if it accepted the block because enough sealers announced its hash. A
+ * peer that is connected to fewer sealers cannot do the same, and without the proof would wait for
+ * ever on an idle chain.
  */
 export class HeadProof {
   readonly #host: HeadProofHost

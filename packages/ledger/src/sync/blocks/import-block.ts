@@ -48,7 +48,10 @@ export interface ImportRules {
   /** Called when the execution result differs from the block's header, before another block can be committed. */
   readonly onDifference: (found: DifferingBlock) => void
   readonly evidence: CommitEvidence
-  /** Whether the wait for evidence has timed out, so that the block is accepted without certainty that it was committed. */
+  /**
+   * Whether the wait for evidence that the block was committed has timed out. The block is then
+   * accepted on its signatures alone.
+   */
   readonly isOverdue: boolean
 }
 

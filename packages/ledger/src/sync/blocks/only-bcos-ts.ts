@@ -2,7 +2,10 @@ import { hasExtension, type VersionRules } from '@bcos-ts/protocol'
 import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
-/** The extensions that need no other one. A group that has any extension has one of these. */
+/**
+ * The protocol extensions that depend on no other extension. A group that has any extension
+ * therefore has one of these.
+ */
 const BASE_EXTENSIONS = extensionNames().filter((name) => EXTENSIONS[name].needs === undefined)
 
 /** Whether the group has an extension, which C++ nodes cannot run. In such a group, every node that commits a block can prove it. */

@@ -9,11 +9,17 @@ import type { Source } from './trust.ts'
 
 /** Planned time from a request to its last block. A peer that needs twice as long is slow. */
 const PLANNED_MS = 1500
-/** The first request is short, because the size of the blocks is unknown. */
+/**
+ * Number of blocks in the first request to a peer. Small, because the size of the blocks is still
+ * unknown.
+ */
 const BLOCKS_FIRST = 2
 const BLOCKS_MAX = 32
 const GROWTH_MAX = 4
-/** Requests do not shrink below this size, because a long round trip alone can exceed the planned time. */
+/**
+ * A slow answer shrinks the next request to that peer, but not below this many bytes. The delay may
+ * come from a long round trip, which smaller requests would not shorten.
+ */
 const BYTES_MIN = 262_144
 /** A slow peer gets no request while another one is this many times faster. */
 const OUTPACED = 8

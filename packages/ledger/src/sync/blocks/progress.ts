@@ -24,7 +24,10 @@ export class SyncProgress {
     return nowMs - this.#atMs >= LINE_MS
   }
 
-  /** Counts a block and returns a log message when one is due. */
+  /**
+   * Records the current height. Returns the figures for a progress message if one is due, and
+   * otherwise `undefined`.
+   */
   note(now: {
     readonly number: number
     readonly known: number

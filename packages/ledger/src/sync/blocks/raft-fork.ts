@@ -13,8 +13,9 @@ const describe = ({ number, peer }: Fork): string =>
   `the chain has forked: sealer ${peer.slice(0, 8)} has another block ${number} than this node`
 
 /**
- * Detects that another Raft sealer has committed a different block than this node at the same height. Only lost votes
- * or a C++ node can cause such a fork. Raft trusts its sealers, so the claim of one sealer is enough.
+ * Detects that another Raft sealer has committed a different block than this node at the same
+ * height. Only a sealer that has lost its stored votes, or a C++ node, can cause such a fork. Raft
+ * trusts its sealers, so the word of one sealer is enough.
  */
 export class RaftForkWatch {
   readonly #host: Host

@@ -14,10 +14,14 @@ export const PEER_SHARDS_MAX = 2
 export const QUEUE_BLOCKS_MAX = 256
 /** Number of expired requests whose late answers are still accepted. */
 export const EXPIRED_MAX = 16
-/** Maximum number of peers outside of the group that are considered because they claim more blocks. */
+/**
+ * Maximum number of peers outside of the group that this node tracks. Such a peer is considered
+ * only if it announces a higher block than this node has.
+ */
 export const OUTSIDERS_MAX = 256
 /**
- * Maximum number of different blocks of one height to execute. More can exist only when too many sealers are malicious.
+ * When a block has a different result on this node, other blocks of the same height are tried, up
+ * to this number. More can exist only when too many sealers are malicious.
  */
 export const DIFFERING_MAX = 8
 
@@ -57,7 +61,10 @@ export interface ChainPoint {
 /** What this node knows about a peer's chain, and how well the peer has served blocks. */
 export interface PeerState {
   readonly latest: ChainPoint
-  /** The peer's height in its first status since it connected. Consensus does not deliver those blocks again. */
+  /**
+   * The peer's height in its first status since it connected. Consensus will not deliver the blocks
+   * up to that height, so they are downloaded without waiting for it.
+   */
   readonly arrivedWith: number | undefined
   /** Whether a block that this peer sent has been committed since this node fell behind. */
   readonly isProven: boolean
@@ -117,9 +124,12 @@ export interface CommitEvidence {
 export interface Undecided {
   readonly hash: HashText
   readonly sinceMs: number
-  /** The evidence at the last import attempt. Another attempt is made only with new evidence, or after the time limit. */
+  /**
+   * The evidence of the block's commit that was known at the last attempt to import it. Another
+   * attempt is made only with new evidence, or after the time limit.
+   */
   readonly tried: CommitEvidence
-  /** Time of the last request for proofs. */
+  /** When peers were last asked for a proof that the block was committed. */
   readonly askedAtMs: number
 }
 
@@ -172,7 +182,7 @@ export interface BlockSyncState {
   readonly applying: Applying | undefined
   /** The hash that each peer claims for the block after the head. */
   readonly claims: ReadonlyMap<NodeId, HashText>
-  /** Commit proofs that peers have sent for the blocks in `claims`. */
+  /** For each peer, the proof that it has sent that the next block was committed. */
   readonly proofs: ReadonlyMap<NodeId, Uint8Array>
   readonly undecided: Undecided | undefined
   readonly obstacle: Obstacle | undefined
@@ -285,7 +295,10 @@ export type SyncReport =
       readonly hash: HashText
       readonly reason: string | undefined
     }
-  /** The halt has ended, because a block of that height has been committed. */
+  /**
+   * Synchronisation had halted at a block with a different execution result. It continues, because
+   * a block of that height has now been committed.
+   */
   | { readonly type: 'resumed'; readonly number: number }
 
 export interface BlockSyncTransition {

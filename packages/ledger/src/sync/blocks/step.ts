@@ -33,16 +33,20 @@ import {
 } from './undecided.ts'
 
 /**
- * Time that a sealer one block behind waits for consensus before it requests the block. It does not wait when the peer
- * already had the block at the start of the session. Observers never wait.
+ * How long a sealer that is one block behind waits for consensus to deliver the block before it
+ * downloads it. It does not wait if a peer already had the block when it connected. Observers never
+ * wait.
  */
 const CONSENSUS_GRACE_MS = 1500
-/** Pause after a block that failed on this node. Doubles every time. */
+/**
+ * Delay before retrying a validly signed block that could not be executed or stored on this node.
+ * Doubles with each failure.
+ */
 const OBSTACLE_BASE_MS = 10_000
 const OBSTACLE_MAX_MS = 600_000
 /**
- * Retry interval while the database server is unreachable. Short, because an attempt fails at once, and the node must
- * notice the end soon.
+ * Retry interval for a block while the database server is unreachable. Short, because an attempt
+ * fails at once, and the node should notice soon when the server is back.
  */
 const OUTAGE_RETRY_MS = 2000
 const OUTAGE_REPORT_EVERY = 30
@@ -132,8 +136,9 @@ function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): Bloc
 }
 
 /**
- * Whether an unknown node becomes a peer, which requires that it claims more blocks. A removed member learns of new
- * members this way.
+ * Whether a node that is not a known member is accepted as a source of blocks. It must announce a
+ * higher block than this node has. That lets a node with an outdated list of members download from
+ * new ones.
  */
 function isWelcome(
   { head, peers, view }: BlockSyncState,
@@ -168,7 +173,8 @@ function onCommitted(state: BlockSyncState, head: ChainPoint): BlockSyncState {
     head,
     queue,
     queueBytes,
-    // Requests without any answer stay open, so that a peer which never sends its claimed blocks is still excluded.
+    // Keeps requests that have got no answer at all, even if their blocks are no longer needed. A
+    // peer that never sends the blocks that it announces then still times out and is excluded.
     shards: state.shards.filter(({ last, bytes }) => last > head.number || bytes === 0),
     expired: state.expired.filter(({ last }) => last > head.number),
     obstacle:
@@ -268,7 +274,10 @@ function download(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   return { state: asked.state, effects: [...effects, ...applied.effects, ...asking] }
 }
 
-/** Replaces the download while the node is halted: only looks for another block of the next height, and tries that block. */
+/**
+ * Runs instead of the download while synchronisation is halted at a block whose result differs on
+ * this node. Only looks for a different block of that height, and tries to import it.
+ */
 function whileHalted(state: BlockSyncState, moment: Moment): BlockSyncTransition {
   const reminded = remind(state, moment)
   const applied = applyNext(reminded.state, moment)
@@ -282,14 +291,15 @@ function whileHalted(state: BlockSyncState, moment: Moment): BlockSyncTransition
 function isTimeToAsk(state: BlockSyncState, known: ChainPoint, moment: Moment): boolean {
   const { head, view, behindSinceMs, queue, peers } = state
   const { nowMs, sending = [], isConsensusWriting = false } = moment
-  // No need to wait for consensus if the next block is already queued, or if this node does not vote.
+  // Downloads at once, without waiting for consensus to deliver the next block, if that block is
+  // already queued or if this node does not vote.
   if (queue.has(head.number + 1) || !view.consensusNodes.includes(view.self)) return true
-  // Consensus may be writing the next block.
+  // Does not download yet, because consensus may be writing the next block to disk.
   if (isConsensusWriting) return false
   for (const [peer, { arrivedWith = 0 }] of peers) {
     if (arrivedWith > head.number && !isAvoided(state, peer, nowMs)) return true
   }
-  // Consensus may be receiving the next block.
+  // Does not download yet, because a message that is still arriving may bring the next block.
   if (sending.length > 0) return false
   return known.number > head.number + 1 || nowMs - (behindSinceMs ?? nowMs) >= CONSENSUS_GRACE_MS
 }
@@ -327,7 +337,8 @@ function finish(state: BlockSyncState): BlockSyncTransition {
   for (const [peer, known] of state.peers) {
     peers.set(peer, { ...known, isProven: false, pace: undefined })
     const { number, hash } = known.latest
-    // Excluded peers are compared too, because a peer on another chain gets excluded for its blocks.
+    // Also compares peers that are excluded from downloads, because a peer on another chain gets
+    // excluded when its blocks are refused.
     if (number !== state.head.number || hash === state.head.hash) continue
     effects.push(reported({ type: 'otherHead', peer, own: state.head, theirs: hash }))
   }

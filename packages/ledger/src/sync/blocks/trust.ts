@@ -18,7 +18,9 @@ const SILENCE_BASE_MS = 2000
 const SILENCE_MAX_MS = 30_000
 const LIE_BASE_MS = 30_000
 const LIE_MAX_MS = 300_000
-/** Time after which an offence is forgotten. */
+/**
+ * A peer's timeouts and invalid answers are forgotten this long after its last exclusion has ended.
+ */
 const FORGIVE_MS = 3_600_000
 /** Maximum number of remembered offenders, including disconnected ones. */
 const DISTRUST_MAX = 1024
@@ -140,10 +142,11 @@ export function highest(found: readonly Source[], head: ChainPoint): ChainPoint 
 }
 
 /**
- * The highest block that certainly exists. Up to f sealers may be malicious, so the lowest of the f + 1 highest claims
- * counts. A peer whose blocks were committed since this node fell behind counts alone. A single malicious node can
- * therefore neither stop consensus nor make this node refuse its clients. With `ignoresClaims`, the only sealer believes
- * only peers whose blocks it has committed.
+ * The highest block that certainly exists. Up to f sealers may be malicious, so this is the lowest
+ * of the f + 1 highest blocks that sealers announce. One peer alone is believed if a block from it
+ * was committed since this node fell behind. A single malicious node can therefore neither stop
+ * consensus nor make this node refuse its clients. With `ignoresClaims`, a node that is the only
+ * sealer believes only such proven peers.
  */
 export function credibleBlock(
   state: BlockSyncState,
@@ -156,7 +159,9 @@ export function credibleBlock(
     ahead.filter(({ isProven }) => isProven),
     head,
   )
-  // If this node is the only sealer, it ignores peers that have failed to send their blocks, so that they cannot stop it again.
+  // The only sealer of a group stops sealing while it believes that a peer has more blocks. So it
+  // ignores peers that have failed to send the blocks that they announced. Otherwise such a peer
+  // could stop the chain again and again.
   if (view.sealers.length === 1 && view.sealers[0] === view.self)
     return highest(
       ahead.filter(({ offences }) => offences === 0 && !ignoresClaims),

@@ -22,14 +22,18 @@ import {
 import { type Source, sources } from './trust.ts'
 
 /**
- * Interval between requests for proofs. Requests are repeated, because some peers are recognised as bcos-ts only by
- * their first votes.
+ * Interval at which peers are asked for a proof that a block was committed. Only bcos-ts peers can
+ * answer. The request is repeated, because some peers are recognised as bcos-ts only by their first
+ * votes.
  */
 const ASK_AGAIN_MS = 200
 /** Maximum size of a proof, enough for commit votes of thousands of sealers. */
 const PROOF_BYTES_MAX = 1_048_576
 
-/** Stores a peer's commit proof. Only one per peer is kept, and only for the block that the peer claims. */
+/**
+ * Stores a peer's proof that the next block was committed. Only one proof per peer is kept, and
+ * only for the block hash that this peer has announced.
+ */
 export function noteProof(
   state: BlockSyncState,
   {
@@ -44,7 +48,7 @@ export function noteProof(
   return { ...state, proofs: new Map(proofs).set(from, proof) }
 }
 
-// Evaluation
+// Deciding whether the next block has enough evidence that it was committed.
 
 export function collectEvidence(
   { head, queue, claims, proofs }: BlockSyncState,
@@ -55,7 +59,11 @@ export function collectEvidence(
   return { claims, next: queue.get(head.number + 2), proof: latest }
 }
 
-/** Whether the import of an undecided block must wait, because there is no new evidence and the time limit has not passed. */
+/**
+ * Whether another attempt to import a block must wait. That is so if the last attempt lacked
+ * evidence that the block was committed, no new evidence has arrived, and the time limit has not
+ * passed.
+ */
 export function isHeldBack(
   state: BlockSyncState,
   candidate: BlockCandidate,
@@ -69,7 +77,11 @@ export function isHeldBack(
   return !isNews && !isOverdue(state, candidate, moment)
 }
 
-/** Whether an undecided block is accepted without evidence: its time limit has passed, and no peer can send another block. */
+/**
+ * Whether a signed block is now accepted without evidence that it was committed. Its time limit
+ * must have passed, and every peer that is further ahead must have said which block it has at this
+ * height.
+ */
 export function isOverdue(
   state: BlockSyncState,
   { hash, number }: BlockCandidate,
@@ -119,9 +131,12 @@ export function reportUndecided(
   return { type: 'report', report }
 }
 
-// Requests
+// Asking peers for evidence that the next block was committed.
 
-/** Requests a proof from every peer that claims the block. */
+/**
+ * Requests a proof that the next block was committed from every peer that has announced that
+ * block's hash.
+ */
 export function requestProofs(state: BlockSyncState, { nowMs }: Moment): BlockSyncTransition {
   const { undecided, claims, proofs } = state
   if (undecided === undefined || nowMs < undecided.askedAtMs + ASK_AGAIN_MS) {
@@ -134,8 +149,9 @@ export function requestProofs(state: BlockSyncState, { nowMs }: Moment): BlockSy
 }
 
 /**
- * Asks the peers that are ahead for their block of the undecided height. This is needed when the successor block does
- * not settle the question, for example after a large change of sealers, or when one of the blocks is malicious.
+ * While it is uncertain whether the next block was committed, asks the peers that are ahead which
+ * block they have at that height. This is needed when the following block does not settle the
+ * question, for example after a large change of sealers, or when one of the blocks is malicious.
  */
 export function requestOpinions(
   state: BlockSyncState,

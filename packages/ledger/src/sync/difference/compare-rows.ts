@@ -22,7 +22,7 @@ interface Cell {
   readonly rows: HashedRow[]
 }
 
-/** Positions of the transactions that wrote each cell. */
+/** For each table key, the positions in the block of the transactions that wrote it. */
 export type Writers = ReadonlyMap<string, readonly number[]>
 
 const cellName = (table: string, key: ByteText): string => `${table}\n${key}`
@@ -54,7 +54,10 @@ function cellsOf(tables: readonly HashedRows[]): Map<string, Cell> {
   return cells
 }
 
-/** Lists at most `most` of the rows that this node wrote, for the report, and counts the rows that are left out. */
+/**
+ * Lists at most `most` of the rows that this node wrote for a block, for the report on its
+ * differing result. Also counts the rows that are left out.
+ */
 export function writtenRows(
   own: readonly HashedRows[],
   { writers, suite, most }: { writers: Writers; suite: CryptoSuite; most: number },

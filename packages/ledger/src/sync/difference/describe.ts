@@ -29,14 +29,20 @@ const BLOCK_ITEMS = 5
 const RECEIPTS_ITEM = 4
 const WRITTEN_MAX = 2000
 
-/** The report on a differing block, with the data that a later comparison of rows needs. */
+/**
+ * The report on a block whose execution result differs on this node, with the data that a later
+ * comparison of rows needs.
+ */
 export interface Described {
   readonly difference: ExecutionDifference
   readonly writers: Writers
   readonly transactions: readonly PlacedTransaction[]
 }
 
-/** Builds the report. If the executor supports tracing, executes the block again serially to record each transaction's writes. */
+/**
+ * Builds the report on a block whose result differs on this node. If the executor supports tracing,
+ * executes the block again serially to record each transaction's writes.
+ */
 export function describeDifference(
   { bytes, block, hash, own }: DifferingBlock,
   components: {
@@ -119,8 +125,8 @@ interface Side {
 }
 
 /**
- * Lists the roots and the total gas of both sides. Equal fields are included, because an equal transactions root is
- * useful to know.
+ * Lists the header's roots and the total gas, as the group has them and as this node computed them.
+ * Equal fields are included, because an equal transactions root is useful to know.
  */
 function headerFields(expected: Side, own: Side): readonly DifferingField[] {
   const names = ['stateRoot', 'receiptsRoot', 'transactionsRoot', 'dbHash'] as const

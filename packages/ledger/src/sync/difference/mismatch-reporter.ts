@@ -8,7 +8,10 @@ import { compareRows } from './compare-rows.ts'
 import { type Described, describeDifference } from './describe.ts'
 import { RowAsker, type RowsFound } from './row-asker.ts'
 
-/** Saves the report on a differing block. Returns the report as saved: with its location, and merged with earlier findings. */
+/**
+ * Saves the report on a block whose execution result differs on this node. Returns the report as
+ * saved: with its location, and merged with earlier findings.
+ */
 export type KeepDifference = (difference: ExecutionDifference) => ExecutionDifference
 
 export interface MismatchReporterComponents {

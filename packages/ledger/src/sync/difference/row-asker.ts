@@ -8,7 +8,10 @@ import { listedRowBytes } from './row-server.ts'
 const ANSWER_MS = 5000
 /** Pause between two requests, which matches the rate limit of the other side. */
 const NEXT_MS = 100
-/** Number of rounds through the peers, with `ROUND_MS` between them. Some peers are recognised as bcos-ts only later. */
+/**
+ * How often all peers are searched for one that can send a block's rows, with `ROUND_MS` between
+ * the searches. Repeating helps, because some peers are recognised as bcos-ts only later.
+ */
 const ROUNDS_MAX = 6
 const ROUND_MS = 10_000
 /** Maximum amount of data from one peer. */
@@ -21,7 +24,7 @@ export interface RowAskerComponents {
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
   readonly timers: Timers
   readonly send: (to: NodeId, packet: SyncPacket) => void
-  /** Peers that support the request. */
+  /** The peers that run bcos-ts. Only those answer a request for the rows that a block wrote. */
   readonly bcosTsPeers: () => readonly NodeId[]
 }
 

@@ -33,7 +33,10 @@ export class WrittenBlocks {
     }
   }
 
-  /** The rows that a recent block wrote, if still known. Omits the row from number to hash, which is written after the state root. */
+  /**
+   * The rows that a recent block wrote, if still known. Omits the row that maps the block's number
+   * to its hash, because the state root does not cover it.
+   */
   rowsOf(number: number): readonly HashedRows[] | undefined {
     const tables = this.#blocks.get(number)?.tables.hashedRows?.()
     return tables?.filter(({ table }) => table !== SystemTableName.numberToHash)

@@ -88,7 +88,10 @@ const REMIND_MS = 5000
 const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
-/** Statuses of refusals that may end, so that the transaction is checked again if it arrives again. */
+/**
+ * The statuses with which the pool refuses a transaction only for now. Such a transaction is
+ * checked again if it arrives again.
+ */
 const TEMPORARY_REFUSALS: ReadonlySet<number> = new Set([
   alreadyKnown,
   txPoolIsFull,
@@ -110,9 +113,9 @@ export interface GossipHost
 
 type DriverEvent = EventWithout<GossipEvent, 'moment'>
 
-/** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
+/** Holds the state of transaction gossip, and executes the effects that `stepGossip` returns. */
 export class GossipDriver {
-  /** Checks that this node has the latest blocks. The caller must pass it the members' statuses and block packets. */
+  /** Checks that this node has the latest blocks. Must be given members' statuses and blocks. */
   readonly head: HeadCheck
   readonly #host: GossipHost
   readonly #inbox: TransactionInbox
@@ -263,7 +266,7 @@ export class GossipDriver {
     this.#outbox.answer(from, allowed)
   }
 
-  /** Whether this node may lack a block that a pending transaction depends on. Always `false` without C++ members. */
+  /** Whether this node may lack a block that a pending transaction depends on. */
   mayLackBlockFor(hash: HashText): boolean {
     const { pool } = this.#host
     const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined

@@ -7,7 +7,10 @@ import {
 } from '@bcos-ts/protocol'
 import type { ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 
-/** Refusals that depend on the state, so that a later block can end them by a registration, a payment, or an earlier nonce. */
+/**
+ * The pool's refusals that a later block can end, by registering the sender, paying it, or using an
+ * earlier nonce.
+ */
 const STATE_REFUSALS: ReadonlySet<number> = new Set([
   Status.permissionDenied,
   Status.notEnoughCash,

@@ -39,7 +39,10 @@ export interface Piece {
   readonly positions: readonly number[]
 }
 
-/** Limits the size of one batch: the costs of its transactions add up to about `budget`. */
+/**
+ * Limits how many received transactions are verified in one batch: their costs, as `costsOf` gives
+ * them, add up to about `budget`.
+ */
 export interface SliceTerms {
   readonly budget: number
   readonly costsOf: (received: ReceivedPacket) => (position: number) => number

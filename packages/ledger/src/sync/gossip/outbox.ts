@@ -7,7 +7,10 @@ import { ROUND_MAX } from './step.ts'
 const PACKET_BYTES = 4_194_304
 /** Target size of an answer to a request for transactions. */
 const ANSWER_BYTES_MAX = 33_554_432
-/** Packet type of transactions that travel along the tree, or directly from a client's node. */
+/**
+ * P2P packet type of transactions that are forwarded along the distribution tree, or sent directly
+ * by the node that a client gave them to.
+ */
 export const FIRST_HOP = 1
 export const ORDINARY = 0
 
@@ -54,7 +57,9 @@ export class TransactionOutbox {
     this.sendWhole([to], hashes, kind)
   }
 
-  /** Sends those of the given transactions that are still in the pool, in packets of limited size. */
+  /**
+   * Sends those of the given transactions that are still in the pool, in packets of limited size.
+   */
   sendWhole(
     to: readonly NodeId[],
     hashes: readonly HashText[],

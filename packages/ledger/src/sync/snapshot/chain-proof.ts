@@ -7,7 +7,10 @@ import type { SnapshotPoint } from '../packet.ts'
 import type { StoredBlock } from './draft.ts'
 import type { HeaderChain } from './header-chain.ts'
 
-/** The blocks of a chain whose signatures prove who sealed the last one. */
+/**
+ * The blocks whose signatures prove that the sealers of a snapshot's block descend from those of
+ * the genesis block.
+ */
 export class ChainProof {
   readonly sealers: readonly NodeId[]
   readonly #rules: { readonly suite: CryptoSuite; readonly rules: VersionRules }

@@ -56,7 +56,7 @@ type DriverEvent = EventWithout<JoinEvent, 'nowMs'>
 /** Holds the state of joining from a snapshot and executes the effects of its steps. */
 export class JoinDriver {
   readonly #parts: JoinComponents
-  /** Hashes of the blocks in the draft. */
+  /** Hashes of the blocks that have been downloaded and stored for the snapshot so far. */
   readonly #stored = new Set<HashText>()
   #pieces: readonly HashText[] = []
   #proof: ChainProof | undefined
@@ -83,7 +83,10 @@ export class JoinDriver {
     this.#stopTicks = every(this.#parts.timers, TICK_MS, () => this.submit({ type: 'tick' }))
   }
 
-  /** Opens the draft and reads what an earlier attempt has stored. Done lazily, because most new nodes never use a snapshot. */
+  /**
+   * Opens the store of downloaded snapshot parts, and reads what an earlier attempt has left there.
+   * Done lazily, because most new nodes never use a snapshot.
+   */
   async #open(): Promise<void> {
     if (this.#isOpen) return
     this.#isOpen = true

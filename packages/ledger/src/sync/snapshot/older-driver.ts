@@ -105,7 +105,8 @@ export class OlderBlocks {
   }
 
   #tick(): void {
-    // The time limit of a request does not apply to this node's own work.
+    // Skips the timeout check while this node writes the received blocks, because that time is not
+    // the peer's fault.
     if (this.#isWriting) return
     this.#submit({ type: 'tick', peers: this.#parts.peers() })
   }
@@ -193,7 +194,8 @@ export class OlderBlocks {
         throw new CorruptChainError(
           `block ${block.header.number} is not the parent of the next one`,
         )
-      // The hash does not cover the signatures, and an evidence file for a transaction needs those of its block.
+      // Checks the signatures too, because the block hash does not cover them. They are needed
+      // later to prove a transaction of this block to somebody without a node.
       assertSealed(block, hash, this.#parts.suite)
     })
   }

@@ -9,7 +9,10 @@ import type { SnapshotPoint } from '../packet.ts'
 export interface JoinOptions {
   /** A snapshot is used only if the group has at least this many blocks. Otherwise the node executes them all. */
   readonly blocksMin: number
-  /** Sealers of block 1. A snapshot is downloaded only when more nodes offer it than can be malicious among them. */
+  /**
+   * The sealers of block 1. If f of them may be malicious, a snapshot is downloaded only when more
+   * than f nodes offer it.
+   */
   readonly genesisSealers: readonly NodeId[]
 }
 
@@ -31,7 +34,10 @@ export interface JoinPeer {
  */
 export type Work = 'list' | 'headers' | 'blocks' | 'pieces'
 
-/** A range of units that one peer was asked for. `from` is the next unit that must arrive. */
+/**
+ * A range of blocks or snapshot pieces that one peer was asked for. `from` is the next one that
+ * must arrive.
+ */
 export interface JoinTask extends BlockRange {
   readonly deadlineMs: number
 }
@@ -39,11 +45,16 @@ export interface JoinTask extends BlockRange {
 export type JoinPhase =
   /** Collects the snapshots that peers offer. */
   | 'looking'
-  /** Waits for the driver to list the missing units, to check the chain, or to create the database. */
+  /**
+   * Waits for the driver to list what is missing, to check the chain, or to create the database.
+   */
   | 'waiting'
   /** Downloads {@link JoinState.work}. */
   | 'downloading'
-  /** The chain is valid. More of its sealers must confirm the digest. */
+  /**
+   * The snapshot's chain of headers is valid. Waits until enough of its sealers offer a snapshot
+   * with the same digest.
+   */
   | 'confirming'
   | 'ended'
 
@@ -78,9 +89,12 @@ export type JoinEvent = { readonly nowMs: number } & (
       readonly from: NodeId
       readonly points: readonly SnapshotPoint[]
     }
-  /** The units of the current download stage that are not stored yet. */
+  /** The blocks or snapshot pieces of the current download stage that are not stored yet. */
   | { readonly type: 'missing'; readonly left: BlockRanges }
-  /** The peer `from` has sent `count` valid units, starting at unit `first`, and they were stored. */
+  /**
+   * The peer `from` has sent `count` valid blocks or snapshot pieces, starting at number `first`,
+   * and they were stored.
+   */
   | {
       readonly type: 'stored'
       readonly from: NodeId
@@ -103,7 +117,10 @@ export type JoinEvent = { readonly nowMs: number } & (
 
 export type JoinEffect =
   | { readonly type: 'askOffers'; readonly to: readonly NodeId[] }
-  /** Lists the units of this stage that are not stored yet. The driver answers with the event `missing`. */
+  /**
+   * Lists the blocks or snapshot pieces of this download stage that are not stored yet. The driver
+   * answers with the event `missing`.
+   */
   | { readonly type: 'prepare'; readonly work: Work; readonly target: SnapshotPoint }
   | {
       readonly type: 'request'

@@ -213,7 +213,8 @@ function download(state: JoinState, nowMs: number): JoinTransition {
   const { left, tasks } = expired.state
   if (left.length === 0 && tasks.size === 0) return finishWork(expired.state, target)
   const asked = assign(expired.state, target, nowMs)
-  // No peer offers the snapshot any more: connections are lost, or they have a newer one. Stored units will be reused.
+  // No peer offers the snapshot any more: the connections are lost, or the peers have a newer one.
+  // Chooses a snapshot again. The parts that are already stored will be reused.
   if (asked.state.tasks.size === 0 && !hasSource(asked.state, target)) {
     return { state: restartChoice(asked.state, nowMs), effects: expired.effects }
   }
@@ -253,7 +254,7 @@ function hasSource(state: JoinState, target: SnapshotPoint): boolean {
   return [...state.peers.values()].some((peer) => isSource(state, peer, target))
 }
 
-/** Gives each idle peer one request for missing units. */
+/** Gives each idle peer one request for missing blocks or snapshot pieces. */
 function assign(state: JoinState, target: SnapshotPoint, nowMs: number): JoinTransition {
   const tasks = new Map<NodeId, JoinTask>(state.tasks)
   const left = [...state.left]
@@ -301,7 +302,7 @@ function withPeer(state: JoinState, id: NodeId, change: Partial<JoinPeer>): Join
   return { ...state, peers: new Map(state.peers).set(id, { ...known, ...change }) }
 }
 
-/** Removes the peers that `isKept` rejects. Their open requests go back to the missing units. */
+/** Removes the peers that `isKept` rejects. What they were asked for counts as missing again. */
 function withoutPeers(state: JoinState, isKept: (id: NodeId) => boolean): JoinState {
   let next = state
   for (const id of state.peers.keys()) {

@@ -23,7 +23,10 @@ export interface ForkSearchHost {
 /** The first block of a peer that this node does not have. */
 export interface Fork extends ChainPoint {
   readonly peer: NodeId
-  /** Whether the block proves a fork: the current only sealer has signed or sent it, and was the only sealer at that height too. */
+  /**
+   * Whether the block proves a fork. It does if the group's only sealer has signed or sent it, and
+   * was the only sealer at that height too.
+   */
   readonly isProven: boolean
 }
 

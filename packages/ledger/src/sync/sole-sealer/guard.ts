@@ -9,7 +9,10 @@ import type { BlockCandidate, BlockSyncState } from '../blocks/state.ts'
 import { type Fork, ForkSearch, type ForkSearchHost, unlessUnreadable } from './fork-search.ts'
 import { hasAnswer, RollCall } from './roll-call.ts'
 
-/** How long an unfinished search for a fork can prolong the wait for the other members after a start. */
+/**
+ * After a start, the only sealer waits for the other members before it seals. An unfinished search
+ * for a fork can extend that wait to this long.
+ */
 const SEARCH_MS = 12_000
 
 /** Information for the only sealer of a group, left by a recovery from a backup or by the operator. */
@@ -51,9 +54,10 @@ export class SoleSealerGuard {
   }
 
   /**
-   * Whether the sealer ignores the heights that peers only claim. It does so after the wait at its start, because a
-   * peer could stop it for ever with claims that it withdraws in time. A node without blocks does not, because it does
-   * not know its members yet.
+   * Whether the only sealer ignores heights that peers announce without sending the blocks. It does
+   * so once its wait for the other members after a start is over. Otherwise a peer could keep it
+   * from sealing for ever, by announcing blocks and withdrawing them before its request times out.
+   * A node without blocks never ignores them, because it does not know its members yet.
    */
   ignoresClaims({ head }: BlockSyncState): boolean {
     return this.#rollCall === undefined && head.number > 0
@@ -63,7 +67,11 @@ export class SoleSealerGuard {
     return (this.#rollCall ?? this.#fork ?? state.obstacle) !== undefined && sealsAlone(state)
   }
 
-  /** Why the group stands still: a fork, or the wait after a recovery. The short wait after an ordinary start is not reported. */
+  /**
+   * Why the group's only sealer makes no blocks: the chain has forked, or the sealer waits for the
+   * other members after a recovery from a backup. The short wait after an ordinary start is not
+   * reported.
+   */
   stopReason(state: BlockSyncState): string | undefined {
     if (this.#fork !== undefined) return describe(this.#fork)
     return this.holdsSealing(state) && this.#notes.reportedHeight() !== undefined
@@ -107,7 +115,9 @@ export class SoleSealerGuard {
       this.#progress = { height, isAnswered, atMs: clock.nowMs() }
     const quietMs = clock.nowMs() - this.#progress.atMs
     const reported = this.#notes.reportedHeight()
-    // With other sealers, ends the recovery without waiting for a quiet period, which a busy group never has.
+    // If the group has other sealers, the recovery from a backup ends as soon as this node has the
+    // reported blocks. It does not wait for a time without new blocks, which a busy group never
+    // has.
     if (reported !== undefined && height >= reported && isAnswered && !sealsAlone(state))
       this.#notes.endRecovery()
     if (!rollCall.isComplete(state, { quietMs, reported })) return

@@ -11,7 +11,10 @@ import type { MeasuringPeerClock } from '../peer-clock.ts'
 
 const DAY_MS = 86_400_000
 const LEAP_MAX_MS = 27 * DAY_MS
-/** An unconfirmed clock is accepted after this long, because the observers that could confirm it may be gone for good. */
+/**
+ * A jump of the clock that no member confirms is accepted after this long, because the observers
+ * that could confirm it may be gone for good.
+ */
 const UNCONFIRMED_MAX_MS = 7 * DAY_MS
 
 /** What the only sealer of a group compares its clock with. */
@@ -69,8 +72,9 @@ export class JumpGuardClock implements MeasuringPeerClock {
   }
 
   /**
-   * While a jump is unconfirmed, returns the offset to the expected time instead of that to the peers. Peers cannot
-   * raise the alert about the clock then, because certificates fail in a wrong year and no peer connects.
+   * While a jump of this node's clock is unconfirmed, returns the offset to the expected time
+   * instead of the offset to the peers. The alert about a wrong clock would otherwise stay silent:
+   * certificates are invalid in a wrong year, so no peer connects.
    */
   offsetMs(): number | undefined {
     return this.#unconfirmedSinceMs === undefined

@@ -9,11 +9,17 @@ import type { BlockSyncState } from '../blocks/state.ts'
 /** How long to wait for members that have sent no status. Peers reconnect every ten seconds. */
 const ABSENT_MS = 12_000
 const UNSENT_MS = 60_000
-/** How long to wait instead while the node lacks a block that a member has reported during a recovery. */
+/**
+ * After a recovery from a backup, how long the only sealer waits for a block that a member has
+ * reported to exist, before it seals anyway.
+ */
 const REPORTED_MS = 600_000
 
 export interface RollCallTerms {
-  /** The time since the start, the first answer or the last new block. */
+  /**
+   * The time since anything last happened: the node's start, the first status of a peer, or a new
+   * block.
+   */
   readonly quietMs: number
   /** After a recovery, the highest block that a member has reported. */
   readonly reported: number | undefined
@@ -29,7 +35,8 @@ export class RollCall {
   isComplete(state: BlockSyncState, { quietMs, reported }: RollCallTerms): boolean {
     const { head, peers, view } = state
     for (const { latest } of peers.values()) this.#claimed = Math.max(this.#claimed, latest.number)
-    // Keeps waiting if the next block failed on this node. That block has valid signatures, so it exists.
+    // Keeps waiting if the next block could not be added on this node. That block has valid
+    // signatures, so it exists, and sealing now would replace it.
     if ((state.obstacle ?? state.halt) !== undefined) return false
     if (reported !== undefined && !hasAnswer(state)) return false
     const isBehind = this.#claimed > head.number
