@@ -30,9 +30,9 @@ const CHEAP_CALL_LANES = 4
  */
 const CALL_US_PER_LANE = 25
 /**
- * No block runs in parallel until the total execution time has reached this multiple of the cost of
- * starting the threads (100 ms by default). Before the JIT has compiled the executor, cheap calls
- * look expensive.
+ * No block runs in parallel until the total execution time has reached this multiple of the fixed
+ * overhead of one parallel run (100 ms by default). Before the JIT has compiled the executor, cheap
+ * calls look expensive.
  */
 const WARM_UP = 50
 /**
@@ -47,8 +47,8 @@ const WARM_CALLS = 20_000
 const PLANS_BEFORE_START = 4
 const FULL_BLOCK = 1000
 /**
- * New threads are not judged by their speed during their first this many microseconds of execution,
- * because the JIT must compile their code first.
+ * The speed of new threads is ignored until they have executed for this many microseconds, because
+ * the JIT must compile their code first.
  */
 const THREAD_WARM_UP_US = 3_000_000
 /**

@@ -61,11 +61,11 @@ import { MarkedPeer } from './status-mark.ts'
 import { ViewSource } from './view-source.ts'
 
 const ORDINARY = 0
-/** Clock readings further apart than this mean that the system clock was changed. */
+/** A larger step between two clock readings counts as a change of the system clock. Usual steps are 0.2 s, or one block. */
 const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
-/** How often a sealer tells the others that the group has C++ members. */
+/** How often a sealer tells the others that the group has C++ members. That report has `NO_TRANSACTION` as its hash. */
 const CPP_REPORT_INTERVAL_MS = 2000
 const NO_TRANSACTION: HashText = '0'.repeat(64)
 
@@ -134,7 +134,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#workReports = new WorkReports(components.pool, !isRaft)
     this.#cpp = new CppMembers(init.hasCppMembers, components, this.#isBcosTsPeer)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
-    // Deadlines use a clock that ignores changes of the system time.
+    // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
@@ -270,7 +270,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#gossip.mayLackBlockFor(transaction)
   }
 
-  /** Handles a transaction that failed its test execution before gossip. */
+  /** Handles a transaction that failed its test execution. A PBFT sealer also uses up its nonce, as a C++ node may have a copy. */
   #refuseScreened(hash: HashText, hazard: Hazard | undefined): void {
     const { pool } = this.#components
     const { self, consensusNodes } = this.#views.view
@@ -278,7 +278,7 @@ class GroupSynchronizer implements CompleteSync {
     if (!isFatal && (this.#isRaft || this.cppSealers() !== 'some')) return
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
-    // Leaves other unsafe behaviour to the sealers, whose settings may tolerate it.
+    // Other unsafe behaviour is left to the sealers, because an observer does not know what their settings tolerate.
     else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
   }
 
@@ -331,7 +331,7 @@ class GroupSynchronizer implements CompleteSync {
     return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
   }
 
-  /** Reports a slow transaction to peers, unless a C++ leader would propose it anyway. */
+  /** Reports a slow transaction, unless a C++ leader would propose it anyway. Machines differ, so a drop needs several reports. */
   #reportSlow(hash: HashText): void {
     const { self, consensusNodes } = this.#views.view
     if (this.#cpp.isAmong(consensusNodes)) return
@@ -372,7 +372,7 @@ class GroupSynchronizer implements CompleteSync {
     this.#components.network.multicast(to, { protocolId: this.#protocolId, packetType, payload })
   }
 
-  /** Decodes and dispatches a peer's packet. An invalid one is ignored. */
+  /** Decodes and dispatches a peer's packet. An invalid packet never throws, and is ignored. */
   #receive(message: P2pMessage, from: NodeId): void {
     this.#count.bytesIn(message.payload.length)
     try {

@@ -37,13 +37,13 @@ import { Validity } from './validity.ts'
 import { type OutcomeListener, tell, Waiting } from './waiting.ts'
 
 const SWEEP_PERIOD_MS = 3000
-/** A larger step of the clock is a manual change, which must not expire transactions. */
+/** A larger step between two readings of the clock counts as a manual change, which must not expire transactions. */
 const LEAP_MAX_MS = 60_000
 /** Number of transactions that one periodic check for expired ones examines. */
 const SWEEP_COUNT = 10_000
 /** After a block, the nonces of this many senders outside of it are read too, because an EIP-7702 delegation can raise them. */
 const OTHER_SENDERS = 256
-/** Address prefix of native contracts. Calls to them may be votes, which a full pool takes. */
+/** Address prefix of native contracts. A full pool still examines calls to them, because they may be administrative votes. */
 const NATIVE = '0'.repeat(36)
 
 export type { TxPoolComponents, TxPoolInit }
@@ -249,8 +249,8 @@ class MemoryTxPool implements RunningTxPool {
         const outcome = { type: 'mined', transaction, receipt, block, blockHash, index } as const
         tell(listener, outcome, submitted, this.#logger)
       } else if (receipt.status !== TransactionStatus.invalidNonce) {
-        // Drops a skipped transaction, unless its nonce was wrong: it then waits or is dropped
-        // below.
+        // Drops a transaction that the block's execution skipped. One with a wrong nonce is an
+        // exception: it waits for the missing nonce, or is dropped below if its nonce is used.
         this.#drop(transaction, { status: receipt.status, reason: 'Skipped' })
       }
     }
@@ -457,7 +457,7 @@ class MemoryTxPool implements RunningTxPool {
     if (dropped > 0) this.#logger.info('expired transactions dropped', { dropped })
   }
 
-  /** Drops the waiting transaction whose nonce `mined` used. Returns its hash if displaced. */
+  /** Drops the waiting transaction whose nonce the committed `mined` has used. Returns its hash if another account took the nonce. */
   #dropRival(mined: Transaction, block: Block): HashText | undefined {
     const slot = this.#waiting.slotOfNonce(this.#used.fingerprintOf(mined))
     if (slot === NO_SLOT) return undefined
@@ -480,7 +480,7 @@ class MemoryTxPool implements RunningTxPool {
     const listener = this.#forget(slot)
     const { hashText, ethereum } = transaction
     if (isSealerRefusal(result)) this.#dropped.set(hashText, result)
-    // A dropped Ethereum transaction may come again, as a wallet's retry has the same hash.
+    // Dropped Ethereum transactions are not remembered, because a wallet's retry has the same hash and must be accepted.
     else if (result === GONE && !ethereum) this.#dropped.set(hashText, PoolResult.alreadyInChain)
     const { status, reason } = result
     const outcome = { type: 'dropped', status, ...(result !== GONE && { reason }) } as const

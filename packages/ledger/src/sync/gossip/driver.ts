@@ -88,10 +88,7 @@ const REMIND_MS = 5000
 const TICK_MAX_MS = 1000
 
 const { alreadyKnown, txPoolIsFull, overGroupMemoryLimit, blockLimitCheckFail } = TransactionStatus
-/**
- * The statuses with which the pool refuses a transaction only for now. Such a transaction is
- * checked again if it arrives again.
- */
+/** The statuses with which the pool refuses a transaction only for now. It is checked again if it arrives again. */
 const TEMPORARY_REFUSALS: ReadonlySet<number> = new Set([
   alreadyKnown,
   txPoolIsFull,
@@ -113,9 +110,9 @@ export interface GossipHost
 
 type DriverEvent = EventWithout<GossipEvent, 'moment'>
 
-/** Holds the state of transaction gossip, and executes the effects that `stepGossip` returns. */
+/** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {
-  /** Checks that this node has the latest blocks. Must be given members' statuses and blocks. */
+  /** Checks that this node has the latest blocks. The caller must pass it the members' statuses and block packets. */
   readonly head: HeadCheck
   readonly #host: GossipHost
   readonly #inbox: TransactionInbox
@@ -130,10 +127,7 @@ export class GossipDriver {
   readonly #early = new EarlyTransactions()
   #state: GossipState
   #cancelTick: (() => void) | undefined
-  /**
-   * The pool's transactions at the last periodic check. Those that are still there at the next
-   * check are announced to peers again.
-   */
+  /** The pool's transactions at the last periodic check. Those still there at the next check are announced to peers again. */
   #waiting: ReadonlySet<HashText> = new Set()
   /** True while gossip adds a transaction to the pool. Tells such transactions from those that consensus adds for a proposal. */
   #isImporting = false
@@ -266,7 +260,7 @@ export class GossipDriver {
     this.#outbox.answer(from, allowed)
   }
 
-  /** Whether this node may lack a block that a pending transaction depends on. */
+  /** Whether this node may lack a block that a pending transaction depends on. Always `false` without C++ members. */
   mayLackBlockFor(hash: HashText): boolean {
     const { pool } = this.#host
     const transaction = pool.hasCppMembers() ? pool.get(hash) : undefined
