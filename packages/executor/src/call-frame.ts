@@ -306,7 +306,7 @@ export class CallFrames implements VmHost {
     const { sender, value } = message
     const canPay = accounts.canPay(sender, value)
     if (!canPay) {
-      // An unaffordable value is reported as a success that creates nothing (protocol/contract-creation §3).
+      // If the creator cannot pay the value, 2.x reports success but creates nothing (protocol/contract-creation §3).
       return {
         status: Status.none,
         gasLeft: message.gas,

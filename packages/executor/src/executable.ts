@@ -14,7 +14,10 @@ export interface ExecutableTransaction {
   readonly data: Uint8Array
   readonly gas: bigint
   readonly gasPrice: bigint
-  /** `false` for a read-only call or a simulation. Only signed transactions are charged to an account. */
+  /**
+   * `false` for a read-only call or a simulation. Only signed transactions have their gas deducted
+   * from the sender's prepaid gas balance.
+   */
   readonly isSigned: boolean
   /**
    * Present for an Ethereum transaction, whose gas limit is `gas`. An unsigned one is a simulation: its nonce, chain id

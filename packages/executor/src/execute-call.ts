@@ -25,7 +25,8 @@ export function executeCall(request: CallRequest, world: World): CallResult {
   const value = asValue(request.value ?? 0n)
   const terms = { gas: CALL_GAS, gasPrice: CALL_GAS_PRICE, isSigned: false }
   const { status, output } = executeTransaction({ origin: from, to, value, data, ...terms }, world)
-  // Copies the output, because native contracts may return bytes that receipts share.
+  // Copies the output, because a native contract may return an array that receipts also use, and
+  // the caller could change it.
   return { status, output: new Uint8Array(output) }
 }
 

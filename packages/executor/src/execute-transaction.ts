@@ -152,8 +152,9 @@ class TransactionRun {
   }
 
   /**
-   * The refund, capped at half of the transaction's `gas` field minus the remaining gas. If that difference is
-   * negative, it wraps around as in 2.x, and the cap has no effect (protocol/execution §4).
+   * The gas refund, capped at `(gas - left) / 2`, where `gas` is the transaction's field and `left`
+   * is the remaining gas. If that difference is negative, it wraps around to a huge number as in
+   * 2.x, and the cap has no effect (protocol/execution §4).
    */
   #refund(left: bigint, refunds: bigint): bigint {
     if (refunds === 0n) return 0n

@@ -165,7 +165,9 @@ class TableWork implements TableMeter {
   /** Estimated number of bytes that the transaction stores, including its receipt. */
   stored = 0
   endsCppNodes = false
-  /** Number of distinct keys that were read after the first `FREE_READS` reads. */
+  /**
+   * Number of distinct table keys that the transaction has read after its first `FREE_READS` reads.
+   */
   keys = 0
   #work = 0
   #reads = 0

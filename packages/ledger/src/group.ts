@@ -31,7 +31,7 @@ import { type StopLimit, stopParts } from './stop-parts.ts'
 import { WrittenBlocks } from './sync/difference/written-blocks.ts'
 import { type IntrinsicGas, refusalOfClient } from './tx-pool/admission.ts'
 
-/** The parts of a group that the factories in {@link GroupInit} can receive as dependencies. */
+/** The components of a group that are passed to the factory functions in {@link GroupInit}. */
 export interface GroupParts {
   readonly pool: TxPool
   readonly committer: BlockCommitter
@@ -72,8 +72,8 @@ export interface GroupInit {
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */
   readonly foundations?: readonly Startable[]
   /**
-   * Checks synchronised blocks.
-   * @default the engine
+   * Decides whether a downloaded block has valid signatures of the sealers. @default the consensus
+   * engine
    */
   readonly syncedBlocks?: SyncedBlockCheck
   /** Creates the pool, and must pass `admission` on to it. `admission` returns the reason to refuse a client's transaction, if any. */

@@ -47,8 +47,9 @@ const WATCHED = { confirmations: 64, intervalMs: 2000 }
 /** If the latest block is older than `ageMs`, a client's request triggers a new block and waits up to `waitMs` for it. */
 const FRESH = { ageMs: 15_000, waitMs: 3000 }
 /**
- * Maximum number of idle blocks that clients can request between two user transactions, in total and per client. The
- * limit per client keeps one that polls for ever from using up the total.
+ * Maximum number of blocks that clients can make an idle group produce between two user
+ * transactions, in total and per client. The limit per client keeps one that polls for ever from
+ * using up the total.
  */
 const REQUESTS_MAX = { all: 256, ofAsker: 16 }
 /**
@@ -68,7 +69,10 @@ export interface IdleBlocksInit {
   readonly suite: CryptoSuite
   readonly timers: Timers
   readonly clock?: Clock
-  /** If given, a node that does not seal forwards requests for a block to the sealers. */
+  /**
+   * If given, a node that does not seal forwards its clients' requests for a fresh block to the
+   * sealers.
+   */
   readonly network?: Pick<P2pNetwork, 'register' | 'multicast'>
   readonly chainId: number
   readonly groupId: number
@@ -174,7 +178,10 @@ class IdleBlocks implements Startable {
     if (observers.includes(from) || sealers.includes(from)) this.#request()
   }
 
-  /** Asks for a new block, unless one is already awaited or the limit is reached. Returns whether it has asked. */
+  /**
+   * Makes the idle group produce a block, unless one is already awaited or the limit
+   * `REQUESTS_MAX.all` is reached. Returns whether it has asked for one.
+   */
   #request(): boolean {
     const { chain, timers, network, self } = this.#init
     if (this.#awaited !== undefined || this.#requests >= REQUESTS_MAX.all) return false

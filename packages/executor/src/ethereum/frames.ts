@@ -18,7 +18,10 @@ import type { Mark, TransactionState } from './transaction-state.ts'
 /** Deployed code may not start with this byte (EIP-3541). */
 const RESERVED_BYTE = 0xef
 
-/** Why a transaction or a frame does not run. The text is part of the receipt. */
+/**
+ * Why a transaction or a call is refused without running: a receipt status, and an error text that
+ * becomes the receipt's output.
+ */
 export type Refusal = readonly [status: number, text: string]
 
 /** A running call frame, with the point to which its failure reverts. */

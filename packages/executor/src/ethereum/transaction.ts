@@ -57,7 +57,8 @@ export function runTransaction(
   const fee = feeOf(transaction, world, extension.baseFee)
   if (fee === undefined) return skipped(LOW_FEE, world)
   const receipt = new TransactionRun(transaction, world, extension, fee).receipt()
-  // A transaction that is exempt from fees reports no gas used, because clients compute the fee from that number.
+  // A transaction that is exempt from fees reports 0 gas used. Otherwise clients would multiply
+  // that number by the gas price, and show a fee that was not paid.
   if (isSigned && fee.price < extension.baseFee) receipt.gasUsed = 0n
   return receipt
 }
@@ -332,7 +333,10 @@ class TransactionRun {
     }
   }
 
-  /** The result as the receipt shows it. Only a simulation shows the deployed code and the exact kind of failure. */
+  /**
+   * Adjusts the outermost call's result for the receipt. A signed transaction shows no deployed
+   * code, and shows the failures in `UNORDERED` as out of gas. A simulation keeps both.
+   */
   #shown(end: FrameEnd): FrameEnd {
     if (!this.#transaction.isSigned) return end
     if (end.createdAddress !== undefined) return { ...end, output: EMPTY_BYTES }

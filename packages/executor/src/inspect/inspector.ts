@@ -4,13 +4,19 @@ import { NoHistoryError } from '../errors.ts'
 import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
 import type { InspectionSource } from './source.ts'
 
-/** What an inspector needs: a chain, and a source of its historical state. */
+/**
+ * What an inspector, which simulates and traces transactions on past states, needs: a chain, and a
+ * source of those states.
+ */
 export interface InspectorInit {
   readonly chain: Pick<BlockStore, 'height' | 'header' | 'encodedBlock'>
   readonly source: InspectionSource
   /** The oldest block whose state `source` can provide. */
   readonly oldestBlock: () => number
-  /** Runs an inspection, for example on a worker thread. @default on this one, with the deadline of `source` */
+  /**
+   * Runs one request to read, simulate or trace, for example on a worker thread. @default runs on
+   * the calling thread, with the deadline of `source`
+   */
   readonly run?: (job: Inspection, client?: string) => InspectionResult | Promise<InspectionResult>
 }
 

@@ -19,7 +19,8 @@ export function leastGasLimit(
     if (isEnough(gas)) high = gas
     else low = gas
   }
-  // Tries two likely limits first: the gas used, and that plus the stipend and the 64th that a call keeps back.
+  // Tries two likely gas limits first. One is the gas used. The other adds the 2300 gas that a call
+  // with value passes on, and the 64th of the gas that a call keeps back (EIP-150).
   narrow(low + 1n)
   narrow(((low + STIPEND) * 64n) / 63n)
   const isOpen = (): boolean => high - low > 1n

@@ -30,7 +30,10 @@ import { TraceBudget } from './trace-text.ts'
  */
 const COIN: Address = 'ee'.repeat(20)
 const TRANSFER = fromHex('ddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef')
-/** Estimated size of a log in the answer without its data: topics, hashes and numbers. */
+/**
+ * Estimated size of one log in the simulation's answer, without the log's data: its topics, hashes
+ * and numbers.
+ */
 const LOG_BYTES = 400
 /** Maximum size of an answer. Lower than for traces, because every client may request a simulation. */
 const ANSWER_BYTES_MAX = 8 * 1024 * 1024

@@ -7,13 +7,19 @@ import type { SeenHeader, World } from '../world.ts'
 
 export type Rows = Pick<TableStorage, 'select'>
 
-/** What an inspection needs: the components that execute transactions, and the rows of the chain at any known block. */
+/**
+ * What is needed to read, simulate or trace on past states: the components that execute
+ * transactions, and the rows of the chain at any known block.
+ */
 export interface InspectionSource {
   readonly world: WorldComponents
   /** The state after a block, including the hashes of all blocks up to that one. */
   readonly rowsAt: (block: number) => Rows
   readonly tablesOn: (rows: Rows, parentNumber: number) => TrackedTables
-  /** Limits the time of an inspection. The errors that the deadline throws reach the caller. */
+  /**
+   * Limits the time of one read, simulation or trace. The errors that the deadline throws reach the
+   * caller.
+   */
   readonly deadline?: Deadline | undefined
 }
 

@@ -35,7 +35,10 @@ export class TraceBudget {
     this.#bytesMax = bytesMax
   }
 
-  /** Counts an item with this many bytes of data, without checking the limit. Use it where no error may be thrown. */
+  /**
+   * Adds an item with this many bytes of data to the size of the trace, without checking the limit.
+   * Use it where no error may be thrown.
+   */
   add(bytes: number): void {
     this.#bytes += ITEM_BYTES + 2 * bytes
   }

@@ -87,7 +87,10 @@ export class ArgumentKeys {
   }
 }
 
-/** The sender (position 0) or an argument of a call, as hexadecimal text. An ABI offset to a string or bytes gives that content. */
+/**
+ * The sender (position 0) or an argument of a call, as hexadecimal text. If the argument looks like
+ * an ABI offset to a string or bytes, returns the start of that content instead.
+ */
 function valueAt({ origin, data }: ExecutableTransaction, position: number): string | undefined {
   if (position === 0) return origin.padStart(2 * WORD, '0')
   const at = SELECTOR_BYTES + WORD * (position - 1)

@@ -49,7 +49,8 @@ export class ConflictKeys {
     const keys = this.ofFunction(call, world) ?? NO_KEYS
     if (world.extension === undefined) return keys
     const { baseFee, coinbase } = world.extension
-    // A transaction from or to the sealer runs serially, because it needs the tips of all earlier transactions.
+    // A transaction from or to the block's sealer runs serially, because the sealer's balance
+    // depends on the tips of all earlier transactions.
     if (baseFee > 0n && (origin === coinbase || to === coinbase)) return undefined
     if (value > 0n) return [...keys, origin, to]
     const isCharged = ethereum !== undefined || baseFee > 0n

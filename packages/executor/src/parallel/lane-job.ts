@@ -1,5 +1,5 @@
 /**
- * Encodes a segment of a block as bytes, so that other threads (lanes) can execute it.
+ * Encodes a range of a block's transactions as bytes, so that other threads (lanes) can execute it.
  * @module
  */
 import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'

@@ -21,7 +21,10 @@ export class LanePayoff {
   #rest = REST_FIRST
   #tries = 0
 
-  /** Whether to execute the next block in parallel. Each call counts as one block. */
+  /**
+   * Whether to execute the next block in parallel. Call this once per block, because it counts the
+   * blocks.
+   */
   mayTry(): boolean {
     if (this.#resting > 0) {
       this.#resting -= 1

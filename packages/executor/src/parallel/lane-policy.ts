@@ -11,7 +11,7 @@ import { isWorthIt, type PlanOptions } from './planner.ts'
 export interface Overhead {
   /** Fixed cost of handing one range of a block's transactions to the parallel threads. */
   readonly segment: number
-  /** Overhead to send one transaction and to merge its result. */
+  /** Cost of sending one transaction to another thread and merging its result. */
   readonly transaction: number
 }
 
@@ -67,9 +67,9 @@ export class LanePolicy {
   readonly #payoff: Pick<LanePayoff, 'mayTry' | 'note'>
   readonly #cautious: Overhead
   readonly #measured: Overhead
-  /** Microseconds per transaction in the last block. */
+  /** Average execution time per transaction in the last block, in microseconds. */
   #average = 0
-  /** Microseconds that all blocks so far have taken. */
+  /** Total execution time of all blocks so far, in microseconds. */
   #total = 0
   #calls = 0
   /** Number of consecutive blocks whose plan had a part that is worth executing in parallel. */
@@ -81,7 +81,10 @@ export class LanePolicy {
   #refusals = 0
   #hasThreads = false
   #coldUs = 0
-  /** Microseconds that recent parallel blocks have saved beyond the minimum that `PAYS_BELOW` requires. */
+  /**
+   * Microseconds that parallel execution has saved in recent blocks, beyond the minimum saving that
+   * `PAYS_BELOW` requires.
+   */
   #gainedUs = 0
 
   constructor(pool: LanePool, payoff: Pick<LanePayoff, 'mayTry' | 'note'>, overhead?: Overhead) {

@@ -20,7 +20,10 @@ export interface LaneJob {
  * transactions until none is left.
  */
 export interface LaneWork {
-  /** Claims the next batch for the caller's own thread; `undefined` when none is left. */
+  /**
+   * Returns the index of the next batch of transactions for the caller's own thread to execute, or
+   * `undefined` when none is left.
+   */
   take(): number | undefined
   /**
    * Waits for the other threads and returns their encoded results. A thread that has failed returns

@@ -21,7 +21,10 @@ export interface BatchResult {
    * contracts have created for it, or {@link NO_OBJECTS}.
    */
   readonly objects: Float64Array
-  /** The tips that the sealer has earned in this batch. `changes` does not include them. */
+  /**
+   * The tips that the transactions of this batch pay to the block's sealer. `changes` does not
+   * include them.
+   */
   readonly tips: bigint
   /** The batch's changes to the tables, as encoded by `packShare`. */
   readonly changes: Uint8Array

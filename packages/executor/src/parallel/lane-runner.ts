@@ -101,7 +101,8 @@ function executeWhilePossible(
       work[at + 2] = world.work.storedBytes
     }
   } catch {
-    // The error is not lost: the block's own thread executes the transaction again, and throws it there.
+    // The error is not lost: the batch's result is discarded, and the thread that owns the block
+    // executes the transaction again and throws there.
   }
   return receipts
 }

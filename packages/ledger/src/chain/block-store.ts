@@ -81,7 +81,10 @@ export interface BlockStoreComponents {
   readonly suite: CryptoSuite
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
-  /** A store that was opened on the same chain when the chain was shorter. The new store shares its block cache. */
+  /**
+   * A block store that was opened earlier on the same chain, when the chain was shorter. The new
+   * store shares its cache of decoded blocks.
+   */
   readonly earlier?: BlockStore | undefined
 }
 
@@ -119,7 +122,10 @@ class TableBlockStore implements BlockStore {
   #membership: Membership
   /** The store has every block from this number on. Above 1 only after the node has joined from a snapshot. */
   #first = 1
-  /** The parent hash of block `#first`, which the next older block must have. Set once older blocks have been added. */
+  /**
+   * The parent hash of block `#first`. The next older block that is downloaded must have this hash.
+   * Set once older blocks have been added.
+   */
   #hashBefore: Uint8Array | undefined
   /** Detects overlapping writes. The store has no queue of its own, because `BlockCommitter` serialises the writers. */
   #isWriting = false

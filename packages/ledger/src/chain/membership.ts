@@ -45,8 +45,9 @@ export function readMembership(
 }
 
 /**
- * The working sealers, which are those that vote. Usually these are all sealers. In rPBFT with random selection, the
- * first sealer works alone until a rotation adds others (protocol/rpbft §2).
+ * The working sealers, which are those that vote. Usually these are all sealers. An rPBFT chain
+ * without recorded working sealers has only the first sealer vote, until a rotation adds others
+ * (protocol/rpbft §2).
  */
 function workersOf(
   storage: Pick<TableStorage, 'select'>,

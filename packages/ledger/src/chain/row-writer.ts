@@ -18,8 +18,9 @@ export class RowWriter {
   }
 
   /**
-   * Like {@link put}, for the only row that a block writes to a table outside of the state root. The tables do not keep
-   * the row after the commit, so a large value is freed early.
+   * Like {@link put}, but only for a table that the state root does not cover, and to which a block
+   * writes a single row. The tables then do not keep the row after the commit, so a large value is
+   * freed early.
    */
   putOnly(table: string, key: ByteText, values: Values): void {
     const rows = new Map([[key, new Map(Object.entries(values))]])

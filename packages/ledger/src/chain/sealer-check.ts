@@ -30,7 +30,7 @@ export class SealerCheck {
   #sealers: readonly NodeId[]
   #last: Pick<SealedBlock, 'number' | 'hash'> = { number: 0, hash: new Uint8Array() }
 
-  /** `first` lists the working sealers of block 1, according to this node's genesis file. */
+  /** `first` lists the sealers that vote on block 1, according to this node's genesis file. */
   constructor(first: readonly NodeId[]) {
     this.#sealers = first
   }

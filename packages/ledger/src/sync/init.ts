@@ -26,7 +26,10 @@ import type { PeerClock } from './peer-clock.ts'
 import type { SnapshotDraft, SnapshotSource } from './snapshot/draft.ts'
 import type { SoleSealerNotes } from './sole-sealer/guard.ts'
 
-/** Options of the operator. Defaults are those of C++ nodes. */
+/**
+ * The operator's options for synchronising blocks and transactions. Defaults are those of C++
+ * nodes.
+ */
 export interface SynchronizerInit {
   readonly groupId: number
   readonly blocks?: Partial<BlockSyncOptions>

@@ -46,7 +46,10 @@ const TOO_MUCH_WORK = 0x49
 const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
 /** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1
-/** Snapshots of version 2 have headers and no blocks. Older releases cannot read them, and refuse their offers. */
+/**
+ * Format version of snapshot offers. Snapshots of version 2 contain headers instead of whole
+ * blocks. Older releases cannot read them, and refuse such offers.
+ */
 const SNAPSHOTS_VERSION = 2
 /** Maximum number of snapshots that a node offers. */
 const PACKET_SNAPSHOTS_MAX = 16
@@ -144,7 +147,7 @@ export type SyncPacket =
   /** A piece of a snapshot, compressed. Empty if the sender no longer has it. */
   | { readonly type: 'piece'; readonly hash: HashText; readonly bytes: Uint8Array }
 
-/** Encodes a packet. Hashes of a transaction status are sorted, as in C++ nodes. */
+/** Encodes a packet. The hashes in a `transactionsStatus` packet are sorted, as C++ nodes do. */
 export function encodeSyncPacket(
   packet: SyncPacket,
   rules: VersionRules = DEFAULT_RULES,
@@ -419,7 +422,7 @@ function encodeSnapshot({ height, hash, digest }: SnapshotPoint): Uint8Array {
 }
 
 function readSnapshots(items: RlpList): SyncPacket {
-  // Older releases offer snapshots without headers.
+  // Ignores the offers of older releases, whose snapshots contain no headers.
   if (versionOf(items, 1) < SNAPSHOTS_VERSION) return { type: 'snapshots', points: [] }
   const list = items.list(0, PACKET_SNAPSHOTS_MAX)
   const points = list.items.map((_, i): SnapshotPoint => {

@@ -1,6 +1,6 @@
 /**
- * Receivers in distribution trees (protocol/p2p), for packets that start outside of the tree of consensus nodes, and for
- * status messages.
+ * Chooses the peers to which a node sends a packet in a distribution tree (protocol/p2p). Covers
+ * transactions that start at this node, even if it is no consensus node, and status messages.
  * @module
  */
 import {
@@ -35,7 +35,10 @@ export interface StatusTree extends ConsensusTree {
   readonly members: readonly NodeId[]
 }
 
-/** The range of members that get their status messages through the tree of one consensus node. */
+/**
+ * The members are divided into ranges, one per consensus node. This is one such range, whose
+ * members get their status messages through a tree below that node.
+ */
 export interface StatusSlot {
   /** Index of the range's first member in `members`. */
   readonly start: number
@@ -54,12 +57,16 @@ export function statusSlot(tree: StatusTree): StatusSlot | undefined {
   return { start, last: Math.min(start + size - 1, members.length - 1) - start + 1 }
 }
 
-/** Receivers of this node's status. The tree omits a few members, which random gossip reaches. */
+/**
+ * The peers to which this node sends its status message. The tree omits a few members, which get
+ * statuses only from randomly chosen peers.
+ */
 export function statusTargets(tree: StatusTree): readonly NodeId[] {
   const slot = statusSlot(tree)
   if (slot === undefined) return []
   const { members, consensusNodes, self, reachable, width = TREE_WIDTH } = tree
-  // Position 0 is the consensus node, which gets its statuses from other peers.
+  // Position 0 of the tree is its consensus node. That node is left out here, because it gets its
+  // statuses from other peers.
   const nodeAt = (position: number): NodeId | undefined =>
     position === 0 ? undefined : members[(position + slot.start - 1) % members.length]
   const slotTree: Tree = { nodeAt, last: slot.last, width, reachable }

@@ -79,7 +79,10 @@ export class Cancellations {
     return true
   }
 
-  /** Whether the transaction has a pending cancellation, so that this node no longer proposes it. */
+  /**
+   * Whether this node wants to cancel the transaction by using up its nonce, and so no longer
+   * proposes it.
+   */
   has(hash: HashText): boolean {
     return this.#open.has(hash)
   }

@@ -5,19 +5,25 @@ import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
 import type { ShareOptions } from './shares/options.ts'
 
-/** Options of the operator. Defaults are those of C++ nodes. */
+/** The operator's options for the transaction pool. Defaults are those of C++ nodes. */
 export interface TxPoolInit {
   readonly chainId: number
   readonly groupId: number
   /** Maximum number of pending transactions. Default 102,400. */
   readonly countMax?: number
-  /** Maximum size of pending transactions: their encoding, and data and extra data a second time. Default 512 MiB. */
+  /**
+   * Maximum total size of the pending transactions. A transaction counts as its encoded length
+   * plus, a second time, the length of its data and extra data. Default 512 MiB.
+   */
   readonly bytesMax?: number
   /** Maximum time in the pool, ms. Default 600,000. */
   readonly expirationMs?: number
   /** Ethereum transactions of one sender that may wait for an earlier nonce. Default 512. */
   readonly noncesAhead?: number | undefined
-  /** If given, senders take turns and each gets a limited share of the pool. Default: one queue for all. */
+  /**
+   * If given, senders take turns in filling a block, and each may use only a part of the pool.
+   * Default: one queue for all, in the order of arrival.
+   */
   readonly shares?: Partial<ShareOptions> | undefined
 }
 

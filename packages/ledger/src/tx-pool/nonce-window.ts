@@ -45,7 +45,10 @@ export class NonceWindow {
     return false
   }
 
-  /** Moves on to the next block, and removes the nonces of the block that leaves the window. */
+  /**
+   * Moves the window of recent blocks on to block `number`. The nonces of the block that leaves the
+   * window no longer count as used.
+   */
   beginBlock(number: number): void {
     this.#oldest = Math.max(0, number - BLOCK_LIMIT_WINDOW)
     if (!this.#open.takes(number)) {

@@ -48,7 +48,10 @@ export const PoolResult: Readonly<Record<PoolResultName, ImportResult>> = {
   },
 }
 
-/** Why sealers have dropped a valid transaction. */
+/**
+ * The pool's answers for a valid transaction that sealers have dropped: `work` if it was too
+ * expensive to execute, and one for each kind of unsafe behaviour.
+ */
 export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', ImportResult>> = {
   work: {
     status: Status.gasOverflow,

@@ -40,7 +40,10 @@ export class Waiting {
   readonly #arrivedMs: number[] = []
   readonly #isNonceUsed: boolean[] = []
   readonly #print = { high: 0, low: 0 }
-  /** The slot that {@link nextToSweep} returns next. `undefined` between two passes. */
+  /**
+   * The pool slot at which the periodic check for expired transactions continues. `undefined` when
+   * it starts again from the oldest.
+   */
   #unswept: Slot | undefined
 
   get count(): number {
@@ -57,7 +60,10 @@ export class Waiting {
     return this.#links.next(slot)
   }
 
-  /** Returns the next slot of a pass through the pool, or `NO_SLOT` at its end. Transactions may leave between calls. */
+  /**
+   * Returns the next slot for the periodic check for expired transactions, or `NO_SLOT` at the end
+   * of the pool. Transactions may leave the pool between calls.
+   */
   nextToSweep(): Slot {
     const slot = this.#unswept ?? this.first
     this.#unswept = slot === NO_SLOT ? undefined : this.next(slot)

@@ -5,7 +5,10 @@
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { BlockSyncState, ChainPoint } from './state.ts'
 
-/** The hash that each peer claims for the block after `head`, taken from the peers' latest status messages. */
+/**
+ * The hash that each peer says the block after `head` has, taken from the peers' latest status
+ * messages.
+ */
 export function claimsOfStatuses(
   { peers }: BlockSyncState,
   head: ChainPoint,

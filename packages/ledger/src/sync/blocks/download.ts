@@ -77,7 +77,10 @@ function bytesFor({ first, last }: Shard, answered: Answered): number {
   return bytes
 }
 
-/** Whether the queue accepts a block. The block after the head is exempt from the size limits, because progress depends on it. */
+/**
+ * Whether the queue of downloaded blocks accepts another one. The block right after this node's
+ * latest one is exempt from the size limits, because no other can be executed before it.
+ */
 function hasRoom(
   { head, options, applying, halt }: BlockSyncState,
   queue: ReadonlyMap<number, BlockCandidate>,
@@ -94,7 +97,7 @@ function averaged(average: number, bytes: number): number {
   return average === 0 ? bytes : average + (bytes - average) * AVERAGE_WEIGHT
 }
 
-/** Whether a block of the request is missing. */
+/** Whether any block that this request asked for is still missing. */
 function lacks(state: BlockSyncState, { first, last }: Shard, answered?: Answered): boolean {
   for (let number = first; number <= last; number++) {
     if (isMissing(state, number) && answered?.has(number) !== true) return true
@@ -212,7 +215,10 @@ function nextMissing(
   return undefined
 }
 
-/** End of the range of missing blocks that starts at `from`. */
+/**
+ * The last block of the run that starts at `from` and whose blocks are all missing and not yet
+ * requested.
+ */
 function runEnd(
   state: BlockSyncState,
   shards: readonly Shard[],

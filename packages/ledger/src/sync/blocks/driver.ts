@@ -83,7 +83,10 @@ type ApplyEffect = Extract<BlockSyncEffect, { type: 'apply' }>
 
 type DriverEvent = EventWithout<BlockSyncEvent, 'moment'>
 
-/** Holds the state of block synchronisation and executes the effects of its steps. Contains no decisions. */
+/**
+ * Holds the state of block synchronisation, and executes the effects that `stepBlockSync` returns.
+ * All decisions are made in that function.
+ */
 export class BlockSyncDriver {
   readonly #host: BlockSyncHost
   readonly #inbox: DriverEvent[] = []

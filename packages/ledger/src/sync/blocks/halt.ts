@@ -31,7 +31,8 @@ export function onDiffers(
   },
 ): BlockSyncTransition {
   const { number, from, hash, reason, moment } = found
-  // Consensus, or the block of another peer, has filled this height in the meantime.
+  // The differing result no longer matters: consensus, or another peer's block, has filled this
+  // height in the meantime.
   if (number !== state.head.number + 1) return { state, effects: [] }
   if (state.halt === undefined) {
     const remindAtMs = moment.nowMs + REMIND_MS

@@ -25,7 +25,10 @@ export class HeadProof {
   #hash: HashText | undefined
   #proof: Uint8Array | undefined
   #askedAtMs = Number.NEGATIVE_INFINITY
-  /** The peers that were asked and have not answered. Only the first answer of each is verified. */
+  /**
+   * The peers that were asked for the proof and have not answered. Only the first answer of each is
+   * verified.
+   */
   #asked = new Set<NodeId>()
 
   constructor(host: HeadProofHost, request: Request) {

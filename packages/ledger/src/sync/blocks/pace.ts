@@ -1,6 +1,7 @@
 /**
- * Sizes the requests for blocks by the speed of each peer (protocol/synchronisation §5). Short requests let blocks
- * arrive nearly in their order, so that the node executes while it downloads. A second request hides the round trip.
+ * Chooses how many blocks to request from each peer, by its speed (protocol/synchronisation §5).
+ * Short requests let blocks arrive nearly in order, so that the node can execute while it
+ * downloads. A peer may have two requests open, so that it is not idle during the round trip.
  * @module
  */
 import type { Moment } from '../group-view.ts'
@@ -21,7 +22,7 @@ const GROWTH_MAX = 4
  * come from a long round trip, which smaller requests would not shorten.
  */
 const BYTES_MIN = 262_144
-/** A slow peer gets no request while another one is this many times faster. */
+/** A slow peer gets no request for blocks while another peer is this many times faster. */
 const OUTPACED = 8
 
 /** Computes a peer's speed and the size of its next request, from a request that it has just completed. */

@@ -12,7 +12,10 @@ export const SHARDS_MAX = 8
 export const PEER_SHARDS_MAX = 2
 /** Maximum distance of requested blocks from the head of the chain. */
 export const QUEUE_BLOCKS_MAX = 256
-/** Number of expired requests whose late answers are still accepted. */
+/**
+ * Number of timed-out requests for blocks that are remembered, so that their late answers are still
+ * accepted.
+ */
 export const EXPIRED_MAX = 16
 /**
  * Maximum number of peers outside of the group that this node tracks. Such a peer is considered
@@ -28,9 +31,15 @@ export const DIFFERING_MAX = 8
 /** A node that is more than this many blocks behind does not take part in consensus (protocol/synchronisation §5). */
 export const FAR_BEHIND_BLOCKS = 20
 
-/** Options of the operator. Defaults are those of C++ nodes. */
+/**
+ * The operator's options for downloading blocks and sending status messages. Defaults are those of
+ * C++ nodes.
+ */
 export interface BlockSyncOptions {
-  /** Whether status messages go along the tree and to random peers, instead of to all peers. PBFT and rPBFT only. */
+  /**
+   * Whether status messages go along the distribution tree and to a few random peers, instead of to
+   * all peers. PBFT and rPBFT only.
+   */
   readonly isStatusByTree: boolean
   readonly gossipIntervalMs: number
   readonly gossipPeers: number
@@ -154,7 +163,10 @@ export interface Halt {
   readonly number: number
   /** Hashes of the blocks whose result differs on this node, in order of detection. Those blocks are not executed again. */
   readonly hashes: readonly HashText[]
-  /** Peers that have already sent a block in `hashes`. Those peers are not asked again. */
+  /**
+   * Peers that have already sent one of the blocks whose result differs on this node. Those peers
+   * are not asked again.
+   */
   readonly heard: ReadonlySet<NodeId>
   readonly remindAtMs: number
 }
@@ -173,7 +185,10 @@ export interface BlockSyncState {
   readonly removed: ReadonlyMap<NodeId, ChainPoint>
   readonly shards: readonly Shard[]
   readonly expired: readonly Shard[]
-  /** Expired requests since the last received or committed block. */
+  /**
+   * Number of times that requests for blocks have timed out since the last received or committed
+   * block. Later requests get a longer time limit.
+   */
   readonly unanswered: number
   readonly queue: ReadonlyMap<number, BlockCandidate>
   readonly queueBytes: number
@@ -244,7 +259,10 @@ export type BlockSyncEffect =
       readonly from: number
       readonly count: number
     }
-  /** Checks, executes and commits a block. An `applied` event follows. One at a time. */
+  /**
+   * Checks, executes and commits a downloaded block. The driver answers with an `applied` event.
+   * Only one block is applied at a time.
+   */
   | {
       readonly type: 'apply'
       readonly candidate: BlockCandidate

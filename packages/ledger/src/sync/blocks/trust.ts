@@ -59,7 +59,10 @@ export function avoid(state: BlockSyncState, offence: Offence): BlockSyncTransit
   }
 }
 
-/** Records that a block of this peer was committed. Its claimed height is believed again, and its timeouts are forgiven. */
+/**
+ * Records that a block from this peer was committed. The height that the peer announces is believed
+ * again, and its timeouts are forgiven.
+ */
 export function trust(state: BlockSyncState, peer: NodeId): BlockSyncState {
   const known = state.distrust.get(peer)
   const distrust =

@@ -104,7 +104,8 @@ export function onUndecided(
   if (applying === undefined) return { state, effects: [] }
   const { candidate, evidence: tried } = applying
   const { number, hash, bytes } = candidate
-  // Consensus has filled this height in the meantime.
+  // The block is no longer needed, because consensus has committed one of this height in the
+  // meantime.
   if (number !== state.head.number + 1) return { state, effects: [] }
   const isKnown = state.undecided?.hash === hash
   const undecided: Undecided =

@@ -99,7 +99,10 @@ function traced(
   }
 }
 
-/** The receipts that arrived with the block, if they match its header. */
+/**
+ * The receipts that a peer sent with the block. `undefined` if they cannot be decoded or do not
+ * match the header's receipts root.
+ */
 function receiptsIn(
   bytes: Uint8Array,
   terms: {

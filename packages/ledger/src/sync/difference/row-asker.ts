@@ -6,7 +6,9 @@ import { type ListedRow, stateRootOf, tablesOf } from './row-list.ts'
 import { listedRowBytes } from './row-server.ts'
 
 const ANSWER_MS = 5000
-/** Pause between two requests, which matches the rate limit of the other side. */
+/**
+ * Pause between two requests for parts of a block's rows. Peers ignore requests that come too fast.
+ */
 const NEXT_MS = 100
 /**
  * How often all peers are searched for one that can send a block's rows, with `ROUND_MS` between
@@ -14,7 +16,9 @@ const NEXT_MS = 100
  */
 const ROUNDS_MAX = 6
 const ROUND_MS = 10_000
-/** Maximum amount of data from one peer. */
+/**
+ * Maximum number of a block's written rows, and of their bytes, that are accepted from one peer.
+ */
 const ROWS_MAX = 1_000_000
 const BYTES_MAX = 134_217_728
 
@@ -28,7 +32,7 @@ export interface RowAskerComponents {
   readonly bcosTsPeers: () => readonly NodeId[]
 }
 
-/** The block whose rows are needed. */
+/** The block whose written rows are requested from peers, to compare them with this node's. */
 export interface RowsWanted {
   readonly number: number
   readonly hash: HashText

@@ -8,9 +8,9 @@ import type { WrittenBlocks } from './written-blocks.ts'
 /** Maximum size of an answer. A larger row is sent alone. */
 const ANSWER_BYTES = 1_048_576
 const ANSWER_ROWS = 4096
-/** Minimum interval of answers per peer. Earlier requests are ignored. */
+/** Minimum time between two answers to the same peer. A request that comes sooner is ignored. */
 const PAUSE_MS = 50
-/** Overhead per row in addition to names and values. */
+/** Estimated bytes per row in addition to its field names and values. */
 const ROW_BYTES = 32
 
 export interface RowServerComponents {

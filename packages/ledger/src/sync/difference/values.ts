@@ -12,7 +12,10 @@ const DIGEST_DIGITS = 16
 /** Number of equal characters shown before the first difference of long values. */
 const BEFORE_MAX = 32
 
-/** Printable text, otherwise `0x` and hex digits. Long values are truncated and followed by their length and hash. */
+/**
+ * Formats a stored value for an operator: as text if it is printable, otherwise as `0x` and hex
+ * digits. Long values are truncated and followed by their length and hash.
+ */
 export function shownValue(value: ByteText, suite: Pick<CryptoSuite, 'hash'>): string {
   const text = readable(value)
   if (text.length <= SHOWN_MAX) return text

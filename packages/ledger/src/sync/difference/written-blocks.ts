@@ -1,7 +1,10 @@
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { ExecutedBlock, HashedRows, StateTables } from '@bcos-ts/protocol/ports'
 
-/** Maximum number of blocks, and of their transactions in total. */
+/**
+ * The written rows of recent blocks are kept for at most this many blocks, and this many
+ * transactions in total.
+ */
 const BLOCKS_MAX = 64
 const TRANSACTIONS_MAX = 4096
 

@@ -76,7 +76,10 @@ export class SignerClaims {
     return untilMs === undefined || clock.nowMs() >= untilMs
   }
 
-  /** Verifies the claimed signers, on other threads if available, and sets the sender of each transaction whose claim is true. */
+  /**
+   * Verifies the transactions' signatures against the public keys that peers have sent, on other
+   * threads if available. Sets the sender of each transaction whose key is right.
+   */
   async check(pieces: readonly DecodedPiece[]): Promise<void> {
     const { signatures } = this.#host
     const claims = this.#believed(pieces)

@@ -16,7 +16,10 @@ const GOSSIP_MS = 1000
  * that creates the missing contract, so it must wait for the block.
  */
 const BLOCK_MS = 2000
-/** Time limit for the pending transactions to leave the pool, because one may never get into a block. */
+/**
+ * Maximum time to wait for the pool's earlier transactions to be committed. The limit is needed
+ * because one of them may never get into a block.
+ */
 const PENDING_MS = 10_000
 
 export interface ContractWaitHost {
@@ -66,7 +69,10 @@ export class ContractWait {
     return true
   }
 
-  /** Ends the current wait if its conditions are met. Returns whether it has ended with this call. */
+  /**
+   * Ends the current wait for missing contracts once the earlier transactions have left the pool
+   * and this node has their blocks. Returns whether the wait has ended with this call.
+   */
   advance(): boolean {
     const { clock, head, inFlight, isPending } = this.#host
     const wait = this.#wait

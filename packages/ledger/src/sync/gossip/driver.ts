@@ -74,7 +74,7 @@ const SHARED_SLICE = 512
  * cheaper per signature.
  */
 const SLICE = 256
-/** Cost of recovering an unknown signer, as a multiple of the cost of verifying a known one. */
+/** Cost of recovering a public key from a signature, as a multiple of the cost of verifying the signature with a known key. */
 const RECOVERY_COST = 4
 /**
  * Interval at which transactions that stay in the pool are announced again. Otherwise a transaction that only this node
@@ -99,7 +99,7 @@ const TEMPORARY_REFUSALS: ReadonlySet<number> = new Set([
 
 export interface GossipHost
   extends OutboxHost, Omit<ScreeningHost, 'head' | 'isVoting' | 'isNeeded'> {
-  /** Whether a member that has sent no status yet may be a C++ node, although the pool does not count it as one. */
+  /** Whether a member that has sent no status yet could turn out to be a C++ node. The pool counts only known C++ members. */
   readonly mayMeetCpp: () => boolean
   /** Verifies signatures on other cores. If absent, this thread verifies them. */
   readonly signatures?: SignatureBatches | undefined
@@ -129,7 +129,7 @@ export class GossipDriver {
   #cancelTick: (() => void) | undefined
   /** The pool's transactions at the last periodic check. Those still there at the next check are announced to peers again. */
   #waiting: ReadonlySet<HashText> = new Set()
-  /** True while gossip adds a transaction to the pool. Tells such transactions from those that consensus adds for a proposal. */
+  /** True while gossip adds a transaction to the pool. Any other peer's transaction that enters the pool came in a proposal. */
   #isImporting = false
   #subscriptions: readonly (() => void)[] = []
 
@@ -241,7 +241,7 @@ export class GossipDriver {
     }
   }
 
-  /** Whether enough sealers have the transaction, so that the failure of this node does not lose it. */
+  /** Resolves with whether enough sealers get the transaction in time, so that a failure of this node does not lose it. */
   whenHeld(hash: HashText, timeoutMs: number): Promise<boolean> {
     return this.#settled.has(hash) ? Promise.resolve(true) : this.#holders.wait(hash, timeoutMs)
   }

@@ -27,7 +27,10 @@ export class Gathering {
     this.#sendLater()
   }
 
-  /** Sends the collected transactions at once if the oldest of them is in `hashes`. */
+  /**
+   * Sends the collected transactions at once, without the usual delay, if the oldest of them is
+   * among the urgent `hashes`.
+   */
   prioritize(hashes: readonly HashText[]): void {
     const [oldest] = this.#transactions
     if (oldest !== undefined && hashes.includes(oldest.hashText)) this.#send()

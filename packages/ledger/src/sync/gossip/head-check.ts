@@ -20,7 +20,7 @@ import type { GroupView } from '../group-view.ts'
  */
 export const GENESIS_REQUEST = { type: 'blocksRequest', from: 0, count: 1 } as const
 
-/** How long to wait for the remaining sealers after a majority has responded. */
+/** How long to wait for the remaining sealers' heights after a majority has responded. */
 const ANSWER_MS = 1000
 /** How long to wait for absent members after the first one has responded. Peers reconnect every ten seconds. */
 const ABSENT_MS = 12_000
@@ -54,7 +54,10 @@ interface Round {
   readonly ticket: number
   readonly askAtMs: number
   readonly answered: Set<NodeId>
-  /** The peers that have answered the probe or sent a status. Older releases of bcos-ts only send a status. */
+  /**
+   * The peers that have answered the request for their height, or sent a status. Older releases of
+   * bcos-ts only send a status.
+   */
   readonly heard: Set<NodeId>
   /**
    * The deadline for the sealers' answers. Once those are in, the deadline for receiving blocks
@@ -70,7 +73,10 @@ export class HeadCheck {
   readonly #host: HeadCheckHost
   /** The latest height that each connected member has claimed. */
   readonly #heights = new Map<NodeId, number>()
-  /** The unanswered probe of each peer. A peer has only one at a time, because answers cannot be told apart. */
+  /**
+   * The unanswered height request (probe) of each peer. A peer has only one at a time, because
+   * answers cannot be told apart.
+   */
   readonly #open = new Map<NodeId, { readonly round: Round; readonly atMs: number }>()
   /**
    * Sealers that have not answered a probe in time. Later checks do not wait for them until they
@@ -136,8 +142,8 @@ export class HeadCheck {
   }
 
   /**
-   * Removes the answer to a probe from a packet of blocks, and returns the other blocks. Throws a typed error for a
-   * malformed block.
+   * Takes the answer to this node's request for block 0, which only probes the peer's height, out
+   * of a packet of blocks. Returns the other blocks. Throws a typed error for a malformed block.
    */
   onBlocks(from: NodeId, blocks: readonly Uint8Array[]): readonly Uint8Array[] {
     const { suite, clock } = this.#host
@@ -203,7 +209,10 @@ export class HeadCheck {
     return true
   }
 
-  /** Sends or repeats a probe. Waits for the peer's first status, because a C++ node ignores requests until it has sent that. */
+  /**
+   * Sends or repeats the request that probes a peer's height. Waits for the peer's first status,
+   * because a C++ node ignores requests until it has sent that.
+   */
   #ask(id: NodeId, round: Round, nowMs: number): void {
     const askedAtMs = this.#open.get(id)?.atMs ?? -Infinity
     if (!this.#heights.has(id) || nowMs < askedAtMs + ASK_AGAIN_MS) return

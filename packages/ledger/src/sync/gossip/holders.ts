@@ -8,7 +8,10 @@ import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import { type GroupView, shuffled } from '../group-view.ts'
 
-/** Time for peers to receive and check a transaction before they are asked. */
+/**
+ * Time that peers get to receive and check a transaction before this node asks whether they have
+ * it.
+ */
 const FIRST_MS = 25
 const AGAIN_MS = 75
 

@@ -218,7 +218,10 @@ export class TransactionInbox {
     return ofPeer
   }
 
-  /** The slot of a queued transaction, or `NO_SLOT` unless the queued copy is the one at this position of this packet. */
+  /**
+   * The slot (number in the queue's index) of the transaction at `position` of this packet.
+   * `NO_SLOT` if it is not queued, or if the queued copy came from elsewhere.
+   */
   #ownSlot(received: ReceivedPacket, position: number): Slot {
     const slot = this.#slotAt(received.batch, position, received.hashes[position]!)
     const isOwn =

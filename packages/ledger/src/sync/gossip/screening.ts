@@ -42,10 +42,13 @@ const RETRY_MS = 1000
 
 type Finding = WorkExcess | UnsafeTransaction
 
-/** The transactions of one sender in a batch. `fresh` are those that have not been screened yet. */
+/**
+ * The transactions of one sender in a batch of test executions. `fresh` are those that have not
+ * been tested yet.
+ */
 interface Turn {
   readonly sender: Address
-  /** The sender's transactions that were screened and passed on earlier, and are in no block yet. */
+  /** The sender's transactions that were tested and passed on earlier, and are in no block yet. */
   readonly pending: readonly Transaction[]
   readonly fresh: readonly Transaction[]
 }
@@ -94,7 +97,10 @@ export class Screening {
    */
   readonly #oneByOne = new Set<Address>()
   #refreshed = { height: -1, atMs: 0 }
-  /** Cancels the timer of the next batch. Set from the first queued transaction until the pause after the last batch has ended. */
+  /**
+   * Cancels the timer that starts the next batch of test executions. Set from the first queued
+   * transaction until the pause after the last batch has ended.
+   */
   #cancelTimer: (() => void) | undefined
 
   constructor(host: ScreeningHost, passOn: (transaction: Transaction) => void) {
@@ -107,7 +113,10 @@ export class Screening {
     })
   }
 
-  /** Queues a transaction for screening. In a group without C++ members, passes it on at once. */
+  /**
+   * Queues a transaction for a test execution. In a group without C++ members, passes it on to
+   * gossip at once.
+   */
   add(transaction: Transaction): void {
     if (this.#queues.size === 0 && !this.#host.isNeeded()) return this.#passOn(transaction)
     const sender = this.#senderOf(transaction)
@@ -116,12 +125,18 @@ export class Screening {
     if (this.#cancelTimer === undefined) this.#runAfter(GATHER_MS)
   }
 
-  /** Withholds a transaction that arrived in a proposal from gossip. Usually its block follows, and it needs no screening. */
+  /**
+   * Withholds a transaction that arrived in a proposal from gossip. Usually its block is committed
+   * soon, and it then needs no test execution.
+   */
   addProposed({ hashText }: Transaction): void {
     if (this.#host.isNeeded()) this.#proposed.add(hashText)
   }
 
-  /** Screens the transactions of proposals that are still in the pool. */
+  /**
+   * Queues for a test execution those transactions that arrived in proposals and are still in the
+   * pool.
+   */
   screenProposed(): void {
     const left = [...this.#proposed].flatMap((hash) => this.#host.pool.get(hash) ?? [])
     this.#proposed.clear()
@@ -312,9 +327,9 @@ export class Screening {
   }
 
   /**
-   * Executes transactions on the latest state, and returns the first one that exceeds a limit or is unsafe. The first
-   * `repeated` transactions have been screened before. Those that call an address without a contract are added to
-   * `lacking`.
+   * Test-executes transactions on the latest state, and returns the first one that exceeds a limit
+   * or is unsafe. The first `repeated` transactions have passed an earlier test. Transactions that
+   * call an address without a contract are added to `lacking`.
    */
   #execute(
     transactions: readonly Transaction[],
@@ -399,7 +414,10 @@ function cutAt(turns: readonly Turn[], index: number): readonly Turn[] {
 
 function batchDeadline(clock: Clock, repeated: number): WorkWatch {
   let endMs = Infinity
-  /** The position of the running transaction, or `undefined` if that transaction may run to its end. */
+  /**
+   * The index of the running transaction if it may be interrupted at the time limit, or `undefined`
+   * if it may run to its end.
+   */
   let interruptible: number | undefined
   return {
     laneMs: BATCH_MS,

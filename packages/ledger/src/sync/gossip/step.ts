@@ -105,7 +105,10 @@ export type GossipEffect =
       readonly hashes: readonly HashText[]
       readonly startIndex: number | undefined
     }
-  /** Forwards the packet unchanged and processes its new transactions. */
+  /**
+   * Forwards the received packet of transactions unchanged to `forwardTo`, and queues its new
+   * transactions for the pool.
+   */
   | {
       readonly type: 'accept'
       readonly forwardTo: readonly NodeId[]
@@ -115,7 +118,10 @@ export type GossipEffect =
   | { readonly type: 'request'; readonly to: NodeId; readonly hashes: readonly HashText[] }
   /** This node no longer seals. Its pending transactions are sent to a sealer. */
   | { readonly type: 'handOver'; readonly to: NodeId }
-  /** This node has reached the sealers again. Its pending transactions may be unknown to them, and must be `submitted` again. */
+  /**
+   * This node is connected to a sealer again. The sealers may not know its pending transactions, so
+   * the driver must send those again, with a `submitted` event.
+   */
   | { readonly type: 'submitPool' }
 
 export interface GossipTransition {

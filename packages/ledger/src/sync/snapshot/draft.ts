@@ -21,7 +21,7 @@ export interface SnapshotDraft {
   hasPiece(hash: HashText): boolean
   /** Stores a compressed piece. Throws `SYNC_FALSE_SNAPSHOT` if its content does not have the SHA-256 `hash`. */
   addPiece(hash: HashText, bytes: Uint8Array): Promise<void>
-  /** The content of a stored piece. */
+  /** The content of a snapshot piece that has been downloaded and stored. */
   piece(hash: HashText): Uint8Array
   /**
    * Creates the database and replaces the empty one with it. The group restarts. Throws `SYNC_FALSE_SNAPSHOT` when the

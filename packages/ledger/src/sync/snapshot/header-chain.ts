@@ -23,7 +23,10 @@ const LONG_LIST = 0xf7
 /** Maximum size of a header, enough for thousands of sealers. */
 const HEADER_BYTES_MAX = 262_144
 
-/** Number of pieces with headers, which are the first ones of a snapshot. */
+/**
+ * A snapshot is split into pieces, and the first ones contain the block headers. Returns how many
+ * those are for a chain of this height.
+ */
 export const headerPieces = (height: number): number => Math.ceil(height / PIECE_HEADERS)
 
 /** Packs the encoded headers of consecutive blocks into one piece of a snapshot, each without its parent hash. */

@@ -22,9 +22,15 @@ import { type OlderPeer, type OlderState, startOlder, stepOlder } from './older-
 
 const TICK_MS = 500
 const PROGRESS_MS = 30_000
-/** How long this thread checks blocks before it writes them and yields to consensus. */
+/**
+ * How long this thread checks downloaded older blocks at a stretch, before it writes them and lets
+ * consensus run.
+ */
 const PORTION_MS = 8
-/** Pause after a portion of blocks, as a multiple of the time that the portion took. */
+/**
+ * After checking and writing some older blocks, the download pauses for this multiple of the time
+ * that they took.
+ */
 const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {

@@ -66,7 +66,7 @@ export interface JoinState {
   /** Nodes that have sent invalid data and are not asked again. */
   readonly refused: ReadonlySet<NodeId>
   readonly target: SnapshotPoint | undefined
-  /** Sealers of the target's block, after the chain was checked. */
+  /** The sealers of the chosen snapshot's block. Set once its chain of headers has been checked. */
   readonly sealers: readonly NodeId[]
   readonly work: Work
   readonly left: BlockRanges

@@ -83,7 +83,7 @@ function react(state: JoinState, event: JoinEvent): JoinTransition {
 
 function onStatus(state: JoinState, event: Extract<JoinEvent, { type: 'status' }>): JoinState {
   const { from, height, isBcosTs, nowMs } = event
-  // The first status starts the time to wait for offers.
+  // The time limit for collecting snapshot offers starts with the first status from any peer.
   const sinceMs = state.peers.size === 0 && state.phase === 'looking' ? nowMs : state.sinceMs
   return withPeer({ ...state, sinceMs }, from, { height, isBcosTs })
 }
@@ -173,7 +173,10 @@ function askOffers(state: JoinState, nowMs: number): JoinTransition {
   return { state: next, effects: [{ type: 'askOffers', to }] }
 }
 
-/** Waits until so many sealers of the checked chain offer the same digest that one of them must be honest. */
+/**
+ * Waits until so many sealers of the snapshot's block offer the same snapshot that one of them must
+ * be honest.
+ */
 function confirm(state: JoinState, nowMs: number): JoinTransition {
   const { target, sealers } = state
   if (target === undefined) return stay(state)

@@ -107,7 +107,10 @@ export class ForkSearch {
   }
 }
 
-/** Runs `read`, and returns `undefined` if the database or an archive is unavailable. The fork search then restarts later. */
+/**
+ * Runs `read`, and returns `undefined` if the database or an archive of blocks is unavailable. The
+ * search for a fork is then started again later.
+ */
 export function unlessUnreadable<T>(read: () => T): T | undefined {
   try {
     return read()

@@ -26,9 +26,15 @@ export interface SoleSealerNotes {
    * `true` only once.
    */
   claimTakeOver?(): boolean
-  /** Whether the operator has given up the branch that begins with this block. */
+  /**
+   * Whether the operator has chosen to ignore the other branch of a fork, which begins with this
+   * block.
+   */
   isAbandoned(hash: HashText): boolean
-  /** The path of the file that the operator creates to give up the branch that begins with this block. */
+  /**
+   * The path of the file that the operator creates to ignore the other branch of a fork, which
+   * begins with this block.
+   */
   abandoningFile(hash: HashText): string
 }
 

@@ -31,7 +31,10 @@ const TRIAL_MAX_MS = 2000
  * have at least this many transactions.
  */
 const LARGE_BLOCK = 100
-/** After a slow transaction or block, the leader executes every block before proposing it for this long, whatever its size. */
+/**
+ * After a slow transaction or block, the leader executes every block before proposing it, even a
+ * large one. That lasts for this long.
+ */
 const FORCED_TRIAL_MS = 600_000
 /**
  * A sender or member that has used more than its fraction of a block's execution time is left out

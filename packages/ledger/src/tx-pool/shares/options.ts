@@ -1,6 +1,9 @@
 /** How a pool and a leader divide room and time among senders: section `[shares]` of `group.N.ini`. */
 export interface ShareOptions {
-  /** Time in which a block should execute, ms. Default 500. */
+  /**
+   * Target for the execution time of one block, ms. A leader fills its blocks accordingly. Default
+   * 500.
+   */
   readonly blockMs: number
   /**
    * Time limit for one transaction when the leader executes a block before proposing it, ms. While
@@ -14,7 +17,10 @@ export interface ShareOptions {
    * 1.
    */
   readonly tableMs: number
-  /** Whether a PBFT leader executes a block before it proposes it. Default `auto`: except in a run of large blocks. */
+  /**
+   * Whether a PBFT leader executes a block before it proposes it. Default `auto`: it does, unless
+   * both that block and the previous one are large.
+   */
   readonly executesFirst: 'auto' | 'always' | 'never'
   /**
    * How long a sender may submit nothing after its transaction was dropped as too expensive or too

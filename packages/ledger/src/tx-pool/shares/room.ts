@@ -39,7 +39,10 @@ export function fitsAllowance(share: Amount, bytes: number): boolean {
   return share.count < ALLOWANCE.count && share.bytes + bytes <= ALLOWANCE.bytes
 }
 
-/** Whether a sender may add a transaction of this size to a pool that is not full. */
+/**
+ * Whether a sender may add a transaction of this size to a pool that is not full, without exceeding
+ * its own or its member's part of the pool.
+ */
 export function fitsShare(
   sender: Share,
   bytes: number,

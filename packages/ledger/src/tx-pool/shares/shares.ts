@@ -186,7 +186,10 @@ export class Shares {
     return this.#bySlot[slot]?.member !== undefined
   }
 
-  /** Whether {@link choose} leaves a transaction out even if no other one waits. */
+  /**
+   * Whether {@link choose} leaves a transaction out even if no other one waits, because its sender
+   * has used too much execution time.
+   */
   isHeldBack(slot: Slot, nowMs: number): boolean {
     if (this.#options.transactionMs === 0) return false
     const share = this.#bySlot[slot]!

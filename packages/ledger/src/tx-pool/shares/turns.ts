@@ -59,7 +59,7 @@ export function fillInTurns(shares: Iterator<Share>, terms: Filling): Transactio
   return draft.chosen
 }
 
-/** The block that is being filled, with its predicted time. */
+/** The block that a leader is filling with transactions, with its predicted execution time. */
 class Draft {
   readonly chosen: Transaction[] = []
   readonly terms: Filling
