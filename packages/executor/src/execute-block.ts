@@ -50,7 +50,8 @@ export interface ExecutorComponents extends WorldComponents {
   readonly parallel?: ParallelInit
   /**
    * The kinds of unsafe transactions that this node accepts in a proposed block instead of refusing
-   * them. @default none
+   * them.
+   * @default none
    */
   readonly tolerated?: readonly Hazard[] | undefined
 }

@@ -42,7 +42,8 @@ export interface WorldComponents {
   /**
    * Mirrors `tx_execute.enable_parallel=false` on a chain before 2.3. C++ nodes then skip their
    * planning of parallel execution, which changes the state roots, so all nodes need the same
-   * value. The option does not affect whether this node executes in parallel. @default false
+   * value. The option does not affect whether this node executes in parallel.
+   * @default false
    */
   readonly isWithoutPlan?: boolean
   /** Replaces parameters of the extension `ethereum`, for Ethereum's own tests. */

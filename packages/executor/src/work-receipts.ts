@@ -3,7 +3,8 @@
  * (*work*) fails with a receipt and uses its nonce (protocol/ethereum-execution §7). Only sealers
  * count work. They record the failure as a mark in the block header, so a node that executes the
  * committed block again gets the same hash without counting. The mark always refers to the last
- * transaction of its block. @module
+ * transaction of its block.
+ * @module
  */
 import { equalBytes, utf8 } from '@bcos-ts/common'
 import type { Block, BlockHeader } from '@bcos-ts/protocol'

@@ -2,7 +2,8 @@
  * Counts the *work* of a proposed block: a measure of execution time that is the same on every
  * machine (protocol/execution §20). Gas cannot limit time, because in 2.x a frame that runs out of
  * gas gets it back, and native contracts have fixed prices. One unit of work equals one gas of
- * ordinary instructions. @module
+ * ordinary instructions.
+ * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import type { CompleteTables } from '@bcos-ts/protocol/internal/parts'

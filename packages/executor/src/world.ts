@@ -90,12 +90,14 @@ export interface Extension extends EthereumParameters {
   readonly hasOlderContracts: boolean
   /**
    * Whether the group has the extension `direct_calls`, with which a contract cannot administer the
-   * group in the name of its caller. @default false
+   * group in the name of its caller.
+   * @default false
    */
   readonly hasDirectCalls?: boolean
   /**
    * Whether the group has the extension `work_receipts`, with which an Ethereum transaction that is
-   * too expensive to execute gets a failed receipt instead of being dropped. @default false
+   * too expensive to execute gets a failed receipt instead of being dropped.
+   * @default false
    */
   readonly hasWorkReceipts?: boolean
   /**

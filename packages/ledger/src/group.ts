@@ -66,14 +66,15 @@ export interface GroupInit {
   readonly storage: Pick<Startable, 'stop'>
   /**
    * Time limit for stopping the group's components. Set it if the storage has a database server
-   * that may never answer, and may be closed during a write. @default no limit
+   * that may never answer, and may be closed during a write.
+   * @default no limit
    */
   readonly stopLimit?: StopLimit | undefined
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */
   readonly foundations?: readonly Startable[]
   /**
-   * Decides whether a downloaded block has valid signatures of the sealers. @default the consensus
-   * engine
+   * Decides whether a downloaded block has valid signatures of the sealers.
+   * @default the consensus engine
    */
   readonly syncedBlocks?: SyncedBlockCheck
   /** Creates the pool, and must pass `admission` on to it. `admission` returns the reason to refuse a client's transaction, if any. */

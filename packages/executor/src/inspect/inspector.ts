@@ -14,8 +14,8 @@ export interface InspectorInit {
   /** The oldest block whose state `source` can provide. */
   readonly oldestBlock: () => number
   /**
-   * Runs one request to read, simulate or trace, for example on a worker thread. @default runs on
-   * the calling thread, with the deadline of `source`
+   * Runs one request to read, simulate or trace, for example on a worker thread.
+   * @default runs on the calling thread, with the deadline of `source`
    */
   readonly run?: (job: Inspection, client?: string) => InspectionResult | Promise<InspectionResult>
 }

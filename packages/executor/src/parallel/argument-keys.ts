@@ -3,7 +3,8 @@
  * that keeps all calls which share it on one thread of parallel execution. Two calls that
  * conflicted mostly have an argument in common that few other calls have, such as the key of a row.
  * The argument at that position then serves as a key for later calls. A wrong guess costs only
- * time. @module
+ * time.
+ * @module
  */
 import { LruMap, rangeToHex } from '@bcos-ts/common'
 import type { ExecutableTransaction } from '../executable.ts'

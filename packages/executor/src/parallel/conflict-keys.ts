@@ -1,7 +1,8 @@
 /**
  * Predicts a transaction's conflict keys: values, such as addresses, that stand for the state it
  * will use. Transactions with a common key are executed on the same thread. A wrong prediction
- * costs only time. @module
+ * costs only time.
+ * @module
  */
 import { rangeToHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'

@@ -1,6 +1,7 @@
 /**
  * The result of a batch of transactions that one thread has executed, and its encoding for the
- * transfer between threads. @module
+ * transfer between threads.
+ * @module
  */
 import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'

@@ -1,6 +1,7 @@
 /**
  * Executes batches of a block's transactions, each on its own copy of the tables. Runs both in
- * worker threads and in the thread that executes the block. @module
+ * worker threads and in the thread that executes the block.
+ * @module
  */
 import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common'
 import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/ports'

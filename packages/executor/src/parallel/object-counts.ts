@@ -3,7 +3,8 @@
  * call. Each object gets the next address from a counter that runs through the whole block. So a
  * thread that executes a call in parallel must be told how many objects all earlier calls create.
  * The actual counts are compared with the predictions afterwards, so a wrong prediction costs only
- * time. @module
+ * time.
+ * @module
  */
 import { LruMap } from '@bcos-ts/common'
 

@@ -1,6 +1,7 @@
 /**
  * Executes a block on several threads (lanes), with the same result as serial execution. See
- * `docs/explanation/parallel-execution.md`. @module
+ * `docs/explanation/parallel-execution.md`.
+ * @module
  */
 import type { UnrootedReceipt } from '../executable.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
@@ -26,8 +27,9 @@ export interface ParallelInit {
    */
   readonly spent?: () => number
   /**
-   * Overhead of parallel execution in microseconds. @default { segment: 1000, transaction: 2 } for
-   * JIT-compiled code on four threads or more, else { segment: 2000, transaction: 100 }
+   * Overhead of parallel execution in microseconds.
+   * @default { segment: 1000, transaction: 2 } for JIT-compiled code on four threads or more, else
+   * { segment: 2000, transaction: 100 }
    */
   readonly overhead?: Overhead
   /** The costs and conflicts of earlier calls, from which blocks are planned. @default measured by this executor */

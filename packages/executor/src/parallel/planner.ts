@@ -1,10 +1,13 @@
 /**
  * Plans the parallel execution of a block. Each transaction has conflict keys: values that stand
- * for the state it is expected to use. Transactions that share a key, directly or through others,
- * form a *unit*. Units are distributed over *batches*, each of which one thread (*lane*) executes.
- * A transaction that cannot run in parallel is a barrier: everything before it is finished first,
- * as in C++ nodes (protocol/parallel-execution §2). The range between two barriers is a *segment*,
- * and runs serially when a second thread is not worthwhile. @module
+ * for the state it is expected to use.
+ *
+ * Transactions that share a key, directly or through others, form a *unit*. Units are distributed
+ * over *batches*, each of which one thread (*lane*) executes. A transaction that cannot run in
+ * parallel is a barrier: everything before it is finished first, as in C++ nodes
+ * (protocol/parallel-execution §2). The range between two barriers is a *segment*, and runs
+ * serially when a second thread is not worthwhile.
+ * @module
  */
 
 /** What the planner knows about a transaction. */
@@ -43,7 +46,8 @@ export interface PlanOptions {
   readonly overhead: { readonly segment: number; readonly transaction: number }
   /**
    * A range of transactions that runs in parallel ends once its expected time has reached this many
-   * microseconds, and it has at least one transaction per thread. @default Infinity
+   * microseconds, and it has at least one transaction per thread.
+   * @default Infinity
    */
   readonly costMax?: number
 }

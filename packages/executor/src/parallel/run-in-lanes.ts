@@ -3,7 +3,8 @@
  * segment is divided into batches, and each batch runs in block order on its own copy of the
  * tables. The result equals that of serial execution under two conditions. No batch may have
  * written what another has used. And each transaction must have been told correctly how many
- * temporary objects, such as opened tables, the earlier ones create. @module
+ * temporary objects, such as opened tables, the earlier ones create.
+ * @module
  */
 import { logBloom } from '@bcos-ts/protocol'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'

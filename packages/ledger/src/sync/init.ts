@@ -36,7 +36,8 @@ export interface SynchronizerInit {
   readonly transactions?: Partial<GossipOptions>
   /**
    * Whether a single sealer's word is believed, as in Raft, where no sealer is assumed to be
-   * malicious. @default false
+   * malicious.
+   * @default false
    */
   readonly trustsSealers?: boolean
   /**

@@ -2,7 +2,8 @@
  * Encodes and decodes the packets of synchronisation, which is P2P module 9
  * (protocol/synchronisation §2). A packet is one byte with its type plus one, followed by one RLP
  * list. 2.x has six types. Types from 0x40 on exist only between bcos-ts nodes and are never sent
- * to C++ nodes. @module
+ * to C++ nodes.
+ * @module
  */
 import { concatBytes, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
 import {

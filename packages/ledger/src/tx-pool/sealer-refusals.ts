@@ -1,6 +1,7 @@
 /**
  * Handles valid transactions that sealers refuse, because they are unsafe or exceed the limit on
- * work, the executor's measure of execution time (protocol/shares §5 and §8). @module
+ * work, the executor's measure of execution time (protocol/shares §5 and §8).
+ * @module
  */
 import { type Clock, Emitter, type Logger } from '@bcos-ts/common'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'

@@ -1,6 +1,7 @@
 /**
  * Checks whether a transaction is valid in the next block. Unlike the pool's local limits per
- * sender, these rules also apply to the proposals of other nodes. @module
+ * sender, these rules also apply to the proposals of other nodes.
+ * @module
  */
 import {
   type Address,

@@ -3,7 +3,8 @@
  * (protocol/shares §8). Another transaction may be about to create that contract, which could
  * change whether the call is safe. So the transaction waits until those that are already on their
  * way are in blocks, and this node has those blocks. An address may stay without a contract for
- * ever, so each transaction waits only once. @module
+ * ever, so each transaction waits only once.
+ * @module
  */
 import type { Clock } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'

@@ -3,8 +3,11 @@
  * caller marks that moment by taking a number, the *ticket*. The status messages received so far
  * cannot answer the question, because newer ones may be on their way. So the node sends each sealer
  * a probe request. A connection keeps its order, so the answer arrives after the sealer's status
- * for every earlier block. The height to reach is fixed when the answers are in, so even a node
- * that is always a block behind passes each check. @module
+ * for every earlier block.
+ *
+ * The height to reach is fixed when the answers are in, so even a node that is always a block
+ * behind passes each check.
+ * @module
  */
 import type { Clock, Logger } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'

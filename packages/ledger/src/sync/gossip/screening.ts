@@ -1,14 +1,19 @@
 /**
  * In a group with C++ members, test-executes ("screens") the transactions of clients before gossip
  * passes them on (protocol/shares §8). A C++ leader executes whatever its pool has, even a call
- * that crashes it. The rules follow. A transaction is tested only when this node has every block
- * that existed at its arrival. If it calls an address without a contract, another transaction may
- * be about to create one there, so it waits once and is tested again. Senders take turns, and the
- * transactions of one sender are passed on in their order. A transaction is tested twice: after its
- * sender's earlier transactions that are in no block yet, and without those, because a C++ leader
- * may execute them in any order. An unsafe or too expensive transaction is refused only once those
- * earlier ones have left the pool, since they may be the cause. Screening uses at most half of the
- * thread's time, because it pauses for as long as each batch has taken. @module
+ * that crashes it.
+ *
+ * Invariants:
+ * - A transaction is tested only when this node has every block that existed at its arrival.
+ * - If a transaction calls an address without a contract, another transaction may be about to
+ *   create one there. So the transaction waits once for that, and is then tested again.
+ * - Senders take turns, and the transactions of one sender are passed on in their order.
+ * - A C++ leader may execute transactions in any order. So each is tested both after its sender's
+ *   earlier uncommitted transactions, and without them.
+ * - An unsafe or too expensive transaction is refused only once its sender's earlier transactions
+ *   have left the pool, because they may be the cause. Until then it waits.
+ * - Screening uses at most half of the time, because it pauses for as long as each batch has taken.
+ * @module
  */
 import { type Clock, isBcosError, type Logger, messageOf } from '@bcos-ts/common'
 import { inBackground } from '@bcos-ts/common/internal'

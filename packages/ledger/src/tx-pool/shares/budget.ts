@@ -1,11 +1,14 @@
 /**
- * Measures how long blocks take, and charges that time to the shares of their transactions (protocol/shares §4). It also
- * tells a leader when to try a block, and which transactions are too slow.
+ * Measures how long blocks take to execute, and charges that time to the senders of their
+ * transactions (protocol/shares §4). Also tells a leader when to execute its block before proposing
+ * it (a *trial*), and which transactions are too slow.
  *
  * Invariants:
- * - Time is measured on this machine, so it never decides a vote or a hash. Only the trial of a leader is ended for time.
+ * - Time is measured on this machine, so it never decides a vote or a hash. Only a leader's trial
+ *   is aborted for taking too long.
  * - A transaction is reported as too slow only if `transactionMs` is set.
- * - A rest for used time lasts at most `REST_MAX_MS`. Only the pause after a drop can make a share rest for longer.
+ * - A sender that has used too much time is left out of blocks for at most `REST_MAX_MS`. Only the
+ *   penalty for a dropped transaction can last longer.
  * @module
  */
 import { assert, type Clock, Emitter, equalBytes, type Logger, LruMap } from '@bcos-ts/common'

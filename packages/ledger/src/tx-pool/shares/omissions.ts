@@ -1,6 +1,7 @@
 /**
- * Counts for each leader the blocks that leave out an old transaction (protocol/shares §6). This is a hint and no proof:
- * the leader may not have received it.
+ * Counts for each leader how many of its blocks leave out a transaction that has long waited in
+ * this node's pool (protocol/shares §6). That hints at censorship but does not prove it, because
+ * the leader may not have received the transaction.
  * @module
  */
 import { type Logger, type Metrics, type Recorder, recorderOf } from '@bcos-ts/common'

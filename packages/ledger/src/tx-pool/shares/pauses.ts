@@ -2,7 +2,8 @@
  * Refuses new transactions of a sender for a while (a *pause*) after one of its transactions was
  * dropped as too expensive or too slow to execute (protocol/shares §5). A dropped transaction pays
  * no fee, so without the pause its sender could make the sealers execute one after the other for
- * free. @module
+ * free.
+ * @module
  */
 import { LruMap } from '@bcos-ts/common'
 import { type Address, type HashText, TransactionStatus } from '@bcos-ts/protocol'

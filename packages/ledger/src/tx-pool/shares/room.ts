@@ -1,6 +1,7 @@
 /**
  * Decides how much of the pool's capacity one sender or member may take (protocol/shares §2). A
- * transaction that the pool has accepted is never evicted to make room. @module
+ * transaction that the pool has accepted is never evicted to make room.
+ * @module
  */
 import type { Share } from './share.ts'
 

@@ -1,9 +1,12 @@
 /**
- * The pool's record of one sender, member or voter: what it has waiting, and how much time it has used.
+ * A *share* is the pool's record of one sender, one member organisation, or one sender of
+ * administrative votes: which transactions it has waiting, and how much execution time it has used.
  *
  * Invariants:
- * - `count` and `bytes` of a member are the sums over its senders. Only the shares of senders and voters list transactions.
- * - A share with waiting transactions, or one that rests, is never forgotten.
+ * - `count` and `bytes` of a member are the sums over its accounts. The share of a member lists no
+ *   transactions itself.
+ * - A share is never deleted while it has waiting transactions, or is left out of blocks for using
+ *   too much time.
  * @module
  */
 import { SlotList } from '../../slots/slot-list.ts'

@@ -1,12 +1,16 @@
 /**
- * Measures one execution of a block, and ends the trial of a leader when its time is over (protocol/shares §4).
+ * Measures one execution of a block. When a leader executes its own block before proposing it (a
+ * *trial*), also cuts the block short once its time limit has passed (protocol/shares §4).
  *
- * A *pass* is one run through the block. With a database server the executor can need several, while it fetches missing rows.
- * The time of a transaction is the measured time of its execution, plus an estimate for storing its results afterwards.
+ * A *pass* is one run through the block. With a database server the executor can need several,
+ * while it fetches missing rows. The time of a transaction is the measured time of its execution,
+ * plus an estimate for storing its results afterwards.
  *
  * Invariants:
- * - Only a trial is ever ended. A sealer that checks the proposal of another leader only measures it.
- * - Without a time limit for transactions, an ended trial keeps at least the first transaction.
+ * - Only a trial is ever cut short. A sealer that checks the proposal of another leader only
+ *   measures it.
+ * - Without a time limit for single transactions, a block that is cut short keeps at least its
+ *   first transaction.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'

@@ -1,11 +1,16 @@
 /**
- * Chooses the transactions of a block in rounds, in which each share adds one transaction (protocol/shares §3). The time of
- * a transaction is predicted from the last block of its sender. A member has one turn, which its accounts take in rounds of their own.
+ * Chooses the transactions of a block in rounds, in which each sender adds one transaction
+ * (protocol/shares §3). A transaction's execution time is predicted from the last block of its
+ * sender. In a closed group each member organisation adds one transaction per round, and its
+ * accounts take turns in supplying it.
  *
  * Invariants:
- * - The transactions of one share keep the order of their arrival. Ethereum transactions keep the order of their nonces.
- * - No share gets a second turn before every share that may take part has had its first.
- * - The first transaction is accepted whatever its size or time, so a large transaction is never starved.
+ * - The transactions of one sender keep the order of their arrival. Ethereum transactions keep the
+ *   order of their nonces.
+ * - No sender or member adds a second transaction before every other one that may take part has
+ *   added its first.
+ * - The block's first transaction is accepted whatever its size or time, so a large transaction is
+ *   never starved.
  * @module
  */
 import type { Transaction } from '@bcos-ts/protocol'
