@@ -15,7 +15,7 @@ import { TwoGroups } from './transfer-support.ts'
 
 const asset = 'coin1'
 
-describe.each(['0.4.0'])('the members of %s', { concurrent: false }, (release) => {
+describe.each(['0.4.0', '0.5.0'])('the members of %s', { concurrent: false }, (release) => {
   const stored = read(new URL(`fixtures/members-${release}.json.br`, import.meta.url))
   let all: TwoGroups
 

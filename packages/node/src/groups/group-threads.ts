@@ -8,7 +8,7 @@ import {
 import type { Startable } from '@bcos-ts/common'
 import type { LanePool } from '@bcos-ts/executor'
 import type { BlockStore, TableStorage, TxPool } from '@bcos-ts/protocol/ports'
-import { createThreadLanes, openCalls } from '@bcos-ts/workers'
+import { type CallsParts, createThreadLanes, openCalls } from '@bcos-ts/workers'
 import { createProofThread } from '@bcos-ts/workers/internal'
 import { threadEntry } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
@@ -17,7 +17,6 @@ import type { Chain } from '../execution.ts'
 import { whyNot, whyOff } from '../parts/features.ts'
 import { archivePlaceOf } from './archive-of.ts'
 import type { GroupComponents, GroupContext } from './group-components.ts'
-import type { Execution } from './open-execution.ts'
 
 /** How a thread finds the parts and the data of a group. */
 export function threadProgramOf(
@@ -76,7 +75,11 @@ export function proofThreadsOf(
 /** Runs read-only calls in threads, within the configured limits. */
 export function openGroupCalls(
   { settings, parts, components }: GroupContext,
-  { chain, executor, inspected }: Pick<Execution, 'chain' | 'executor' | 'inspected'>,
+  {
+    chain,
+    executor,
+    inspected,
+  }: Pick<CallsParts, 'executor' | 'inspected'> & { readonly chain: BlockStore },
 ): ReturnType<typeof openCalls> {
   const { timers, logger } = components
   const { callTimeLimitMs, callMemoryMiB, hasInlineCalls } = settings.config.execution
