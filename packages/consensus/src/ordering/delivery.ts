@@ -153,9 +153,8 @@ export class Delivery {
 
   async #deliver(batch: AppliedBatch, callers: readonly Callers[]): Promise<void> {
     const { application, afterBatch } = this.#init
-    const isNew = batch.header.number > this.#loadedBatch
+    const isNew = this.#isNew(batch)
     let { position } = batch.before
-    assert(!isNew || position === this.position, 'the orderer delivers consecutive positions')
     for (const [at, submission] of batch.submissions.entries()) {
       const { values, extension } = submission
       const own = callers[at]!
@@ -175,6 +174,13 @@ export class Delivery {
     assert(position === batch.after.position, 'the orderer delivers every value of a batch')
     this.snapshotFormat = batch.after.snapshotFormat
     await afterBatch(batch)
+  }
+
+  /** Whether the application lacks the values of a batch. It has those of a batch that a loaded snapshot contains. */
+  #isNew({ header, before }: AppliedBatch): boolean {
+    if (header.number <= this.#loadedBatch) return false
+    assert(before.position === this.position, 'the orderer delivers consecutive positions')
+    return true
   }
 
   /** A function that delivers the value with an index, unless it repeats an idempotency key, and returns its result. */
