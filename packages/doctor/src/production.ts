@@ -15,7 +15,7 @@ import {
 } from '@bcos-ts/provision/internal/autostart'
 import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
-import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
+import { connectAgent, filesOf, readSettings } from '@bcos-ts/provision/organisation'
 import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
@@ -129,7 +129,7 @@ async function checkMembership(folder: string): Promise<Conditions> {
     return {
       agent: problem === undefined ? [] : [warning('agent', problem, 'Read agent/nohup.out.')],
       sealers: sealersIn(view),
-      consent: [consentIn(folder, view)],
+      consent: consentIn(folder, view),
       quotas: await checkQuotas(folder, own),
     }
   } catch (error) {
@@ -140,11 +140,13 @@ async function checkMembership(folder: string): Promise<Conditions> {
   }
 }
 
-function consentIn(folder: string, { consent }: AllianceView): Finding {
+/** An additional node has neither the root key nor the recovery key, so only the member's first node is checked. */
+function consentIn(folder: string, { consent }: AllianceView): readonly Finding[] {
   try {
-    return checkConsent(folder, consent, recoveryKeyIn(folder))
+    if (readSettings(folder).furtherNodeOf !== undefined) return []
+    return [checkConsent(folder, consent, recoveryKeyIn(folder))]
   } catch (error) {
-    return failed('recovery key', error)
+    return [failed('recovery key', error)]
   }
 }
 

@@ -147,6 +147,8 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     })
     expect(await a.ask('getObserverList', 2)).toEqual([nodeId])
     expect(await sealersOf(a, 2)).toHaveLength(3)
+    const { out: findings } = await b.run('doctor', 'alliance-2', '--production')
+    expect(findings).not.toContain('--folder alliance-2')
     expect(readdirSync(join(b.folder, 'alliance-2'), { recursive: true })).not.toContain(
       'cert/ca.key',
     )
