@@ -248,10 +248,10 @@ export class RaftDriver implements BuiltInEngine {
   async #onTick(): Promise<void> {
     if (this.#sync.isHalted()) return
     if (this.#abstention !== undefined) return this.#abstain(this.#abstention)
-    if (this.#clock.nowMs() >= this.#checkAtMs) {
+    const isCheckDue = this.#clock.nowMs() >= this.#checkAtMs
+    if (isCheckDue) {
       await this.#checkLinks()
       await this.#checkLoad()
-      await this.#storeSequences()
     }
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
@@ -261,6 +261,8 @@ export class RaftDriver implements BuiltInEngine {
     this.#sealAtMs = untilMs
     if (proposal !== undefined)
       await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
+    // This write comes last: the next check extends the deadlines by its time, so a slow disk causes no election.
+    if (isCheckDue) await this.#storeSequences()
   }
 
   /** Tells the protocol why members may seem silent: this node has not listened, or their messages are still arriving. */
