@@ -10,13 +10,13 @@ import {
 import { ServiceClient } from '../src/internal.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { interruptedAfter } from './run-command.ts'
-import { LISTS, packed, PEOPLE, start } from './stored-members.ts'
+import { LISTS, packed, PEOPLE, PREPAYMENT, start } from './stored-members.ts'
 import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
 const file = process.argv[2]
 if (file === undefined)
-  throw new Error('Name the file, such as test/fixtures/members-0.4.0.json.br.')
+  throw new Error('Name the file, such as test/fixtures/members-0.5.0.json.br.')
 
 const extensions = genesisKeysOf(extensionsOfNewGroup(extensionsOf({ hasHiddenSettlement: true })))
 const { members, folder, node, cipher } = await start({ extensions, accounts: {}, files: {} })
@@ -47,6 +47,7 @@ const shop = new ServiceClient(all.of.shop.gateway, PEOPLE[0]!)
 const store = (name: keyof typeof LISTS, wait: number) =>
   shop.call('payList', { group, name, asset, content: btoa(LISTS[name]), wait }, { key: name })
 await store('paid', 60)
+await write(all.of.spy, 'pay', { ...PREPAYMENT, asset })
 const rule = { group, people: ['ann', 'bo'], limits: [{ asset, amount: '100' }] }
 await all.of.shop.call('setApprovalRule', rule, { key: 'rule', knownActors: PEOPLE })
 await store('waiting', 0)

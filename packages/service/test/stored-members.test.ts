@@ -10,7 +10,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type ListBatch, ServiceClient } from '../src/internal.ts'
 import { Journal } from '../src/store/journal.ts'
 import { GROUP as group } from './members.ts'
-import { LISTS, PEOPLE, read, start } from './stored-members.ts'
+import { LISTS, PEOPLE, PREPAYMENT, read, start } from './stored-members.ts'
+import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
 
 const asset = 'coin1'
@@ -61,6 +62,12 @@ describe.each(['0.4.0', '0.5.0'])('the members of %s', { concurrent: false }, (r
       { status: 'paidBefore', reference: 'Fees' },
     ])
   })
+
+  if (release !== '0.4.0') {
+    it('know the invoice that they have paid in advance', async () => {
+      await expect(write(all.of.spy, 'pay', { ...PREPAYMENT, asset })).rejects.toThrow('R-7')
+    })
+  }
 
   it('finish the list that they had begun', async () => {
     expect(await ended('begun')).toMatchObject({ outcome: 'paid', counts: { paid: 3 } })

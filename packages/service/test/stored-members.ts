@@ -40,6 +40,9 @@ export const LISTS = {
   waiting: 'spy,61\nbank,62',
 } as const
 
+/** What `spy` has paid in advance for an invoice, from release 0.5.0 on. */
+export const PREPAYMENT = { to: 'bank', amount: '3', invoiceNumber: 'R-7' } as const
+
 export const read = (file: string | URL): Stored =>
   JSON.parse(brotliDecompressSync(readFileSync(file)).toString())
 
