@@ -80,9 +80,11 @@ async function simulate(protocol: 'pbft' | 'raft', seed: number): Promise<void> 
   cluster.startAll()
   injectFaults(cluster, { ...FAULTS, prng: cluster.prng.fork() })
   const honest = FINAL_MEMBERS.filter((member) => !isCheater(member))
+  // A newcomer votes when it has caught up, so member 5 can become a voter before member 4.
+  const membersAt = (member: number) => group.membersAt(member).toSorted((a, b) => a - b)
   const isDone = () =>
     cluster.world.nowMs() > faultsEndMs(FAULTS) &&
-    honest.every((member) => group.membersAt(member).join() === FINAL_MEMBERS.join())
+    honest.every((member) => membersAt(member).join() === FINAL_MEMBERS.join())
   for (let round = 0; round < 300 && !isDone(); round++) {
     act(group, round, confirmed)
     await group.pass(600)
@@ -91,7 +93,7 @@ async function simulate(protocol: 'pbft' | 'raft', seed: number): Promise<void> 
   await group.pass(10_000)
 
   expect([group.violations, group.failures]).toEqual([[], []])
-  expect(honest.map((member) => group.membersAt(member))).toEqual(honest.map(() => FINAL_MEMBERS))
+  expect(honest.map(membersAt)).toEqual(honest.map(() => FINAL_MEMBERS))
   expect(honest.map((member) => group.machine(member).count)).toEqual(
     honest.map(() => group.log.length),
   )
