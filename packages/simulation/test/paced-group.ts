@@ -1,8 +1,8 @@
-import { toHex } from '@bcos-ts/common'
 /**
  * Four shipping nodes with a model of execution that takes no time, so every millisecond is one of waiting.
  * @module
  */
+import { createLogger, toHex } from '@bcos-ts/common'
 import type { PbftHost, PbftOptions } from '@bcos-ts/consensus'
 import type { Block } from '@bcos-ts/protocol'
 import { createSimulatedSuite, HEALTHY_LINKS, SimulatedCluster } from '@bcos-ts/testing/simulator'
@@ -29,6 +29,8 @@ export class PacedGroup {
   /** The blocks from 1 on, with the time of their first commit. */
   readonly blocks: { readonly block: Block; readonly hash: string; readonly atMs: number }[] = []
   readonly faults: string[] = []
+  /** The warnings in the logs of all nodes. */
+  readonly warnings: string[] = []
   readonly #suite = createSimulatedSuite()
   #nonce = 0
 
@@ -48,6 +50,10 @@ export class PacedGroup {
           : undefined
       return { ...host, chain: { ...host.chain, systemConfig } }
     }
+    const logger = createLogger({
+      isOn: (level) => level === 'warn',
+      write: ({ message }) => void this.warnings.push(message),
+    })
     this.cluster = new SimulatedCluster<ModelMessage, ModelNode>({
       seed,
       size: MACHINES.length,
@@ -64,6 +70,7 @@ export class PacedGroup {
           suite,
           options,
           alterHost,
+          logger,
           membering: () => ({ sealers }),
           companion: 'shipping',
           onCommitted: (block, hash) => this.#note(block, toHex(hash)),

@@ -45,6 +45,19 @@ describe('the time to a receipt', () => {
   })
 })
 
+it('warns of a stopped sealer every few seconds, and not at each of its turns', async () => {
+  const group = await startGroup()
+  group.cluster.crash(2)
+  await group.pass(5000)
+  group.warnings.length = 0
+  const startMs = group.nowMs
+  await group.sequentialRate(200)
+  const count = group.warnings.filter((one) => one.startsWith('ViewChangeWarning')).length
+  const countPerNode = count / group.cluster.up().length
+  expect(countPerNode).toBeGreaterThanOrEqual(1)
+  expect(countPerNode).toBeLessThanOrEqual(1 + (group.nowMs - startMs) / 2500)
+})
+
 describe('full blocks in a distant group', () => {
   const FULL = 100
   const load = (group: PacedGroup, count: number): void => {

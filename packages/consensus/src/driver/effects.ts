@@ -3,6 +3,7 @@
  * @module
  */
 import { type Clock, isBcosError, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
+import { createThrottle } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Attendance } from '../attendance.ts'
 import { HostFailedError } from '../errors.ts'
@@ -34,6 +35,11 @@ import { encodeVoteRecord } from './vote-record.ts'
 type Effect<T extends PbftEffect['type']> = Extract<PbftEffect, { readonly type: T }>
 
 const KEY_REPORT_MS = 10_000
+/**
+ * Shortest interval between two warnings of a failed view. A busy group skips the turn of a stopped leader many times a
+ * second. The interval is shorter than a view's timeout, so each view that uses up its time is reported.
+ */
+const TIMEOUT_REPORT_MS = 2500
 
 export interface EffectsInit {
   readonly host: CompleteHost
@@ -56,11 +62,14 @@ export interface EffectsInit {
 
 export class Effects {
   readonly #init: EffectsInit
+  readonly #isKeyReportDue: () => boolean
+  readonly #isTimeoutReportDue: () => boolean
   #sequence: number
-  #keyReportMs = -Infinity
 
   constructor(init: EffectsInit) {
     this.#init = init
+    this.#isKeyReportDue = createThrottle(KEY_REPORT_MS, { clock: init.clock })
+    this.#isTimeoutReportDue = createThrottle(TIMEOUT_REPORT_MS, { clock: init.clock })
     this.#sequence = init.sequence
   }
 
@@ -99,13 +108,10 @@ export class Effects {
       return work()
     } catch (error) {
       if (!isBcosError(error, 'CRYPTO_KEY_MODULE')) throw error
-      const { clock, logger } = this.#init
-      if (clock.nowMs() - this.#keyReportMs >= KEY_REPORT_MS) {
-        this.#keyReportMs = clock.nowMs()
-        logger.error('The node does not vote until its token signs again', {
+      if (this.#isKeyReportDue())
+        this.#init.logger.error('The node does not vote until its token signs again', {
           reason: error.message,
         })
-      }
       return undefined
     }
   }
@@ -313,7 +319,7 @@ export class Effects {
 
   #timedOut(effect: Effect<'timedOut'>, state: PbftState): undefined {
     const { sealer, logger } = this.#init
-    reportTimeout(logger, state, effect.toView)
+    if (this.#isTimeoutReportDue()) reportTimeout(logger, state, effect.toView)
     if (effect.txCount !== undefined) sealer.onTimeout(effect.txCount)
   }
 }
