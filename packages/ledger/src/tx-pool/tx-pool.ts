@@ -76,6 +76,8 @@ class MemoryTxPool implements RunningTxPool {
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
   #stopSweeping: (() => void) | undefined
+  /** Number of expired transactions that the log does not show yet. */
+  #expiredCount = 0
 
   constructor(init: TxPoolInit, components: TxPoolComponents) {
     this.#components = components
@@ -206,7 +208,7 @@ class MemoryTxPool implements RunningTxPool {
     }
     const request = { limit, bytesMax, take }
     const chosen = this.#shares?.choose(request) ?? fillInOrder(waiting, request)
-    for (const [one, reason] of stale) if (reason !== KEPT) this.#drop(one, reason)
+    for (const [one, reason] of stale) if (reason !== KEPT) this.#expire(one, reason)
     return chosen
   }
 
@@ -435,11 +437,13 @@ class MemoryTxPool implements RunningTxPool {
     return queued === undefined || !this.#queues.isGapped(queued)
   }
 
-  /** Drops expired transactions. Each call checks the next `SWEEP_COUNT` of the pool. */
+  /**
+   * Drops expired transactions. Each call checks the next `SWEEP_COUNT` of the pool, and logs how many have expired
+   * since the last call, here or while a block was filled.
+   */
   #sweep(): void {
     const height = this.#components.chain.height()
     const nowMs = this.#time.nowMs()
-    let dropped = 0
     for (let seen = 0; seen < SWEEP_COUNT; seen++) {
       const slot = this.#waiting.nextToSweep()
       if (slot === NO_SLOT) break
@@ -447,14 +451,19 @@ class MemoryTxPool implements RunningTxPool {
       const reason =
         whyStale(this.#expiry, slot, height, nowMs) ??
         (isOld ? whyUnable(this.#expiry, slot, nowMs) : undefined)
-      if (reason === undefined || reason === KEPT) continue
-      const transaction = this.#waiting.transaction(slot)
-      this.#drop(transaction, reason)
-      if (!isHeartbeat(transaction)) dropped += 1
+      if (reason !== undefined && reason !== KEPT)
+        this.#expire(this.#waiting.transaction(slot), reason)
     }
     this.#dropExcess()
     this.#shares?.sweep(nowMs)
-    if (dropped > 0) this.#logger.info('expired transactions dropped', { dropped })
+    if (this.#expiredCount > 0)
+      this.#logger.info('expired transactions dropped', { dropped: this.#expiredCount })
+    this.#expiredCount = 0
+  }
+
+  #expire(transaction: Transaction, reason: ImportResult): void {
+    if (!isHeartbeat(transaction)) this.#expiredCount += 1
+    this.#drop(transaction, reason)
   }
 
   /** Drops the waiting transaction whose nonce the committed `mined` has used. Returns its hash if another account took the nonce. */
