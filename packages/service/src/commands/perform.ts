@@ -119,7 +119,7 @@ function submit<TKind extends Kind>(
 export function progressOf({ terminal }: MemberContext): (operation: Operation) => void {
   let shown = ''
   return ({ text, problem }) => {
-    const line = safe(`${text}: ${problem === undefined ? 'waiting' : problem.message} …`)
+    const line = safe(`${text}: waiting${problem === undefined ? '' : ` (${problem.message})`} …`)
     if (line !== shown && (problem !== undefined || isTty(terminal.errors))) terminal.status(line)
     shown = line
   }
