@@ -324,7 +324,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   receiptAlert: '本机构的操作有了结果',
   paymentAlert: '收到款项',
   redemptionAlert: '持有方赎回了本机构的资产',
-  offerAlert: '收到报价，或本机构的报价已解除',
+  offerAlert: '收到要约，或本机构的要约已解除',
   documentAlert: '收到文档',
   transferAlert: '本机构的跨群组转账已到账或被退回',
   receivableAlert: '本机构的债务被转让，或发票已终结',

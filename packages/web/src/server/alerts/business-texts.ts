@@ -30,9 +30,9 @@ const OPERATIONS: Readonly<Record<Operation['kind'], Pair>> = {
   repayReceivable: ['Repaying a receivable', '偿还应收账款'],
   rejectReceivable: ['Rejecting a receivable', '拒绝应收账款'],
   cancelReceivable: ['Cancelling a receivable', '作废应收账款'],
-  makeOffer: ['An offer', '报价'],
-  acceptOffer: ['Accepting an offer', '接受报价'],
-  releaseOffer: ['Releasing an offer', '解除报价'],
+  makeOffer: ['An offer', '要约'],
+  acceptOffer: ['Accepting an offer', '接受要约'],
+  releaseOffer: ['Releasing an offer', '解除要约'],
   deploy: ['Deploying a contract', '部署合约'],
   call: ['Calling a contract', '调用合约'],
   setApprovalRule: ['Changing the approval rule', '修改复核规则'],
@@ -104,8 +104,8 @@ function transferText({ amount, asset, toGroup, state }: Transfer, money: Money)
 function offerText({ from, to, amount, asset }: Offer, hasEnded: boolean, money: Money): Pair {
   const sum = money(amount, asset)
   return hasEnded
-    ? [`The offer of ${sum} to ${to.name} has ended`, `向 ${to.name} 的报价已结束：${sum}`]
-    : [`${from.name} offers ${sum}`, `${from.name} 发来报价：${sum}`]
+    ? [`The offer of ${sum} to ${to.name} has ended`, `向 ${to.name} 的要约已结束：${sum}`]
+    : [`${from.name} offers ${sum}`, `${from.name} 发来要约：${sum}`]
 }
 
 const ENDINGS: Readonly<Record<string, string>> = {
