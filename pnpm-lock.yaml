@@ -49,11 +49,11 @@ catalogs:
       specifier: 2.5.0
       version: 2.5.0
     '@noble/curves':
-      specifier: 2.4.0
-      version: 2.4.0
+      specifier: 2.5.2
+      version: 2.5.2
     '@noble/hashes':
-      specifier: 2.4.0
-      version: 2.4.0
+      specifier: 2.5.1
+      version: 2.5.1
     '@openzeppelin/contracts':
       specifier: 5.7.0
       version: 5.7.0
@@ -257,6 +257,7 @@ overrides:
   solc@0.4.25>yargs: '-'
   solc@0.5.2>yargs: '-'
   ethers>@types/node: '-'
+  '@scure/bip39@2>@noble/hashes': '-'
 
 importers:
 
@@ -740,10 +741,10 @@ importers:
         version: 2.5.0
       '@noble/curves':
         specifier: 'catalog:'
-        version: 2.4.0
+        version: 2.5.2
       '@noble/hashes':
         specifier: 'catalog:'
-        version: 2.4.0
+        version: 2.5.1
       secp256k1:
         specifier: 'catalog:'
         version: 5.0.2
@@ -1368,7 +1369,7 @@ importers:
         version: link:../protocol
       '@noble/curves':
         specifier: 'catalog:'
-        version: 2.4.0
+        version: 2.5.2
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -1654,7 +1655,7 @@ importers:
         version: link:../protocol
       '@noble/hashes':
         specifier: 'catalog:'
-        version: 2.4.0
+        version: 2.5.1
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -2747,8 +2748,8 @@ packages:
     resolution: {integrity: sha512-k11yZxZg+t+gWvBbIswW0yoJlu8cHOC7dhunwOzoWH/mXGBiYyR4YY6hAEK/3EUs4UpB8la1RfdRpeGsFHkWsA==}
     engines: {node: ^14.21.3 || >=16}
 
-  '@noble/curves@2.4.0':
-    resolution: {integrity: sha512-P4/62zrgfH33CneE3Dn4WhJVA22YUU0eR51wKIan4NVRvwsA0YnPTwWGpNbpuacSujmSFLvyzpyuR30+fbq2Ew==}
+  '@noble/curves@2.5.2':
+    resolution: {integrity: sha512-3bU/EFdhd0MOqZOtnbY3LleUMT4ZFoGJxSWo8vZkmDnsxcQ3iUPHJ0F9PV6nQHo3RAaAG9VGy/OJYQUCk93meQ==}
     engines: {node: '>= 20.19.0'}
 
   '@noble/hashes@1.3.2':
@@ -2759,8 +2760,8 @@ packages:
     resolution: {integrity: sha512-jCs9ldd7NwzpgXDIf6P3+NrHh9/sD6CQdxHyjQI+h/6rDNo88ypBxxz45UDuZHz9r3tNz7N/VInSVoVdtXEI4A==}
     engines: {node: ^14.21.3 || >=16}
 
-  '@noble/hashes@2.4.0':
-    resolution: {integrity: sha512-X5XaVWZIBCT7HHZGm5I7ZQXDwLG+bGXuSrMQAW+7Zvl87h1kmc1ZB1VSRJcpUfoUrGQp4Fkoxm5kZ+Ms+aW+eA==}
+  '@noble/hashes@2.5.1':
+    resolution: {integrity: sha512-mhnBGOEFngMqupzVZ3fN0kiDrb5SMM9mXnG3FE4FlUSR+wRlaUr1P5GGvTc7aaiZfW5ZtDwPMILuy7IyNpIE4g==}
     engines: {node: '>= 20.19.0'}
 
   '@noble/post-quantum@0.4.1':
@@ -5517,7 +5518,7 @@ snapshots:
     dependencies:
       '@ethereumjs/rlp': 10.1.3
       '@ethereumjs/util': 10.1.3
-      '@noble/hashes': 2.4.0
+      '@noble/hashes': 2.5.1
       debug: 4.4.3
       lru-cache: 11.0.2
     transitivePeerDependencies:
@@ -5533,8 +5534,8 @@ snapshots:
       '@ethereumjs/common': 10.1.3
       '@ethereumjs/statemanager': 10.1.3
       '@ethereumjs/util': 10.1.3
-      '@noble/curves': 2.4.0
-      '@noble/hashes': 2.4.0
+      '@noble/curves': 2.5.2
+      '@noble/hashes': 2.5.1
       debug: 4.4.3
       eventemitter3: 5.0.4
     transitivePeerDependencies:
@@ -5544,7 +5545,7 @@ snapshots:
     dependencies:
       '@ethereumjs/rlp': 10.1.3
       '@ethereumjs/util': 10.1.3
-      '@noble/hashes': 2.4.0
+      '@noble/hashes': 2.5.1
       debug: 4.4.3
       lru-cache: 11.0.2
     transitivePeerDependencies:
@@ -5560,7 +5561,7 @@ snapshots:
       '@ethereumjs/rlp': 10.1.3
       '@ethereumjs/util': 10.1.3
       '@js-sdsl/ordered-map': 4.4.2
-      '@noble/hashes': 2.4.0
+      '@noble/hashes': 2.5.1
       debug: 4.4.3
       lru-cache: 11.0.2
     transitivePeerDependencies:
@@ -5569,8 +5570,8 @@ snapshots:
   '@ethereumjs/util@10.1.3':
     dependencies:
       '@ethereumjs/rlp': 10.1.3
-      '@noble/curves': 2.4.0
-      '@noble/hashes': 2.4.0
+      '@noble/curves': 2.5.2
+      '@noble/hashes': 2.5.1
 
   '@gerrit0/mini-shiki@3.23.0':
     dependencies:
@@ -5774,15 +5775,15 @@ snapshots:
     dependencies:
       '@noble/hashes': 1.8.0
 
-  '@noble/curves@2.4.0':
+  '@noble/curves@2.5.2':
     dependencies:
-      '@noble/hashes': 2.4.0
+      '@noble/hashes': 2.5.1
 
   '@noble/hashes@1.3.2': {}
 
   '@noble/hashes@1.8.0': {}
 
-  '@noble/hashes@2.4.0': {}
+  '@noble/hashes@2.5.1': {}
 
   '@noble/post-quantum@0.4.1':
     dependencies:
@@ -6186,9 +6187,7 @@ snapshots:
       '@noble/hashes': 1.8.0
       '@scure/base': 1.2.6
 
-  '@scure/bip39@2.4.0':
-    dependencies:
-      '@noble/hashes': 2.4.0
+  '@scure/bip39@2.4.0': {}
 
   '@shikijs/engine-oniguruma@3.23.0':
     dependencies:

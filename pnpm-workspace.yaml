@@ -50,8 +50,8 @@ catalog:
   '@harperfast/rocksdb-js': 2.15.0
   '@lezer/highlight': 1.2.5
   '@noble/ciphers': 2.5.0
-  '@noble/curves': 2.4.0
-  '@noble/hashes': 2.4.0
+  '@noble/curves': 2.5.2
+  '@noble/hashes': 2.5.1
   '@openzeppelin/contracts': 5.7.0
   '@scure/bip39': 2.4.0
   aws4fetch: 1.0.20
@@ -126,6 +126,8 @@ overrides:
   'solc@0.5.2>yargs': '-'
   # Its types of a newer Node.js would replace ours.
   'ethers>@types/node': '-'
+  # Only its word list is used, and it names a second version of this package.
+  '@scure/bip39@2>@noble/hashes': '-'
 
 minimumReleaseAge: 10080
 engineStrict: true
