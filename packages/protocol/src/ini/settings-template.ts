@@ -12,7 +12,7 @@ export function settingsText(
   return `[consensus]
     ; over how many hops votes are passed on
     ttl=2
-    ; how long a leader waits for a fuller block, in milliseconds; empty: 25 to 500, by the load
+    ; how long a leader waits for a fuller block, in milliseconds; empty: up to 150, by the load
     min_block_generation_time=
     enable_dynamic_block_size=true
     ; these two must be alike on all sealers of the group

@@ -82,7 +82,7 @@ export function moreEventsText(language: Language, blocks: readonly number[]): s
 export function moreBusinessText(language: Language, count: number): string {
   return pick(language, [
     `Further receipts, payments, offers and documents: ${count}. The web console lists them.`,
-    `另有 ${count} 条回执、收款、要约或文档消息，详见 Web 控制台。`,
+    `另有 ${count} 条回执、收款、要约或文档消息，详见网页控制台。`,
   ])
 }
 
