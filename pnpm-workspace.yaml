@@ -126,8 +126,6 @@ overrides:
   'solc@0.5.2>yargs': '-'
   # Its types of a newer Node.js would replace ours.
   'ethers>@types/node': '-'
-  # Only its word list is used, and it names a second version of this package.
-  '@scure/bip39@2>@noble/hashes': '-'
 
 minimumReleaseAge: 10080
 engineStrict: true

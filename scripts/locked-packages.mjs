@@ -18,6 +18,12 @@ import { manifestOf, PACKAGES, ROOT, SCOPE } from './workspace.mjs'
  */
 export const isCompiler = (dependency) => dependency.startsWith('solc-')
 
+/**
+ * Packages of which we import only data, so their dependencies are never loaded. The word list of `@scure/bip39` would
+ * otherwise bring a second version of `@noble/hashes`.
+ */
+const DATA_PACKAGES = new Set(['@scure/bip39'])
+
 function readLockFile() {
   // The parser exists only after the installation.
   const { parse } = createRequire(join(ROOT, 'tools', 'package.json'))('yaml')
@@ -47,6 +53,7 @@ function installedFolder(modules, name) {
 export function lockedPackages(names, peers = []) {
   const { importers, packages, snapshots } = readLockFile()
   const found = new Map()
+  const snapshotOf = (name, id) => (DATA_PACKAGES.has(name) ? {} : snapshots[id])
 
   function add(name, reference, modules, isOptional) {
     const { id, idWithPeers, specifier } = readReference(name, reference)
@@ -61,7 +68,7 @@ export function lockedPackages(names, peers = []) {
     found.set(name, { specifier, isOptional, isForSomeSystems: Boolean(os ?? cpu), folder })
     // pnpm links the dependencies of a package beside it.
     const beside = folder && join(folder, id.startsWith('@') ? '../..' : '..')
-    const { dependencies, optionalDependencies = {} } = snapshots[idWithPeers]
+    const { dependencies, optionalDependencies = {} } = snapshotOf(name, idWithPeers)
     for (const [one, its] of Object.entries({ ...dependencies, ...optionalDependencies }))
       if (peerDependenciesMeta[one]?.optional !== true)
         add(one, its, beside, isOptional || one in optionalDependencies)

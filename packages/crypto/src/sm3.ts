@@ -50,7 +50,7 @@ export class Sm3 extends HashMD<Sm3> {
     return [this.#a, this.#b, this.#c, this.#d, this.#e, this.#f, this.#g, this.#h]
   }
 
-  protected override set(...state: State): void {
+  protected set(...state: State): void {
     const [a, b, c, d, e, f, g, h] = state
     this.#a = a | 0
     this.#b = b | 0

@@ -3,7 +3,7 @@
  * What a user installs in empty projects, with the commands of the guides: the archives of `npm run pack` with three
  * package managers, and the command from a git address. All TypeScript snippets run there.
  */
-import { readFileSync, symlinkSync } from 'node:fs'
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { untestedPackages } from '../untested-packages.ts'
@@ -65,6 +65,20 @@ const withVersions = (command: string): string =>
 /** Prints the packages of which the project has several copies. */
 const DUPLICATES = `find node_modules -type f -path '*/@bcos-ts/*/package.json' | sed 's|.*/@bcos-ts/||' | sort | uniq -d`
 const IMPORT_SDK = `node --input-type=module -e "import { generateAccount } from '@bcos-ts/sdk'; import '@bcos-ts/sdk/channel'; console.log(typeof generateAccount)"`
+
+/** The workspace compiles with TypeScript 6, and a new project gets 7. */
+const TYPESCRIPT_7 = 'typescript@7.1.2 @types/node@24'
+
+/** The public entries with types of the packages in a folder. */
+const entriesIn = (scope: string): readonly string[] =>
+  readdirSync(scope).flatMap((folder) => {
+    const { name, exports = {} } = JSON.parse(
+      readFileSync(join(scope, folder, 'package.json'), 'utf8'),
+    )
+    return Object.keys(exports)
+      .filter((key) => !/\*|internal/.test(key) && JSON.stringify(exports[key]).includes('.d.ts'))
+      .map((key) => `${name}${key.slice(1)}`)
+  })
 
 describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   const shell = new Shell([])
@@ -150,8 +164,17 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   describe('with all archives', () => {
     beforeAll(async () => {
       await project('all')
-      await run('all', `${installKoffi} ../archives/*.tgz vitest@4`)
+      await run('all', `${installKoffi} ../archives/*.tgz vitest@4 ${TYPESCRIPT_7}`)
     }, TIMEOUT_MS)
+
+    it('compiles an import of each entry with TypeScript 7, without `skipLibCheck`', async (test) => {
+      const entries = entriesIn(join(modulesOf('all'), '@bcos-ts'))
+      test.expect(entries).toContain('@bcos-ts/crypto/sm2')
+      const imports = entries.map((entry, index) => `export * as entry${index} from '${entry}'\n`)
+      writeFileSync(join(shell.root, 'all', 'entries.mts'), imports.join(''))
+      const compile = 'npx tsc --noEmit --strict --module nodenext --types node entries.mts'
+      test.expect(await run('all', compile)).toBe('')
+    })
 
     describeSnippets(
       QUICK_GUIDES.filter((page) => page !== GETTING_STARTED),
