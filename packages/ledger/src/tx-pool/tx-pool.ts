@@ -20,7 +20,7 @@ import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protoco
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
 import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'
-import { type ExpiryTerms, GONE, KEPT, whyStale, whyUnable } from './expiry.ts'
+import { type ExpiryTerms, GONE, whyStale, whyUnable } from './expiry.ts'
 import { Gaps } from './gaps.ts'
 import type { TxPoolComponents, TxPoolInit } from './init.ts'
 import { refusalOfLength } from './length.ts'
@@ -33,14 +33,12 @@ import { standingOf } from './sender-rules.ts'
 import type { Share } from './shares/share.ts'
 import { Shares } from './shares/shares.ts'
 import { fillInOrder } from './shares/turns.ts'
+import { SWEEP_PERIOD_MS, Sweeper } from './sweeper.ts'
 import { Validity } from './validity.ts'
 import { type OutcomeListener, tell, Waiting } from './waiting.ts'
 
-const SWEEP_PERIOD_MS = 3000
 /** A larger step between two readings of the clock counts as a manual change, which must not expire transactions. */
 const LEAP_MAX_MS = 60_000
-/** Number of transactions that one periodic check for expired ones examines. */
-const SWEEP_COUNT = 10_000
 /** After a block, the nonces of this many senders outside of it are read too, because an EIP-7702 delegation can raise them. */
 const OTHER_SENDERS = 256
 /** Address prefix of native contracts. A full pool still examines calls to them, because they may be administrative votes. */
@@ -65,6 +63,7 @@ class MemoryTxPool implements RunningTxPool {
   readonly #countMax: number
   readonly #bytesMax: number
   readonly #expiry: ExpiryTerms
+  readonly #sweeper: Sweeper
   readonly #used: NonceWindow
   readonly #waiting = new Waiting()
   readonly #ethereum: EthereumRules
@@ -76,8 +75,6 @@ class MemoryTxPool implements RunningTxPool {
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
   #stopSweeping: (() => void) | undefined
-  /** Number of expired transactions that the log does not show yet. */
-  #expiredCount = 0
 
   constructor(init: TxPoolInit, components: TxPoolComponents) {
     this.#components = components
@@ -104,6 +101,11 @@ class MemoryTxPool implements RunningTxPool {
     this.budget = this.#shares?.budget
     const held = { waiting: this.#waiting, validity: this.#validity, shares: this.#shares }
     this.#expiry = { ...held, components, expirationMs: init.expirationMs ?? 600_000 }
+    this.#sweeper = new Sweeper({
+      terms: this.#expiry,
+      logger: this.#logger,
+      drop: (transaction, reason) => this.#drop(transaction, reason),
+    })
     this.#refusals = new SealerRefusals({
       ...shared,
       ...held,
@@ -208,7 +210,7 @@ class MemoryTxPool implements RunningTxPool {
     }
     const request = { limit, bytesMax, take }
     const chosen = this.#shares?.choose(request) ?? fillInOrder(waiting, request)
-    for (const [one, reason] of stale) if (reason !== KEPT) this.#expire(one, reason)
+    for (const [one, reason] of stale) this.#sweeper.expire(one, reason)
     return chosen
   }
 
@@ -437,33 +439,11 @@ class MemoryTxPool implements RunningTxPool {
     return queued === undefined || !this.#queues.isGapped(queued)
   }
 
-  /**
-   * Drops expired transactions. Each call checks the next `SWEEP_COUNT` of the pool, and logs how many have expired
-   * since the last call, here or while a block was filled.
-   */
   #sweep(): void {
-    const height = this.#components.chain.height()
     const nowMs = this.#time.nowMs()
-    for (let seen = 0; seen < SWEEP_COUNT; seen++) {
-      const slot = this.#waiting.nextToSweep()
-      if (slot === NO_SLOT) break
-      const isOld = nowMs > this.#waiting.arrivedMs(slot) + SWEEP_PERIOD_MS
-      const reason =
-        whyStale(this.#expiry, slot, height, nowMs) ??
-        (isOld ? whyUnable(this.#expiry, slot, nowMs) : undefined)
-      if (reason !== undefined && reason !== KEPT)
-        this.#expire(this.#waiting.transaction(slot), reason)
-    }
+    this.#sweeper.sweep(nowMs)
     this.#dropExcess()
     this.#shares?.sweep(nowMs)
-    if (this.#expiredCount > 0)
-      this.#logger.info('expired transactions dropped', { dropped: this.#expiredCount })
-    this.#expiredCount = 0
-  }
-
-  #expire(transaction: Transaction, reason: ImportResult): void {
-    if (!isHeartbeat(transaction)) this.#expiredCount += 1
-    this.#drop(transaction, reason)
   }
 
   /** Drops the waiting transaction whose nonce the committed `mined` has used. Returns its hash if another account took the nonce. */
