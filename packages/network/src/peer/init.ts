@@ -50,7 +50,7 @@ export interface Peer {
   readonly waitFor: (publicKey: Uint8Array, options?: WaitOptions) => Promise<void>
   /**
    * Adds an address, and resolves with the public key of the peer there. Rejects with `NETWORK_DIAL_FAILED` after the
-   * timeout, or at once if a certificate is refused, and then removes the address that it has added.
+   * timeout, or when two attempts in a row are refused, and then removes the address that it has added.
    */
   readonly connect: (address: string, options?: WaitOptions) => Promise<Uint8Array>
   /** Adds an address to those that are kept connected, without waiting. */

@@ -137,6 +137,18 @@ describe.each(['standard', 'guomi'] as const)('peers of the suite %s', (suite) =
     expect([...a.connected(), ...b.connected()]).toEqual([])
   })
 
+  it('do not take one closed handshake, as of a peer that restarts, for a refusal', async () => {
+    const closingOnce = () => {
+      let count = 0
+      return { isAllowed: () => ++count > 1 }
+    }
+    const [a, b] = [await start(one, closingOnce()), await start(two, closingOnce())]
+    const c = await start(three, { peers: [a.address] })
+    await c.waitFor(a.publicKey, PATIENT)
+    expect(await c.connect(b.address, PATIENT)).toEqual(b.publicKey)
+    expect(c.problems).toEqual([])
+  })
+
   it('report a caller that they do not trust', async () => {
     const a = await start(one)
     await start({ ...stranger, ca: stranger.ca + one.ca }, { peers: [a.address] })

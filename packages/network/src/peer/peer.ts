@@ -47,9 +47,16 @@ const TIMEOUT_MS = 30_000
 const TIMER_MS_MAX = 2 ** 31 - 1
 /** Peers start in any order, so an absent one is reported only at this attempt, after about eight seconds. */
 const ATTEMPTS_BEFORE_REPORT = 7
+/** A peer that stops during a handshake looks like one that refuses it, so a refusal counts only when it repeats. */
+const REFUSALS_BEFORE_REPORT = 2
 const REPEAT_REPORT_MS = 60_000
 const OPTIONS = ['identity', 'listen', 'peers', 'isAllowed', 'queueBytesMax', 'onProblem', 'logger']
 const STOPPED = 'this peer has stopped; start a new one'
+
+/** The last attempt to reach an address, with the numbers of consecutive failures and refusals. */
+type LastDial = DialResult & { readonly failures: number; readonly refusals: number }
+
+const isRefused = ({ refusals }: LastDial): boolean => refusals >= REFUSALS_BEFORE_REPORT
 
 const idOf = (publicKey: Uint8Array, argument: string): NodeId =>
   toHex(bytesArgument(publicKey, argument, PUBLIC_KEY_BYTES))
@@ -122,7 +129,7 @@ class RunningPeer {
   readonly #messages = new Emitter<{ payload: Uint8Array; from: NodeId }>()
   /** Tells the waiting calls to look again. */
   readonly #changes = new Emitter<void>()
-  readonly #dials = new Map<string, DialResult & { readonly failures: number }>()
+  readonly #dials = new Map<string, LastDial>()
   readonly #reportedAtMs = new LruMap<string, number>(256)
   /** Strangers can cause refusals with ever new reasons. */
   readonly #refusals: TokenBucket
@@ -247,10 +254,10 @@ class RunningPeer {
     this.#addAddress(address)
     calls.count += 1
     this.#connecting.set(address, calls)
-    let last: DialResult | undefined
+    let last: LastDial | undefined
     await this.#until(() => {
       last = this.#dials.get(address)
-      return last !== undefined && ('error' in last ? last.isRefusal : this.#has(last.nodeId))
+      return last !== undefined && ('error' in last ? isRefused(last) : this.#has(last.nodeId))
     }, timeoutMs)
     calls.count -= 1
     if (calls.count === 0) this.#connecting.delete(address)
@@ -307,11 +314,16 @@ class RunningPeer {
 
   #onDialled(address: string, result: DialResult): void {
     if (!this.host.configuredPeers().includes(address)) return
-    const failures = 'error' in result ? (this.#dials.get(address)?.failures ?? 0) + 1 : 0
-    this.#dials.set(address, { ...result, failures })
+    const { failures = 0, refusals = 0 } = this.#dials.get(address) ?? {}
+    const last = {
+      ...result,
+      failures: 'error' in result ? failures + 1 : 0,
+      refusals: 'error' in result && result.isRefusal ? refusals + 1 : 0,
+    }
+    this.#dials.set(address, last)
     this.#changes.emit()
     if (!('error' in result) || this.#connecting.has(address)) return
-    if (result.isRefusal || failures >= ATTEMPTS_BEFORE_REPORT) {
+    if (isRefused(last) || last.failures >= ATTEMPTS_BEFORE_REPORT) {
       this.#report(result.error.message, result.error)
     }
   }
