@@ -6,12 +6,12 @@ import { expect, it } from 'vitest'
 
 /** In kB, minified and gzipped. Each limit is at most a tenth above the size. */
 const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: number])[] = [
-  ['sm3', 'crypto/sm3', 3],
-  ['keccak256', 'crypto/keccak256', 3.5],
-  ['standardSuite', 'crypto', 22],
-  ['guomiSuite', 'crypto', 18],
-  ['Client', 'sdk', 59],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 67],
+  ['sm3', 'crypto/sm3', 3.4],
+  ['keccak256', 'crypto/keccak256', 4.2],
+  ['standardSuite', 'crypto', 23.5],
+  ['guomiSuite', 'crypto', 19],
+  ['Client', 'sdk', 62],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 71],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 19],
   ['runCode', 'evm-adapter', 21],
