@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
@@ -126,6 +134,29 @@ describe.each([false, true])(
       const none = { ...plan, nodeIds: [], revokedIds: [] }
       expect(writeNetworkFiles(folder, none, { isGuomi })).toBe(true)
       expect(readNodeFiles(config).config).toMatchObject({ allowed: [], denied: [] })
+    })
+
+    it('keeps the settings that an editor saves while the members are written', async () => {
+      await create(isGuomi)
+      const { config, conf } = filesOf(folder)
+      const saved = readFileSync(config, 'utf8')
+      const [own] = certificatesFromPem(readFileSync(join(conf, `${prefix}ca.crt`), 'utf8'))
+      const plan = { authorities: [toHex(own.der)], nodeIds: [], revokedIds: [], peers: [] }
+      let editor = -1
+      // The groups are read after the peers are saved, and before the lists of nodes are.
+      const forwarding = {
+        get groups() {
+          editor = openSync(config, 'w')
+          return new Map()
+        },
+        from: undefined,
+      }
+      expect(() => writeNetworkFiles(folder, { ...plan, forwarding }, { isGuomi })).toThrow(
+        /missing/,
+      )
+      writeFileSync(editor, saved)
+      closeSync(editor)
+      expect(readFileSync(config, 'utf8')).toBe(saved)
     })
 
     it('gives its node another key once, also after an interruption', async () => {

@@ -38,10 +38,12 @@ async function switchOnTls(name: string): Promise<void> {
     name,
     `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1 -keyout alliance/node0/conf/rpc.key -out ${CERTIFICATE}`,
   )
+  // A running agent edits the same file.
+  await members.type(name, 'sh alliance/stop_all.sh')
   const config = members.path(name, 'alliance/node0/config.ini')
   const keys = { tls_cert: 'conf/rpc.crt', tls_key: 'conf/rpc.key' }
   writeFileSync(config, withKeys(readFileSync(config, 'utf8'), 'rpc', keys))
-  await members.type(name, 'sh alliance/stop_all.sh && sh alliance/start_all.sh')
+  await members.type(name, 'sh alliance/start_all.sh')
   await untilGroupAnswers(name)
 }
 

@@ -10,7 +10,7 @@ import type { NetworkPlan } from '@bcos-ts/alliance/agent'
 import { editTextFile, equalBytes, fromHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
-import { savePeers } from '@bcos-ts/node'
+import { parseNodeConfig, savePeers } from '@bcos-ts/node'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UnwritableFileError } from '@bcos-ts/shell'
 import { filesOf } from '../settings.ts'
@@ -37,7 +37,11 @@ export function writeNetworkFiles(
     { section: '[certificate_blacklist]', prefix: 'crl', values: revokedIds },
     ...(forwarding === undefined ? [] : forwardingLists(forwarding)),
   ]
-  replaceIfNew(config, (text) => lists.reduce(withNodes, withTunnels(text)))
+  replaceIfNew(config, (text) => {
+    // An editor empties the file before it writes. Replacing the file at that moment would lose all settings.
+    parseNodeConfig(text, config)
+    return lists.reduce(withNodes, withTunnels(text))
+  })
   return isRenewed || !equalBytes(readFileSync(config), before)
 }
 
