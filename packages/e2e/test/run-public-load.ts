@@ -157,6 +157,7 @@ function report(name: string, times: readonly number[]): number {
   return most!
 }
 
+/** A node logs its first timeout at once, and then one in 2.5 seconds at most. So only a count of 0 is exact. */
 const viewChanges = (): number => nodes.map(logOf).join('').split('ViewChangeWarning').length - 1
 
 /** Deploys the contracts, and returns the count of each heaviest transaction. */
@@ -257,7 +258,7 @@ async function measure(counts: readonly number[]): Promise<boolean> {
   report('payments after the first ten seconds', receipts.slice(50))
   const changes = viewChanges() - changesBefore
   say(
-    `timeouts of a view: ${changes}, and ${changesBefore} before the floods; peak memory: ${peaks.join(', ')} MiB`,
+    `logged timeouts of a view: ${changes}, and ${changesBefore} before the floods; peak memory: ${peaks.join(', ')} MiB`,
   )
   reportFigures({ value: changes }, 'timeouts of a view')
   reportFigures({ value: Math.max(...peaks) }, 'largest node, MiB')
