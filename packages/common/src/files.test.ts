@@ -1,10 +1,11 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { modeOf, OWNER_ONLY } from '../test/file-mode.ts'
 import {
   createFile,
+  editFile,
   removeDrafts,
   removeFile,
   removeFileAsync,
@@ -72,4 +73,22 @@ it('removes the draft of an unfinished write, and no other file', async () => {
     expect(contents()).toEqual(['other'])
   }
   await expect(replaceFileAsync(file, interrupted())).rejects.toMatchObject({ code: 'ENOENT' })
+})
+
+describe('editFile', () => {
+  beforeEach(() => replaceFile(file, 'a=1', 0o600))
+
+  it('tells whether the content has changed, and keeps the mode', () => {
+    expect([editFile(file, () => 'a=2'), editFile(file, () => 'a=2')]).toEqual([true, false])
+    expect([contents(), modeOf(file)]).toEqual([['a=2'], OWNER_ONLY])
+  })
+
+  it.each(['', 'a=3'])('keeps the text %j that an editor has saved meanwhile', (saved) => {
+    const edit = (): string => {
+      writeFileSync(file, saved)
+      return 'a=2'
+    }
+    expect(() => editFile(file, edit)).toThrow(/another program has saved .* try again/)
+    expect(contents()).toEqual([saved])
+  })
 })

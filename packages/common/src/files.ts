@@ -15,6 +15,7 @@ import {
   openSync,
   promises,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   type Stats,
@@ -22,9 +23,11 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { toHex } from './bytes.ts'
+import { equalBytes, toHex } from './bytes.ts'
+import { BcosError } from './errors.ts'
 import { systemRandom } from './random.ts'
 import { recordOf } from './record.ts'
+import { editTextFile } from './text-file.ts'
 
 export { describeDenial, isDenied } from './denied-permission.ts'
 
@@ -106,6 +109,25 @@ export function replaceFile(
   mode: number = MODE_DEFAULT,
 ): void {
   withDraft(path, content, mode, (draft) => moveFile(draft, path))
+}
+
+/**
+ * Changes a text file that people edit too, and returns whether its content has changed. The file keeps its encoding and
+ * mode. If somebody saves the file meanwhile, that content stays and the function throws `COMMON_FILE_CHANGED`.
+ */
+export function editFile(path: string, edit: (text: string) => string): boolean {
+  const before = readFileSync(path)
+  const after = editTextFile(before, edit)
+  if (equalBytes(before, after)) return false
+  withDraft(path, after, statSync(path).mode, (draft) => {
+    // The comparison comes last, because the sync of the draft takes most of the time.
+    if (!equalBytes(readFileSync(path), before)) {
+      const message = `another program has saved ${path} at the same moment: try again`
+      throw new BcosError('COMMON_FILE_CHANGED', message, { details: { path } })
+    }
+    moveFile(draft, path)
+  })
+  return true
 }
 
 /** {@link replaceFile} without blocking. The content can come in pieces. */

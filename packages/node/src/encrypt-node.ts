@@ -2,7 +2,7 @@
  * Encrypts the data and the private keys of a stopped node. It can be repeated after an interruption.
  * @module
  */
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, realpathSync, statSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'
 import {
   assertStopped,
@@ -14,8 +14,8 @@ import {
   requestCipher,
   requestDataKey,
 } from '@bcos-ts/chain-data'
-import { editTextFile, fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
+import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { openDocumentKey } from '@bcos-ts/documents'
@@ -137,7 +137,7 @@ export function writeSecurity(configFile: string, values: Readonly<Record<string
   const file = resolve(configFile)
   const edit = (text: string): string =>
     withKeys(text, /^\s*\[data_secure\]/m.test(text) ? 'data_secure' : 'storage_security', values)
-  replaceFile(file, editTextFile(readFileSync(file), edit), statSync(file).mode)
+  editFile(file, edit)
 }
 
 /** The files that C++ nodes encrypt too (protocol/key-files §2). */

@@ -97,7 +97,7 @@ describe('peers that are saved', () => {
     'a:030300',
   ])('are refused, and the file stays, when one is %j', (bad) => {
     write(LINES)
-    expect(savePeers(file, ['127.0.0.1:30300', bad])).toMatch(/nothing was saved|cannot be saved/)
+    expect(savePeers(file, ['127.0.0.1:30300', bad])).toMatch(/is not an address|host:port/)
     expect(read()).toBe(LINES.join('\n'))
     expect(readdirSync(folder)).toEqual(['config.ini'])
   })

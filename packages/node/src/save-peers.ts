@@ -2,9 +2,10 @@
  * Saves peers that were changed at run time to `config.ini` (protocol/p2p §15).
  * @module
  */
-import { readFileSync, realpathSync, statSync } from 'node:fs'
-import { editTextFile, messageOf, textOfFile } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { realpathSync } from 'node:fs'
+import { messageOf } from '@bcos-ts/common'
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { editFile } from '@bcos-ts/common/internal/files'
 import { formatEndpoint } from '@bcos-ts/network'
 import { withPeers } from '@bcos-ts/protocol/ini'
 import { parseNodeConfig } from './config/node-config.ts'
@@ -19,29 +20,37 @@ const PRINTABLE = /^[\x21-\x7e]+$/
  */
 export function savePeers(configFile: string, endpoints: readonly string[]): string | undefined {
   try {
-    const bad = endpoints.find((one) => !PRINTABLE.test(one))
-    if (bad !== undefined) return `${JSON.stringify(bad)} is not an address; nothing was saved`
-    // Keeps a symbolic link.
-    const file = realpathSync(configFile)
-    const bytes = readFileSync(file)
-    const text = textOfFile(bytes)
-    const next = withPeers(text, endpoints)
-    if (next !== text) parseNodeConfig(text, configFile)
-    const problem = problemOf(next, configFile, endpoints)
-    if (problem !== undefined) return `${problem}; nothing was saved`
-    const edited = editTextFile(bytes, () => next)
-    if (next !== text) replaceFile(file, edited, statSync(file).mode)
+    writePeers(configFile, endpoints)
     return undefined
   } catch (error) {
     return `peers cannot be saved: ${messageOf(error)}`
   }
 }
 
+/** {@link savePeers} that throws, and applies `edit` in the same write. Returns whether the file has changed. */
+export function writePeers(
+  configFile: string,
+  endpoints: readonly string[],
+  edit = (text: string): string => text,
+): boolean {
+  const bad = endpoints.find((one) => !PRINTABLE.test(one))
+  if (bad !== undefined) throw new InvalidArgumentError(JSON.stringify(bad), 'is not an address')
+  // The real path keeps a symbolic link.
+  return editFile(realpathSync(configFile), (text) => {
+    // The parser also refuses a file that an editor has emptied before it writes.
+    parseNodeConfig(text, configFile)
+    const next = edit(withPeers(text, endpoints))
+    checkPeers(next, configFile, endpoints)
+    return next
+  })
+}
+
 /** The new file must contain the requested peers. Otherwise the node would not start again. */
-function problemOf(text: string, file: string, endpoints: readonly string[]): string | undefined {
+function checkPeers(text: string, file: string, endpoints: readonly string[]): void {
   const { p2p } = parseNodeConfig(text, file)
   const saved = new Set(p2p.peers.map(({ host, port }) => formatEndpoint(host, port)))
   const lost = endpoints.find((one) => !saved.has(one))
-  if (lost !== undefined) return `${lost} is not host:port, [v6]:port`
-  return saved.size === new Set(endpoints).size ? undefined : 'the file names other peers as well'
+  if (lost !== undefined) throw new InvalidArgumentError(lost, 'is not host:port, [v6]:port')
+  if (saved.size !== new Set(endpoints).size)
+    throw new InvalidArgumentError(file, 'names other peers as well')
 }

@@ -4,7 +4,9 @@ import {
   mkdtempSync,
   openSync,
   readFileSync,
+  renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -142,21 +144,22 @@ describe.each([false, true])(
       const saved = readFileSync(config, 'utf8')
       const [own] = certificatesFromPem(readFileSync(join(conf, `${prefix}ca.crt`), 'utf8'))
       const plan = { authorities: [toHex(own.der)], nodeIds: [], revokedIds: [], peers: [] }
-      let editor = -1
-      // The groups are read after the peers are saved, and before the lists of nodes are.
-      const forwarding = {
-        get groups() {
-          editor = openSync(config, 'w')
-          return new Map()
-        },
-        from: undefined,
-      }
-      expect(() => writeNetworkFiles(folder, { ...plan, forwarding }, { isGuomi })).toThrow(
-        /missing/,
-      )
+      const editor = openSync(config, 'w')
+      expect(() => writeNetworkFiles(folder, plan, { isGuomi })).toThrow(/missing/)
       writeFileSync(editor, saved)
       closeSync(editor)
       expect(readFileSync(config, 'utf8')).toBe(saved)
+    })
+
+    it('keeps a config.ini that is a symbolic link', { tags: 'system' }, async () => {
+      await create(isGuomi)
+      const { config } = filesOf(folder)
+      const [real, nodeId] = [join(folder, 'real.ini'), 'ab'.repeat(64)]
+      renameSync(config, real)
+      symlinkSync(real, config)
+      const plan = { authorities: [], nodeIds: [nodeId], revokedIds: [], peers: [] }
+      writeNetworkFiles(folder, plan, { isGuomi })
+      expect(readFileSync(real, 'utf8')).toContain(`cal.0=${nodeId}`)
     })
 
     it('gives its node another key once, also after an interruption', async () => {

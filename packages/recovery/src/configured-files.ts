@@ -3,11 +3,11 @@
  * restore, updates those settings if a file had to go to a new location.
  * @module
  */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { configuredPath } from '@bcos-ts/chain-data'
-import { editTextFile, isBcosError, recordOf, textOfFile } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { isBcosError, recordOf, textOfFile } from '@bcos-ts/common'
+import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { MEMBER_FOLDER, memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
@@ -62,7 +62,7 @@ export function followRestoredFiles(folder: string, restored: ReadonlyMap<string
     if (file === undefined || existsSync(resolve(folder, path))) continue
     const edit = (text: string): string =>
       withKeys(text, section, { [key]: relative(dirname(settings), file) })
-    replaceFile(settings, editTextFile(readFileSync(settings), edit), statSync(settings).mode)
+    editFile(settings, edit)
   }
 }
 

@@ -3,14 +3,13 @@
  * nodes.
  * @module
  */
-import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { NetworkPlan } from '@bcos-ts/alliance/agent'
-import { editTextFile, equalBytes, fromHex } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { fromHex, messageOf } from '@bcos-ts/common'
+import { editFile } from '@bcos-ts/common/internal/files'
 import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
-import { parseNodeConfig, savePeers } from '@bcos-ts/node'
+import { writePeers } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UnwritableFileError } from '@bcos-ts/shell'
 import { filesOf } from '../settings.ts'
@@ -25,24 +24,29 @@ export function writeNetworkFiles(
   { isGuomi }: { readonly isGuomi: boolean },
 ): boolean {
   const { conf, config } = filesOf(folder)
-  const before = readFileSync(config)
   const certificates = authorities.map((digits) => parseCertificate(fromHex(digits)))
-  const isRenewed = replaceIfNew(join(conf, isGuomi ? 'gmca.crt' : 'ca.crt'), () =>
-    certificatesToPem(...certificates),
-  )
-  const problem = savePeers(config, [...new Set(peers.map(endpointOf))])
-  if (problem !== undefined) throw new UnwritableFileError(config, problem)
   const lists = [
     { section: '[certificate_whitelist]', prefix: 'cal', values: nodeIds },
     { section: '[certificate_blacklist]', prefix: 'crl', values: revokedIds },
     ...(forwarding === undefined ? [] : forwardingLists(forwarding)),
   ]
-  replaceIfNew(config, (text) => {
-    // An editor empties the file before it writes. Replacing the file at that moment would lose all settings.
-    parseNodeConfig(text, config)
-    return lists.reduce(withNodes, withTunnels(text))
-  })
-  return isRenewed || !equalBytes(readFileSync(config), before)
+  const edit = (text: string): string => lists.reduce(withNodes, withTunnels(text))
+  // An editor can make this write fail. It comes first, so that the next attempt still reports a new CA file.
+  const isChanged = writeConfig(config, [...new Set(peers.map(endpointOf))], edit)
+  const caFile = join(conf, isGuomi ? 'gmca.crt' : 'ca.crt')
+  return editFile(caFile, () => certificatesToPem(...certificates)) || isChanged
+}
+
+function writeConfig(
+  file: string,
+  peers: readonly string[],
+  edit: (text: string) => string,
+): boolean {
+  try {
+    return writePeers(file, peers, edit)
+  } catch (error) {
+    throw new UnwritableFileError(file, messageOf(error), error)
+  }
 }
 
 function forwardingLists({
@@ -65,14 +69,6 @@ export function withTunnels(text: string): string {
   return /^\s*enable_tunnels\s*=/m.test(text)
     ? text
     : withKeys(text, 'p2p', { enable_tunnels: 'true' })
-}
-
-function replaceIfNew(file: string, edit: (text: string) => string): boolean {
-  const before = readFileSync(file)
-  const after = editTextFile(before, edit)
-  if (equalBytes(before, after)) return false
-  replaceFile(file, after, statSync(file).mode)
-  return true
 }
 
 interface NodeSection {

@@ -2,9 +2,7 @@
  * Adapts the restored files of an organisation to the machine that has them now.
  * @module
  */
-import { readFileSync, statSync } from 'node:fs'
-import { editTextFile } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { editFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
 import { launcherScript } from '../../build-chain/scripts.ts'
@@ -56,7 +54,7 @@ export function moveFolder(folder: string, place: Place, command: readonly strin
       },
     )
   }
-  replaceFile(config, editTextFile(readFileSync(config), edit), statSync(config).mode)
+  editFile(config, edit)
   writeMemberFile(
     folder,
     'settings',
