@@ -1,7 +1,7 @@
 // @module-tag long
 /** A bank with twins pays in a group of two sealers, which needs its vote for every block. Pauses are reported. `BCOS_TS_TWIN_SERVER` selects another server. */
 import { execFile } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { lstatSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { systemClock } from '@bcos-ts/common'
@@ -59,6 +59,20 @@ async function paymentsGoOn(): Promise<void> {
 const obstacle = whyNoServer(SYSTEM)
 const note = obstacle === undefined ? '' : ` (skipped: ${obstacle})`
 
+/** A twin gets its own `config.ini` in place of a symbolic link, even when none of its settings differs. */
+async function expectOwnConfig(add: readonly string[]): Promise<void> {
+  const addWithSamePorts = [...add.slice(0, -1), portsOf(FIRST).join(), '--output', 'copy']
+  const configOf = (name: string): string => join(a.folder, name, 'node0/config.ini')
+  const shared = join(a.folder, 'config.ini')
+  await a.do(...addWithSamePorts)
+  renameSync(configOf('copy'), shared)
+  rmSync(join(a.folder, 'copy'), { recursive: true })
+  rmSync(configOf('alliance'))
+  symlinkSync(shared, configOf('alliance'))
+  await a.do(...addWithSamePorts)
+  expect(lstatSync(configOf('copy')).isFile()).toBe(true)
+}
+
 describe.skipIf(note !== '')(`twins${note}`, () => {
   beforeAll(async () => {
     alliance = await TestAlliance.open()
@@ -95,6 +109,7 @@ describe.skipIf(note !== '')(`twins${note}`, () => {
         ' ',
       ),
     )
+    await expectOwnConfig(add)
     expect(await a.do(...add)).toContain('also the root key')
     editTwin(`db_port=${alliance.sparePortOf(0)}`, `db_port=${server.port}`)
     expect((await a.run('move', 'alliance-2', '--to', 'embedded')).err).toContain('twins share')

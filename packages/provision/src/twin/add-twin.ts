@@ -2,10 +2,10 @@
  * Creates a twin, a copy of a member's node for a second site, by copying the organisation's folder.
  * @module
  */
-import { cpSync, existsSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { isAbsolute, relative, resolve, sep } from 'node:path'
-import { systemRandom, toHex } from '@bcos-ts/common'
-import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
+import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
+import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { UsageError, writeNew } from '@bcos-ts/shell'
@@ -138,5 +138,6 @@ function listenAt(
         jsonrpc_listen_port: String(ports.rpc),
       },
     )
-  editFile(file, edit)
+  // The file is replaced even when its text is unchanged, because the copy can be a symbolic link to the first node's.
+  replaceFile(file, editTextFile(readFileSync(file), edit), statSync(file).mode)
 }
