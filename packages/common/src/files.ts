@@ -112,8 +112,8 @@ export function replaceFile(
 }
 
 /**
- * Changes a text file that people edit too, and returns whether its content has changed. The file keeps its encoding and
- * mode. If somebody saves the file meanwhile, that content stays and the function throws `COMMON_FILE_CHANGED`.
+ * Edits a text file, and returns whether its content has changed. The file keeps its encoding and mode. After a
+ * concurrent write by another process, the function throws `COMMON_FILE_CHANGED` and does not overwrite the file.
  */
 export function editFile(path: string, edit: (text: string) => string): boolean {
   const before = readFileSync(path)

@@ -1,5 +1,5 @@
 // @module-tag system
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { chmodSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { type NodeProcess, until } from '@bcos-ts/provision'
@@ -7,6 +7,7 @@ import { allConnected } from '@bcos-ts/provision/internal'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach } from './load.ts'
 import { findRclone, type ObjectServer, startObjectServer } from './object-server.ts'
@@ -65,10 +66,13 @@ async function archiveInTwoSteps(): Promise<void> {
   const running = await archiveTo(node, 5)
   expect(running).toMatchObject({ exitCode: 1, err: expect.stringMatching(/stop the node/) })
   await node.stop()
+  const settings = join(node.folder, 'conf/group.1.ini')
+  chmodSync(settings, 0o600)
   expect(await archiveTo(node, 5)).toMatchObject({
     exitCode: 0,
     out: expect.stringMatching(/blocks 1 to 4 are in/),
   })
+  expect(modeOf(settings)).toBe(OWNER_ONLY)
   expect(await archiveTo(node, 9)).toMatchObject({ exitCode: 0 })
   await restart(node)
 }

@@ -1,7 +1,7 @@
 // @module-tag platform
 /**
  * A drill for releases: two alliances of the previous release are upgraded member by member. Meanwhile they pay within a
- * group, between two groups and through a relay, and a payment waits for its approval. At the end, the banks go back.
+ * group, between two groups and through a relay, and a payment waits for its approval. At the end, the banks downgrade.
  */
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -97,7 +97,7 @@ async function install(program: string, member: Member): Promise<void> {
 }
 
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
-  `an upgrade from ${RELEASE} and the way back keep an approval rule, a link between groups and a relay${note}`,
+  `an upgrade from ${RELEASE} and a downgrade keep an approval rule, a link between groups and a relay${note}`,
   { timeout: 900_000 },
   async () => {
     const alliance = await TestAlliance.open()

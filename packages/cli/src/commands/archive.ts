@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { archiveGroup, isBucketAddress } from '@bcos-ts/chain-data'
-import { editTextFile, EMPTY_BYTES } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { wholeNumber } from '@bcos-ts/shell'
 import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
@@ -52,5 +51,6 @@ const placeOf = (to: string): string => (isBucketAddress(to) ? to.replace(/\/+$/
 function nameArchive(file: string, known: string | undefined, to: string): void {
   if (known !== undefined && (known === to || resolve(file, '..', known) === to)) return
   const edit = (text: string): string => withKeys(text, 'storage', { archive: to })
-  replaceFile(file, editTextFile(existsSync(file) ? readFileSync(file) : EMPTY_BYTES, edit))
+  if (existsSync(file)) editFile(file, edit)
+  else replaceFile(file, edit(''))
 }

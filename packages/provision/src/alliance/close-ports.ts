@@ -2,9 +2,9 @@
  * Changes a node's settings so that it serves only authenticated clients.
  * @module
  */
-import { readFileSync, statSync } from 'node:fs'
-import { editTextFile, textOfFile } from '@bcos-ts/common'
-import { replaceFile } from '@bcos-ts/common/internal/files'
+import { readFileSync } from 'node:fs'
+import { textOfFile } from '@bcos-ts/common'
+import { editFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { filesOf } from './settings.ts'
 
@@ -22,8 +22,7 @@ export function closePorts(folder: string): Readonly<Record<string, string>> {
   const { config } = filesOf(folder)
   const changes = missingKeys(folder)
   if (Object.keys(changes).length === 0) return changes
-  const edited = editTextFile(readFileSync(config), (text) => withKeys(text, 'rpc', changes))
-  replaceFile(config, edited, statSync(config).mode)
+  editFile(config, (text) => withKeys(text, 'rpc', changes))
   return changes
 }
 
