@@ -18,6 +18,7 @@ import {
   type Prng,
   type Skew,
 } from '@bcos-ts/test-core/internal'
+import type { AdversaryKind } from './adversaries/adversary.ts'
 import type { ModelEpoch } from './model/chain.ts'
 import type { CompanionKind } from './model/companion.ts'
 
@@ -39,6 +40,8 @@ export interface SimulationOptions {
   readonly plant?: Plant
   /** Default: determined by the seed. */
   readonly isAmbush?: boolean
+  /** What the malicious sealer does. Default: a mix of votes and forgeries. */
+  readonly adversary?: AdversaryKind
   /** Raft in place of PBFT. */
   readonly isRaft?: boolean
   /** rPBFT in place of PBFT. */
@@ -89,6 +92,8 @@ export interface Plan {
   readonly epoch: ModelEpoch | undefined
   /** Two sealers that are never connected and depend on forwarded messages. */
   readonly strangers: readonly [number, number] | undefined
+  /** No transaction comes during the faults, and this outage ends them. */
+  readonly idleOutage?: 'restart' | 'partition'
 }
 
 const FAST_DISK = { min: 0.5, max: 8 }
@@ -106,6 +111,8 @@ const CALM: FaultProfile = {
 export function planOf(options: SimulationOptions, prng: Prng): Plan {
   if (options.isRaft === true) return withoutLiars(options, prng)
   if (options.isRotating === true) return rotating(options, prng)
+  if (options.adversary !== undefined && prng.chance(0.6))
+    return prng.chance(0.7) ? duel(options, prng) : idleDuel(options, prng)
   const isAmbush = options.isAmbush ?? prng.chance(0.15)
   return isAmbush ? ambush(options, prng) : mixture(options, prng)
 }
@@ -113,7 +120,7 @@ export function planOf(options: SimulationOptions, prng: Prng): Plan {
 /** A mix of all faults. */
 function mixture(options: SimulationOptions, prng: Prng): Plan {
   const size = prng.pick([4, 4, 4, 5, 7])
-  const liars = prng.chance(0.35) ? 1 : 0
+  const liars = prng.chance(0.35) || options.adversary !== undefined ? 1 : 0
   return {
     ...common(options, { size, liars }, prng),
     character: { isDeaf: prng.chance(0.5), isTwoFaced: prng.chance(0.7) },
@@ -156,7 +163,7 @@ function rotating(options: SimulationOptions, prng: Prng): Plan {
   const size = prng.pick([4, 5, 6, 8])
   const workers = Math.min(size, prng.pick([3, 4, 4, 5, 8]))
   const spare = maxFaulty(workers)
-  const liars = prng.chance(0.4) ? spare : 0
+  const liars = prng.chance(0.4) || options.adversary !== undefined ? spare : 0
   const plan = mixture(options, prng)
   const { byzantine, staysDown, skews, disks } = common(options, { size, liars }, prng)
   return {
@@ -185,6 +192,23 @@ function ambush(options: SimulationOptions, prng: Prng): Plan {
     suddenDeath: 0.8,
     strangers: undefined,
   }
+}
+
+/** Few faults beside those that the malicious sealer causes, so that it gets many turns. */
+function duel(options: SimulationOptions, prng: Prng): Plan {
+  const voteLoss = { sign: 0, commit: 0 }
+  const faultsUntilMs = prng.between(30_000, 50_000)
+  const profile = { ...CALM, everyMs: 20_000 }
+  return { ...ambush(options, prng), profile, faultsUntilMs, voteLoss, suddenDeath: 0 }
+}
+
+/** The malicious sealer collects messages for minutes at one height. All others then restart, or one returns from a partition. */
+function idleDuel(options: SimulationOptions, prng: Prng): Plan {
+  const plan = duel(options, prng)
+  const profile = { ...plan.profile, crash: 0, partition: 0, storm: 0 }
+  const idleOutage = prng.pick(['restart', 'partition'] as const)
+  const faultsUntilMs = prng.between(60_000, idleOutage === 'restart' ? 180_000 : 400_000)
+  return { ...plan, profile, faultsUntilMs, idleOutage }
 }
 
 function common(

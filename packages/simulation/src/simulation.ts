@@ -10,6 +10,8 @@ import {
   Prng,
   SimulatedCluster,
 } from '@bcos-ts/test-core/internal'
+import { ByzantineNode } from './adversaries/byzantine-node.ts'
+import { Recordings } from './adversaries/recordings.ts'
 import { Adversary } from './adversary.ts'
 import { Checker } from './checker.ts'
 import type { MembershipSchedule } from './model/chain.ts'
@@ -38,6 +40,8 @@ export interface SimulationResult {
 
 /** Maximum time for a group to recover after faults. */
 const RECOVERY_MAX_MS = 120_000
+/** The same after an idle time, which leaves no locks. The malicious leader costs a timeout at each of its turns. */
+const IDLE_RECOVERY_MAX_MS = 25_000
 const BLOCKS_AFTER_FAULTS = 3
 
 /** One cluster with the real driver and step, in the world of one seed. */
@@ -51,6 +55,8 @@ class Simulation {
   readonly #suite: CryptoSuite
   readonly #identities: readonly ModelIdentity[]
   readonly #membering: MembershipSchedule
+  readonly #recordings = new Recordings()
+  #byzantine: ByzantineNode | undefined
   #transactions = 0
 
   constructor(options: SimulationOptions) {
@@ -127,8 +133,9 @@ class Simulation {
     cluster.startAll()
     injectFaults(cluster, faults)
     this.#loseVotes()
-    this.#sendTransactions(faultsUntilMs)
     const endMs = faultsEndMs(faults)
+    if (this.#plan.idleOutage === undefined) this.#sendTransactions(faultsUntilMs)
+    else this.#planIdleOutage(endMs)
     const isOver = (): boolean => checker.violation !== undefined
     await cluster.world.runUntil(isOver, endMs)
     const recoveryMs = isOver() ? undefined : await this.#recover(endMs)
@@ -146,10 +153,27 @@ class Simulation {
   #loseVotes(): void {
     const { voteLoss } = this.#plan
     const prng = this.#prng.fork()
-    this.cluster.network.drop(({ message }) => {
+    this.cluster.network.drop(({ from, to, message }) => {
+      if (this.#byzantine?.intercepts(from, to, message) === true) return true
       const kind = this.#options.isRaft === true ? blockKindOf(message) : voteKindOf(message)
       return kind !== undefined && prng.chance(voteLoss[kind])
     })
+  }
+
+  /** A partition lasts until `endMs`. It cuts off one honest sealer, which then hears only the malicious one. */
+  #planIdleOutage(endMs: number): void {
+    const { cluster } = this
+    const honest = this.#honestNodes().map(({ index }) => index)
+    if (this.#plan.idleOutage === 'restart') {
+      cluster.world.after(endMs - 1000, () => honest.forEach((index) => cluster.crash(index)))
+      cluster.world.after(endMs - 1, () => cluster.startAll())
+      return
+    }
+    const [alone, ...rest] = honest
+    cluster.network.drop(
+      ({ from, to }) =>
+        (from === alone && rest.includes(to)) || (to === alone && rest.includes(from)),
+    )
   }
 
   #maybeDie(index: number): void {
@@ -187,7 +211,8 @@ class Simulation {
             .slice(0, 3)
             .every(({ hashText }) => this.checker.isMined(hashText, node.chain.height())),
       )
-    const isDone = await world.runUntil(isRecovered, fromMs + RECOVERY_MAX_MS)
+    const limitMs = this.#plan.idleOutage === undefined ? RECOVERY_MAX_MS : IDLE_RECOVERY_MAX_MS
+    const isDone = await world.runUntil(isRecovered, fromMs + limitMs)
     return isDone ? world.nowMs() - fromMs : undefined
   }
 
@@ -261,13 +286,12 @@ class Simulation {
     return node
   }
 
-  #adversary(environment: NodeEnvironment<ModelMessage>): Adversary {
-    return new Adversary({
-      environment,
-      identities: this.#identities,
-      suite: this.#suite,
-      character: this.#plan.character,
-    })
+  #adversary(environment: NodeEnvironment<ModelMessage>): Adversary | ByzantineNode {
+    const parts = { environment, identities: this.#identities, suite: this.#suite }
+    const kind = this.#options.adversary
+    if (kind === undefined) return new Adversary({ ...parts, character: this.#plan.character })
+    const recordings = this.#recordings
+    return (this.#byzantine = new ByzantineNode([kind], { ...parts, groupId: 1, recordings }))
   }
 
   #logger(index: number): Logger {

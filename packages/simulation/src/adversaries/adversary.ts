@@ -9,6 +9,8 @@ export interface Behaviour {
   readonly send?: (to: number, message: ModelMessage) => readonly ModelMessage[] | undefined
   /** `false`: the honest node does not receive the message. */
   readonly hear?: (message: ModelMessage, from: number) => boolean
+  /** Whether the network loses this message, also one between other nodes. It obeys only during a period with faults. */
+  readonly intercepts?: (from: number, to: number, message: ModelMessage) => boolean
   /** Called a few times per second. */
   readonly act?: () => void
   /** Replaces the host of the honest engine, for example with other executions or another clock. */

@@ -39,8 +39,14 @@ export class ByzantineNode {
     )
   }
 
-  attach(node: ModelNode): void {
-    this.#tools.attach(node)
+  intercepts(from: number, to: number, message: ModelMessage): boolean {
+    const isUp = this.#tools.init.environment.isAlive()
+    return isUp && this.#behaviours.some(({ intercepts }) => intercepts?.(from, to, message))
+  }
+
+  /** Begins to act. Without a node, the adversaries see only the messages. */
+  attach(node?: ModelNode): void {
+    if (node !== undefined) this.#tools.attach(node)
     if (this.#behaviours.some(({ act }) => act !== undefined)) this.#actLater()
   }
 

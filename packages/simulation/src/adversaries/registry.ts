@@ -3,6 +3,7 @@ import { endlessWork, futureLeader, replayingLeader, smugglingLeader } from './c
 import { equivocatingLeader, forgedHeader, silentLeader, withholdingLeader } from './leaders.ts'
 import { hourAhead, hourBehind, twin } from './machines.ts'
 import { badTransactions, malformedPackets, selectiveGossip, slowDrip } from './packets.ts'
+import { SIGNATURE_ADVERSARIES } from './replays.ts'
 import { lyingSyncPeer } from './sync-peers.ts'
 import { unfinishedBlocks } from './unfinished-blocks.ts'
 import {
@@ -41,6 +42,7 @@ export const ADVERSARIES: readonly AdversaryKind[] = [
   hourAhead,
   hourBehind,
   twin,
+  ...SIGNATURE_ADVERSARIES,
 ]
 
 /** Looks up a kind of malicious node; `undefined` for an unknown name. */

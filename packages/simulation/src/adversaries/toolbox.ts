@@ -31,6 +31,7 @@ import { executeModel } from '../model/chain.ts'
 import type { ModelMessage } from '../model/message.ts'
 import type { ModelIdentity, ModelNode } from '../model/node.ts'
 import { envelopeOf } from '../model/trace.ts'
+import { type Recordings } from './recordings.ts'
 
 const TX_COUNT_LIMIT = 1000
 
@@ -40,6 +41,8 @@ export interface ToolboxInit {
   readonly identities: readonly ModelIdentity[]
   readonly suite: CryptoSuite
   readonly groupId: number
+  /** They outlast the restarts of this node. */
+  readonly recordings: Recordings
 }
 
 /** Means of an adversary: one key, one network connection, and an honest node to observe. It cannot sign for others. */
@@ -51,6 +54,8 @@ export class Toolbox {
   /** Sealers of the group. */
   readonly size: number
   readonly #signer: Signer
+  /** Signs plain timestamps, as C++ nodes do. */
+  readonly #unboundSigner: Signer
   #node: ModelNode | undefined
 
   constructor(init: ToolboxInit) {
@@ -64,6 +69,7 @@ export class Toolbox {
     this.self = identities.findIndex(({ nodeId }) => nodeId === identity.nodeId)
     const { clock } = environment
     this.#signer = new Signer({ suite, keys: identity.keys, clock, isVoteBound: true })
+    this.#unboundSigner = new Signer({ suite, keys: identity.keys, clock, isVoteBound: false })
   }
 
   /** The honest node, after its start. */
@@ -107,9 +113,10 @@ export class Toolbox {
 
   // Signing
 
-  vote(kind: VoteKind, place: Place, hashes: VoteHashes): ModelMessage {
+  vote(kind: VoteKind, place: Place, hashes: VoteHashes, { isBound = true } = {}): ModelMessage {
     const bond = voteBinding(kind, hashes, this.suite)
-    const body = this.#signer.sign({ ...place, index: this.self, hash: hashes.executed, bond })
+    const signer = isBound ? this.#signer : this.#unboundSigner
+    const body = signer.sign({ ...place, index: this.self, hash: hashes.executed, bond })
     return this.packet(PacketId[kind], encodeBody(body))
   }
 
@@ -188,13 +195,18 @@ export class Toolbox {
   }
 
   /** Signs and commits a proposal at once, for the given receivers. */
-  voteFor(proposal: Proposal, view: number, targets: readonly number[]): void {
+  voteFor(
+    proposal: Proposal,
+    view: number,
+    targets: readonly number[],
+    form = { isBound: true },
+  ): void {
     const executed = this.executedHash(proposal)
     if (executed === undefined) return
     const place = { height: proposal.header.number, view }
     const hashes = { proposal: proposal.hash, executed }
-    this.send(this.vote('sign', place, hashes), targets)
-    this.send(this.vote('commit', place, hashes), targets)
+    this.send(this.vote('sign', place, hashes, form), targets)
+    this.send(this.vote('commit', place, hashes, form), targets)
   }
 }
 
@@ -222,7 +234,8 @@ export interface SignedPacket {
 export function signedPacketOf(tools: Toolbox, message: ModelMessage): SignedPacket | undefined {
   const envelope = envelopeOf(message)
   if (envelope === undefined || envelope.packetId > PacketId.viewChange) return undefined
-  const body = tools.reading(() => decodeBody(envelope.data))
+  const decode = envelope.packetId === PacketId.prepare ? decodePrepare : decodeBody
+  const body = tools.reading(() => decode(envelope.data))
   return body && { packetId: envelope.packetId, body }
 }
 

@@ -3,6 +3,7 @@ import {
   decodeBody,
   decodeEnvelope,
   decodeLockProof,
+  decodePrepare,
   decodeRaftMessage,
   type Envelope,
   PacketId,
@@ -92,7 +93,8 @@ function describePacket(payload: Uint8Array): string {
     const form = envelope.packetId === PacketId.lockProofByHashes ? ' by hashes' : ''
     return `lock proof${form} h${height} v${view} ${executedHash.slice(0, 8)}`
   }
-  const { height, view, index, hash } = decodeBody(envelope.data)
+  const decode = envelope.packetId === PacketId.prepare ? decodePrepare : decodeBody
+  const { height, view, index, hash } = decode(envelope.data)
   const name = NAMES.get(envelope.packetId) ?? `packet ${envelope.packetId}`
   const empty = envelope.isEmptyBlock ? ', empty' : ''
   return `${name} h${height} v${view} of ${index} ${hash.slice(0, 8)}${empty}`

@@ -10,6 +10,7 @@ import {
   SimulatedCluster,
 } from '@bcos-ts/test-core/internal'
 import { ByzantineNode } from '../adversaries/byzantine-node.ts'
+import { Recordings } from '../adversaries/recordings.ts'
 import { Checker } from '../checker.ts'
 import { workersAt } from '../model/epoch.ts'
 import { identitiesOf } from '../model/identity.ts'
@@ -46,6 +47,10 @@ class GroupRun {
   readonly #clients: Clients
   readonly #episodes: Episodes | undefined
   readonly #faults: Record<string, number> = {}
+  /** The malicious sealers of all groups share them, so a packet of one group also reaches another. */
+  readonly #recordings = new Recordings()
+  /** The malicious nodes of each group, by their machine. */
+  readonly #liars: Map<number, ByzantineNode>[] = []
   readonly #clocks = new Map<number, Clock>()
   /** The largest lead of an honest clock over the time of the world so far. */
   #clockLeadMs = -Infinity
@@ -186,7 +191,9 @@ class GroupRun {
     const { profile, voteLoss } = faults
     const untilMs = world.nowMs() + this.#prng.between(faultyMs.min, faultyMs.max)
     const prng = this.#prng.fork()
-    network.drop(({ message: { message } }) => {
+    network.drop(({ from, to, message: { group, message } }) => {
+      const liars = [...(this.#liars[group]?.values() ?? [])]
+      if (liars.some((liar) => liar.intercepts(from, to, message))) return true
       const kind = voteKindOf(message)
       return kind !== undefined && prng.chance(voteLoss[kind])
     })
@@ -323,7 +330,13 @@ class GroupRun {
     const byzantine =
       kinds.length === 0
         ? undefined
-        : new ByzantineNode(kinds, { environment, identities, suite: this.#suite, groupId })
+        : new ByzantineNode(kinds, {
+            environment,
+            identities,
+            suite: this.#suite,
+            groupId,
+            recordings: this.#recordings,
+          })
     const sealers = [...new Set(identities.map(({ nodeId }) => nodeId))]
     const options = { ...this.#roles.pbft, ...pbft }
     const node = new ModelNode({
@@ -363,6 +376,7 @@ class GroupRun {
       },
     })
     byzantine?.attach(node)
+    if (byzantine !== undefined) (this.#liars[group] ??= new Map()).set(index, byzantine)
     return node
   }
 
