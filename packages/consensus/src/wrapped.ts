@@ -48,8 +48,9 @@ function headerOf(offset: number, pieces: Pieces): Uint8Array {
   return Uint8Array.of(offset + SHORT_MAX + digits.length, ...digits)
 }
 
-export function unwrap(bytes: Uint8Array): RlpList {
-  return decodeSequence(decodeList(bytes).bytes(0))
+/** With `itemsMax`, further items are refused, and so is anything beside the byte string. */
+export function unwrap(bytes: Uint8Array, itemsMax?: number): RlpList {
+  return decodeSequence(decodeList(bytes, itemsMax && 1).bytes(0), itemsMax)
 }
 
 /**

@@ -152,7 +152,14 @@ export class Scenario {
       case 'view-change': {
         const change = { height: HEAD, view: Number(name), hash: blockHash(HEAD) }
         const via = numberAfter('via', from)
-        return { type: 'viewChange', index: from, change, from: via, nowMs }
+        return {
+          type: 'viewChange',
+          index: from,
+          change,
+          from: via,
+          isBound: !words.includes('unbound'),
+          nowMs,
+        }
       }
       case 'executed':
         return this.#executed(name, words.includes('badly'))

@@ -5,6 +5,7 @@
 export { type ThreadPlan, threadPlanOf } from './threads/thread-plan.ts'
 export { checkTlsPair, readIssuerKeys } from '@bcos-ts/rpc/internal'
 export { readNodeFolder } from './groups/node-folder.ts'
+export { settingsOfNewGroup } from './groups/file-registry.ts'
 export { writePeers } from './save-peers.ts'
 export { portAccess } from './port-access.ts'
 export { passFirstNodeId } from './parts/first-node-id.ts'

@@ -2,11 +2,12 @@ import { step } from '@bcos-ts/consensus'
 import { decodeVoteRecord } from '@bcos-ts/consensus/wire'
 import { runSeeds } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
+import { oldViews, unboundVotes } from '../src/adversaries/replays.ts'
 import type { Plant, SimulationOptions } from '../src/plan.ts'
 import { simulate } from '../src/simulation.ts'
 
 /** Where to look: mistakes that need a rare meeting of faults are looked for where these meet. */
-type Where = Pick<SimulationOptions, 'isAmbush'> & { readonly first?: number }
+type Where = Pick<SimulationOptions, 'isAmbush' | 'adversary'> & { readonly first?: number }
 
 /** What the seeds find, until one of them finds something. */
 async function firstFinding(
@@ -55,6 +56,25 @@ const plants: readonly (readonly [
     },
     /agreement/,
     { isAmbush: true, first: 120 },
+  ],
+  [
+    'the views of an idle time are not stored',
+    {
+      step: (state, event) => {
+        const transition = step(state, event)
+        const isIdle = transition.state.voted === undefined && transition.state.lock === undefined
+        const effects = transition.effects.filter(({ type }) => type !== 'persist' || !isIdle)
+        return { ...transition, effects }
+      },
+    },
+    /progress/,
+    { adversary: oldViews },
+  ],
+  [
+    'the vote of one sealer counts without a binding',
+    { step: (state, event) => step({ ...state, hasCppMembers: true }, event) },
+    /progress/,
+    { adversary: unboundVotes, first: 15 },
   ],
   [
     'a lock that is forgotten when the view changes',

@@ -34,7 +34,10 @@ describe('the header of a proposal', () => {
   it.each<[string, Partial<BlockHeader>, boolean]>([
     ['15 s ahead', { timestamp: NOW + 15_000n }, true],
     ['16 s ahead', { timestamp: NOW + 16_000n }, false],
-    ['just after its parent', { timestamp: GENESIS + 1n }, true],
+    ['59 s behind', { timestamp: NOW - 59_000n }, true],
+    ['61 s behind', { timestamp: NOW - 61_000n }, false],
+    ['just after its parent', { timestamp: GENESIS + 1n }, false],
+    ['with another author', { sealer: 2n }, false],
     ['at the time of its parent', { timestamp: GENESIS }, false],
     ['with a gas limit', { gasLimit: 1n }, false],
     ['with used gas', { gasUsed: 1n }, false],
@@ -72,10 +75,25 @@ describe('a group makes progress', () => {
     await vote(puppets, 'sign', first)
     await vote(puppets, 'commit', first)
     puppets.cluster.shiftClock(3, -HOUR)
-    const next = (step: bigint) =>
-      puppets.proposal(1, [puppets.transaction()], { timestamp: NOW + step })
-    expect(await offer(puppets, next(2n))).toBe(false)
-    expect(await offer(puppets, next(1n), 1)).toBe(true)
+    const next = (leader: number, step: bigint) =>
+      puppets.proposal(leader, [puppets.transaction()], { timestamp: NOW + step })
+    expect(await offer(puppets, next(1, 2n))).toBe(false)
+    expect(await offer(puppets, next(2, 1n), 1)).toBe(true)
+  })
+
+  it('when the clock of a sealer is ahead: it signs an old time after two other leaders have failed', async () => {
+    const puppets = await group()
+    puppets.cluster.shiftClock(3, HOUR)
+    const votes: boolean[] = []
+    for (const view of [0, 4, 5, 6])
+      votes.push(await offer(puppets, puppets.proposal(view % 4, [puppets.transaction()]), view))
+    expect(votes).toEqual([false, false, false, true])
+  })
+
+  it('when a C++ leader repeats the block of another sealer, whose lock it cannot prove', async () => {
+    const puppets = new Puppets({ self: 3, options: { hasCppMembers: true } })
+    await puppets.start()
+    expect(await offer(puppets, puppets.proposal(0, [puppets.transaction()]), 1)).toBe(true)
   })
 
   it('when a sealer is locked on a proposal that its clock now refuses, also after a restart', async () => {

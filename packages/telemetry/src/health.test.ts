@@ -10,13 +10,12 @@ it.each([
   ['sealer', 'ab', 'ab', 2, undefined],
   ['sealer', 'ab', 'ab', 3, 'too few sealers answer'],
 ])('%s with the peers %j, connected to %j, after %i timeouts: %s', (...row) => {
-  const [role, peers, connected, toView, problem] = row
+  const [role, peers, connected, viewTimeouts, problem] = row
   const status = {
     sealers: ['a', 'b', 'c'],
     isSealer: role === 'sealer',
     maxFaulty: 0,
-    view: 0,
-    toView,
+    viewTimeouts,
   }
   const group = {
     id: 1,

@@ -75,8 +75,8 @@ function problemOf(node: MonitoredNode, group: CompleteGroup): string | undefine
 export function whyStopped(node: MonitoredNode, group: CompleteGroup): string | undefined {
   const reason = group.sync.status().stopReason ?? missingSealers(node, group)
   if (reason !== undefined) return reason
-  const { isSealer, view, toView } = group.consensus.status()
-  if (isSealer && toView - view > TIMEOUTS_MAX) return 'too few sealers answer'
+  const { isSealer, viewTimeouts = 0 } = group.consensus.status()
+  if (isSealer && viewTimeouts > TIMEOUTS_MAX) return 'too few sealers answer'
   const stall = node.stallOf(group.id)
   return stall && `no block for ${stall.seconds} s while transactions wait: ${CAUSES[stall.cause]}`
 }

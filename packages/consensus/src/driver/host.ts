@@ -132,6 +132,11 @@ export interface PbftOptions {
    * C++ nodes, and this node cannot prove its locks to others.
    */
   readonly isVoteBound: boolean
+  /**
+   * `sync.cpp_members`: C++ sealers are expected, so votes without a binding count. Otherwise they count only if more
+   * sealers send them than can be malicious. Default false.
+   */
+  readonly hasCppMembers?: boolean
 }
 
 /** Applies to every option that the caller of a PBFT engine leaves out. */

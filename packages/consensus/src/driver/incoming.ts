@@ -24,11 +24,11 @@ import {
   type VoteKind,
 } from '../pbft/messages.ts'
 import { type CompleteProposal, decodeProposal } from '../pbft/proposal.ts'
-import { isEmpty, type PbftEvent, type PbftState } from '../pbft/state.ts'
+import { consensusHeight, isEmpty, type PbftEvent, type PbftState } from '../pbft/state.ts'
+import { isForExecution } from '../pbft/votes.ts'
 import { type HashedLock, hashedLockOf, withProposal } from './lock-proofs.ts'
 import { isBoundTo, isLockProven, isSignedBy } from './signatures.ts'
 import { countWellSigned } from './transactions.ts'
-import { lockOfProof } from './vote-record.ts'
 
 /** State that the reader needs when a packet arrives. */
 export interface ReadingContext {
@@ -68,7 +68,13 @@ interface Incomplete {
   readonly lock: HashedLock
 }
 
-export type Reading = Received | Dropped | Incomplete
+/** A forwarded vote whose binding this node can check only after its own execution. */
+interface Early {
+  /** A later vote with this key replaces it. */
+  readonly earlyKey: string
+}
+
+export type Reading = Received | Dropped | Incomplete | Early
 
 const dropped = (reason: string): Dropped => ({ reason })
 
@@ -86,9 +92,8 @@ export function readPacket(context: ReadingContext, payload: Uint8Array, from: n
       case PacketId.viewChange:
         return readViewChange(context, envelope, from)
       case PacketId.lockProof:
-        return readLockProof(context, envelope, from)
       case PacketId.lockProofByHashes:
-        return readHashedLockProof(context, envelope, from)
+        return readLockProof(context, envelope, from)
       default:
         return dropped(`unknown packet id ${envelope.packetId}`)
     }
@@ -189,6 +194,15 @@ function readVote(
   if (refusal !== undefined)
     return { reason: refusal, own: body.index === from ? 'vote' : undefined }
   const vote = { ...body, bond: bindingOf(body.timestamp) }
+  if (vote.index !== from) {
+    // The sender may have changed the kind or the hash, or taken the message from another group. It would then take the
+    // place of its author's real vote.
+    const execution = state.round?.execution
+    const isPresent = vote.height === consensusHeight(state) && vote.view === state.view
+    if (!isPresent || execution === undefined)
+      return { earlyKey: `${from} ${vote.index} ${kind} ${vote.height}` }
+    if (!isForExecution(vote, kind, execution)) return dropped('forwarded, and for another block')
+  }
   return { event: { type: 'vote', kind, vote, nowMs, deferUpTo }, envelope, body }
 }
 
@@ -202,11 +216,13 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   if (stale !== undefined && !wantsAnswer)
     return { reason: stale, own: index === from ? 'viewChange' : undefined }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
+  // Only its hash ties a request to this group, and this node cannot check the hash of a later block.
+  if (index !== from && height !== state.head.number) return dropped('forwarded, and too far ahead')
   // The binding says that this is a view change, so anybody may bring it.
-  const isRelayed = bindingOf(body.timestamp) !== undefined
-  const refusal = refusesOrigin(context, body, { from, isRelayed })
+  const isBound = bindingOf(body.timestamp) !== undefined
+  const refusal = refusesOrigin(context, body, { from, isRelayed: isBound })
   if (refusal !== undefined) return dropped(refusal)
-  return { event: { type: 'viewChange', index, change, from, nowMs }, envelope, body }
+  return { event: { type: 'viewChange', index, change, from, isBound, nowMs }, envelope, body }
 }
 
 function readLockProof(context: ReadingContext, envelope: Envelope, from: number): Reading {
@@ -216,31 +232,13 @@ function readLockProof(context: ReadingContext, envelope: Envelope, from: number
   if (refusal !== undefined) return dropped(refusal)
   if (context.faulty.has(from)) return dropped('the sealer is malicious')
   context.faulty.add(from)
-  const lock = lockOfProof(proof, suite)
-  if (lock.proposal.header.number !== proof.height) return dropped('block of another height')
-  if (!isLockProven(lock, state.committee, suite)) return dropped('proves nothing')
+  const hashed = hashedLockOf(proof, context, suite)
+  if (hashed.proposal.header.number !== proof.height) return dropped('block of another height')
+  if (!isLockProven(hashed, state.committee, suite)) return dropped('proves nothing')
   context.faulty.delete(from)
+  const { block, ...proposal } = checkTransactions(context, hashed.proposal) ?? hashed.proposal
+  if (block === undefined) return { lock: hashed }
+  const lock = withProposal(hashed, { ...proposal, block }, context)
+  if (lock === undefined) return dropped('the transactions root is not that of the transactions')
   return { event: { type: 'lockProof', lock, from, nowMs }, envelope, body: undefined }
-}
-
-function readHashedLockProof(context: ReadingContext, envelope: Envelope, from: number): Reading {
-  const { state, suite, nowMs, txCountLimit, rules } = context
-  const proof = decodeLockProof(envelope.data)
-  const refusal = refusesLockProof(state, proof)
-  if (refusal !== undefined) return dropped(refusal)
-  if (context.faulty.has(from)) return dropped('the sealer is malicious')
-  context.faulty.add(from)
-  const lock = hashedLockOf(proof, { txCountLimit, rules }, suite)
-  if (lock.proposal.header.number !== proof.height) return dropped('block of another height')
-  if (!isLockProven(lock, state.committee, suite)) return dropped('proves nothing')
-  context.faulty.delete(from)
-  const { block, ...proposal } = checkTransactions(context, lock.proposal) ?? lock.proposal
-  if (block === undefined) return { lock }
-  const event = {
-    type: 'lockProof',
-    lock: withProposal(lock, { ...proposal, block }),
-    from,
-    nowMs,
-  } as const
-  return { event, envelope, body: undefined }
 }

@@ -11,6 +11,7 @@ import {
   type CompleteProposal,
   decodeProposal,
   encodeHashedProposal,
+  hasListRoot,
   isLarge,
 } from '../pbft/proposal.ts'
 import type { Lock } from '../pbft/state.ts'
@@ -36,10 +37,13 @@ export function lockProofPacket(
   }
 }
 
-/** The lock that a proof by hashes describes, before its transactions are known. */
+/** The lock that a proof describes, before its transactions are known. */
 export type HashedLock = Omit<Lock, 'proposal'> & { readonly proposal: Proposal }
 
-/** Does not check the signatures in the proof. Throws a typed error for malformed bytes. */
+/**
+ * Reads either form. The sign votes cover only the header, so the transactions must match its root. Does not check the
+ * signatures. Throws a typed error for malformed bytes.
+ */
 export function hashedLockOf(
   proof: LockProof,
   terms: { readonly txCountLimit: number; readonly rules: VersionRules | undefined },
@@ -53,6 +57,12 @@ export function hashedLockOf(
   return lockWith(proposal, proof, suite)
 }
 
-export function withProposal(lock: HashedLock, proposal: CompleteProposal): Lock {
-  return { ...lock, proposal }
+/** `undefined` if the transactions are not those of the header. Before format 2.2, their hashes alone cannot show that. */
+export function withProposal(
+  lock: HashedLock,
+  proposal: CompleteProposal,
+  { suite, rules }: { readonly suite: CryptoSuite; readonly rules?: VersionRules | undefined },
+): Lock | undefined {
+  const hasRoot = rules?.hasHashTrees !== false || hasListRoot(proposal, suite, rules)
+  return hasRoot ? { ...lock, proposal } : undefined
 }

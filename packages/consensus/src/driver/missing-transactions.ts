@@ -1,5 +1,5 @@
 import type { Clock } from '@bcos-ts/common'
-import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
+import type { HashText, NodeId, Transaction, VersionRules } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import { type CompleteNetwork, TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
@@ -21,6 +21,7 @@ export interface MissingTransactionsInit {
   readonly clock: Clock
   readonly pool: Pick<TxPool, 'get' | 'import'>
   readonly suite: CryptoSuite
+  readonly rules?: VersionRules | undefined
   readonly outgoing: Pick<Spreading, 'send'>
 }
 
@@ -39,8 +40,8 @@ export class MissingTransactions {
   readonly #received = new Map<HashText, Transaction>()
   /** Those of the last request that are not in the pool yet. */
   #awaited = new Set<HashText>()
-  /** A valid lock proof that waits for transactions, and its sender. */
-  #lock: { readonly lock: HashedLock; readonly from: number } | undefined
+  /** Valid lock proofs that wait for transactions, by sender. So a sealer that withholds them displaces no other proof. */
+  readonly #locks = new Map<number, HashedLock>()
 
   constructor(init: MissingTransactionsInit) {
     this.#init = init
@@ -72,7 +73,7 @@ export class MissingTransactions {
   }
 
   requestForLock(lock: HashedLock, from: number, to: NodeId): void {
-    this.#lock = { lock, from }
+    this.#locks.set(from, lock)
     this.request(lock.proposal, to)
   }
 
@@ -113,18 +114,17 @@ export class MissingTransactions {
     return lookInPool(proposal, this).whole
   }
 
-  /** The event for a waiting lock proof whose transactions have all arrived. */
-  takeLock(nowMs: number): PbftEvent | undefined {
-    const waiting = this.#lock
-    const proposal = waiting && this.complete(waiting.lock.proposal)
-    if (waiting === undefined || proposal === undefined) return undefined
-    this.#lock = undefined
-    return {
-      type: 'lockProof',
-      lock: withProposal(waiting.lock, proposal),
-      from: waiting.from,
-      nowMs,
+  /** The events for the waiting lock proofs whose transactions have all arrived. */
+  takeLocks(nowMs: number): PbftEvent[] {
+    const events: PbftEvent[] = []
+    for (const [from, waiting] of this.#locks) {
+      const proposal = this.complete(waiting.proposal)
+      if (proposal === undefined) continue
+      this.#locks.delete(from)
+      const lock = withProposal(waiting, proposal, this.#init)
+      if (lock !== undefined) events.push({ type: 'lockProof', lock, from, nowMs })
     }
+    return events
   }
 
   /** The same for the proposal of the current round. */
@@ -135,7 +135,7 @@ export class MissingTransactions {
 
   /** Begins a new height. An answer that is arriving stays welcome, because a later block may have its transactions. */
   clear(): void {
-    this.#lock = undefined
+    this.#locks.clear()
     this.#awaited.clear()
     this.#received.clear()
     const mayKeep = this.#requested.size <= KEPT_REQUESTS_MAX

@@ -1,5 +1,6 @@
 import { type Clock, isBcosError, type Logger, SteadyClock } from '@bcos-ts/common'
 import type { Block, HashText, NodeId } from '@bcos-ts/protocol'
+import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
 import {
   checksProposals,
   type CompleteBlockCheck,
@@ -23,6 +24,7 @@ import type { PbftEvent, PbftState, Transition } from '../pbft/state.ts'
 import { startPbft, step as pbftStep } from '../pbft/step.ts'
 import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
 import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-blocks.ts'
+import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
 import type { PbftExtension, Spreading } from './extension.ts'
 import {
@@ -36,7 +38,7 @@ import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
-import { reportAccepted, reportCommit, reportDropped } from './report.ts'
+import { cppSealerReporter, reportAccepted, reportCommit, reportDropped } from './report.ts'
 import { assembleParts, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
 import type { BuiltInEngine, Standing } from './standing.ts'
@@ -71,12 +73,14 @@ export class PbftDriver implements BuiltInEngine {
   readonly #outgoing: Spreading
   readonly #extension: PbftExtension | undefined
   readonly #logger: Logger
+  readonly #reportCppSealers: (state: PbftState) => void
   readonly #inbox = new Inbox()
   readonly #synced: SyncedBlocks & CompleteBlockCheck
   readonly #sync: SyncView
   /** Clock for protocol timeouts. Message and block timestamps use the host's clock. */
   readonly #clock: Clock
   readonly #attendance: Attendance
+  readonly #answers: AnswerBudget
   #running: Running | undefined
   readonly #loop: WorkLoop
   /** Effects of the initial state. */
@@ -98,6 +102,7 @@ export class PbftDriver implements BuiltInEngine {
     this.#step = init.step ?? pbftStep
     this.#clock = new SteadyClock(init.host.clock)
     this.#attendance = new Attendance(this.#clock)
+    this.#answers = new AnswerBudget(this.#clock)
     const plain = new Outgoing(init.host, this.#options)
     this.#extension = init.extension
     this.#loop = new WorkLoop({
@@ -114,6 +119,7 @@ export class PbftDriver implements BuiltInEngine {
     this.type = init.extension?.type ?? 'pbft'
     this.#outgoing = init.extension?.spreading(plain, (id) => this.isBcosTsPeer(id)) ?? plain
     this.#logger = init.host.logger.child('CONSENSUS', 'PBFT')
+    this.#reportCppSealers = cppSealerReporter(this.#logger)
   }
 
   /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
@@ -125,12 +131,14 @@ export class PbftDriver implements BuiltInEngine {
       this.#logger.warn('The pool cannot check proposals, so their leaders are trusted')
     const kept = newestRecord(host.votes.restore(), host.suite)
     const { head, committee, consensusTimeoutMs, txCountLimit } = viewChain(host)
+    const { hasCppMembers = false, isVoteBound } = this.#options
     const first = startPbft({
       head,
       committee,
       consensusTimeoutMs,
       nowMs: this.#clock.nowMs(),
       restored: kept?.votes,
+      hasCppMembers: (hasCppMembers && !hasOnlyBcosTs(host.chain, host.rules)) || !isVoteBound,
     })
     const running = this.#assemble(first.state, { txCountLimit, sequence: kept?.sequence ?? 0 })
     for (const data of kept?.viewRequests ?? []) running.viewRequests.note(decodeBody(data), data)
@@ -177,7 +185,8 @@ export class PbftDriver implements BuiltInEngine {
         if (this.#running !== undefined && sealer.isWorthTrying(this.#running.state)) this.#tick()
       }),
     ]
-    return { ...parts, state, txCountLimit, sealAtMs: Infinity, faulty: new Set(), subscriptions }
+    const ofHeight = { faulty: new Set<number>(), earlyVotes: new Map<string, Incoming>() }
+    return { ...parts, ...ofHeight, state, txCountLimit, sealAtMs: Infinity, subscriptions }
   }
 
   /** Resolves when the current event has been processed. Later events are dropped. */
@@ -384,6 +393,7 @@ export class PbftDriver implements BuiltInEngine {
       reportDropped(this.#logger, { reason: reading.reason, from, isNewFault })
       return
     }
+    if ('earlyKey' in reading) return void running.earlyVotes.set(reading.earlyKey, incoming)
     if ('lock' in reading) {
       running.transactions.requestForLock(reading.lock, index, from)
       return
@@ -406,7 +416,7 @@ export class PbftDriver implements BuiltInEngine {
   async #onRequest(running: Running, payload: Uint8Array, from: NodeId): Promise<void> {
     const request = this.#read(() => decodeTransactionsRequest(payload))
     const answer = request && answerRequest(running.state, request, this.#host.chain)
-    if (answer === undefined) return
+    if (answer === undefined || !this.#answers.allows(answer, from)) return
     this.#outgoing.send(from, PbftPacketType.transactions, encodeTransactionsAnswer(answer))
   }
 
@@ -419,8 +429,8 @@ export class PbftDriver implements BuiltInEngine {
   async #onArrived(running: Running): Promise<void> {
     this.#haveArrived = false
     if (this.#sync.isHalted()) return
-    const lock = running.transactions.takeLock(this.#clock.nowMs())
-    if (lock !== undefined) await this.#submit(running, lock)
+    for (const lock of running.transactions.takeLocks(this.#clock.nowMs()))
+      await this.#submit(running, lock)
     const filled = running.transactions.filled(running.state, this.#clock.nowMs())
     if (filled !== undefined) await this.#submit(running, filled)
   }
@@ -444,7 +454,9 @@ export class PbftDriver implements BuiltInEngine {
     const transition = this.#step(running.state, event)
     assertStep(running.state, transition)
     reportAccepted(this.#logger, event, { before: running.state, after: transition.state })
+    this.#reportCppSealers(transition.state)
     if (event.type === 'head') this.#onNewHeight(running)
+    if (event.type === 'executed' || event.type === 'head') this.#readEarlyVotes(running)
     running.state = transition.state
     return transition
   }
@@ -466,6 +478,12 @@ export class PbftDriver implements BuiltInEngine {
     }
     // Any event may give this node the right to seal, or end it.
     this.#isTickDue = true
+  }
+
+  /** Each is then counted, dropped or kept again. */
+  #readEarlyVotes({ earlyVotes }: Running): void {
+    for (const incoming of earlyVotes.values()) this.#inbox.push(incoming)
+    earlyVotes.clear()
   }
 
   #onNewHeight(running: Running): void {

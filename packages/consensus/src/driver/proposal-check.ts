@@ -4,6 +4,7 @@
  * @module
  */
 import type { BlockHeader, HashText } from '@bcos-ts/protocol'
+import { isBesideCpp } from '../pbft/cpp-sealers.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftState } from '../pbft/state.ts'
 import type { Refusal } from '../sealer/work-limit.ts'
@@ -14,6 +15,8 @@ import type { CompleteHost } from './host.ts'
 
 /** How far the time of a block may be ahead of the group's time. */
 const AHEAD_MAX_MS = 15_000
+/** How far it may be behind. A proposal can take long to arrive. */
+const BEHIND_MAX_MS = 60_000
 /** The time of a genesis block whose file has none. */
 const NO_TIME = 2n ** 63n - 1n
 
@@ -27,6 +30,8 @@ export class ProposalCheck {
   readonly #init: ProposalCheckInit
   /** The proposal of another sealer that each leader has repeated last at this height. */
   readonly #repeated = new Map<number, HashText>()
+  /** The leaders that have proposed a block at this height. */
+  readonly #leaders = new Set<number>()
 
   constructor(init: ProposalCheckInit) {
     this.#init = init
@@ -34,6 +39,8 @@ export class ProposalCheck {
 
   /** Executes the proposal unless its header or a transaction is invalid. */
   refusal(proposal: CompleteProposal, state: PbftState): Refusal | undefined {
+    const leader = state.round?.index ?? state.committee.self
+    this.#leaders.add(leader)
     if (this.#isSignedByQuorum(proposal, state)) return undefined
     const { host, executions, rotation } = this.#init
     const { header, transactions } = proposal.block
@@ -42,6 +49,7 @@ export class ProposalCheck {
     const reason =
       refusesCount(transactions.length, host.chain) ??
       refusesHeader(header, host.chain.head(), host.blockClock.nowMs()) ??
+      this.#refusesAsOld(proposal, leader, state) ??
       host.pool.checkProposal(transactions, own)
     return reason === undefined
       ? executions.attempt(proposal, { leader: state.round?.index })
@@ -50,6 +58,27 @@ export class ProposalCheck {
 
   clear(): void {
     this.#repeated.clear()
+    this.#leaders.clear()
+  }
+
+  /**
+   * A block without a lock must be new: it names its leader as the author, and has the present time. A C++ leader cannot
+   * prove its lock, and clocks can be wrong. So the rule ends when the proposal of an honest leader has failed at this height.
+   */
+  #refusesAsOld(
+    { hash, header }: CompleteProposal,
+    leader: number,
+    state: PbftState,
+  ): string | undefined {
+    const { committee, voted } = state
+    const hasHonestFailed = this.#leaders.size - 1 > committee.maxFaulty
+    if (isBesideCpp(state) || hasHonestFailed || leader === committee.self || voted?.hash === hash)
+      return undefined
+    if (header.sealer !== BigInt(leader)) return `it names sealer ${header.sealer} as its author`
+    const behindMs = BigInt(Math.floor(this.#init.host.blockClock.nowMs())) - header.timestamp
+    return behindMs > BEHIND_MAX_MS
+      ? `its time is ${behindMs / 1000n} s behind the group: check the clocks`
+      : undefined
   }
 
   /**

@@ -4,6 +4,7 @@
  */
 import type { Logger } from '@bcos-ts/common'
 import type { BlockHeader, HashText, NodeId } from '@bcos-ts/protocol'
+import { isBesideCpp } from '../pbft/cpp-sealers.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import { voteOf } from '../pbft/votes.ts'
 
@@ -63,6 +64,23 @@ export function reportTimeout(logger: Logger, state: PbftState, toView: number):
     nodeIdx: state.committee.self,
     myNode: shortHash(state.committee.sealers[state.committee.self] ?? ''),
   })
+}
+
+/** Returns a function that warns once of each sealer whose votes do not count, because they have no binding. */
+export function cppSealerReporter(logger: Logger): (state: PbftState) => void {
+  const reported = new Set<NodeId>()
+  return (state) => {
+    if (isBesideCpp(state)) return
+    for (const index of state.cppSealers) {
+      const sealer = state.committee.sealers[index] ?? ''
+      if (reported.has(sealer)) continue
+      reported.add(sealer)
+      logger.warn(
+        'A sealer votes like a C++ node, so its votes do not count. If it is one, set cpp_members=true under [sync] in the settings of this group',
+        { sealer: sealer.slice(0, 8) },
+      )
+    }
+  }
 }
 
 interface DroppedPacket {

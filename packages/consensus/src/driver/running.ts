@@ -5,6 +5,7 @@
 import type { PbftState } from '../pbft/state.ts'
 import { Effects } from './effects.ts'
 import { Executions } from './executions.ts'
+import type { Incoming } from './inbox.ts'
 import { MissingTransactions } from './missing-transactions.ts'
 import { ProposalCheck } from './proposal-check.ts'
 import { Sealer } from './sealing.ts'
@@ -24,6 +25,8 @@ export interface Running {
   sealAtMs: number
   /** Sealers that sent a message at this height that only a malicious node sends. */
   readonly faulty: Set<number>
+  /** Forwarded votes that wait for this node's execution, by sender, author, kind and height. */
+  readonly earlyVotes: Map<string, Incoming>
   readonly subscriptions: readonly (() => void)[]
 }
 
@@ -48,7 +51,7 @@ export function assembleParts({ txCountLimit, ...init }: PartsInit): Parts {
     executions,
     sealer: new Sealer(sealing, options, txCountLimit),
     check: new ProposalCheck({ host, executions, rotation }),
-    transactions: new MissingTransactions({ pool, suite, outgoing, network, clock }),
+    transactions: new MissingTransactions({ pool, suite, rules, outgoing, network, clock }),
     viewRequests: new ViewRequests(),
   }
   return { ...parts, effects: new Effects({ ...init, ...parts, signer }) }

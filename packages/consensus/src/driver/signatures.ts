@@ -7,7 +7,7 @@ import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { type VoteBinding, bindingOf, boundTimestamp } from '../pbft/binding.ts'
-import { encodeSignedFields } from '../pbft/codec.ts'
+import { encodeSignedFields, verifiesBody } from '../pbft/codec.ts'
 import type { SignedBody } from '../pbft/messages.ts'
 import type { Lock } from '../pbft/state.ts'
 
@@ -65,10 +65,8 @@ export class Signer {
  * would count it as a second vote.
  */
 export function isSignedBy(body: SignedBody, signer: NodeId, suite: CryptoSuite): boolean {
-  if (![body.signature, body.signature2].every((one) => suite.isWellFormed(one))) return false
-  const key = fromHex(signer)
-  if (!suite.verify(body.signature, fromHex(body.hash), key)) return false
-  return suite.verify(body.signature2, suite.hash(encodeSignedFields(body)), key)
+  const isCanonical = [body.signature, body.signature2].every((one) => suite.isWellFormed(one))
+  return isCanonical && verifiesBody(body, signer, suite)
 }
 
 /** Whether a message matches the meaning its signer bound it to. Messages of C++ nodes are not bound. */

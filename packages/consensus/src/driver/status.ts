@@ -11,7 +11,7 @@ export function statusOf(
   nodeId: NodeId,
   attendance: Attendance,
 ): ConsensusStatus {
-  const { committee, view, toView, isLeaderFailed, peerViews } = state
+  const { committee, view, toView, isLeaderFailed, viewTimeouts, peerViews } = state
   const { sealers, self, maxFaulty } = committee
   // A sealer that is not working at present is still a sealer.
   const index = sealers.indexOf(nodeId)
@@ -27,6 +27,7 @@ export function statusOf(
     view,
     toView,
     isLeaderFailed,
+    viewTimeouts,
     sealers,
     silentSeconds: attendance.silenceOf(expected.map((place) => sealers[place]!)),
     views: [...known]

@@ -68,6 +68,9 @@ export function answerRequest(
 ): TransactionsAnswer | undefined {
   const block = requestedBlock(state, request, chain)
   if (block?.header.number !== request.height) return undefined
+  // With repeated positions, a short request would cause an answer of any size.
+  const positions = new Set(request.missing.map(({ position }) => position))
+  if (positions.size < request.missing.length) return undefined
   const transactions: Uint8Array[] = []
   for (const { hash, position } of request.missing) {
     const transaction = block.transactions[position]

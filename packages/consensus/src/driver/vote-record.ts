@@ -6,11 +6,17 @@ import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import { decodeBlock, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { bindingOf, voteBinding } from '../pbft/binding.ts'
-import { decodeLockProof, lockProofPieces } from '../pbft/codec.ts'
+import {
+  decodeLockProof,
+  decodeStoredRequest,
+  encodeBody,
+  lockProofPieces,
+  signedView,
+} from '../pbft/codec.ts'
 import type { LockProof, Proposal } from '../pbft/messages.ts'
 import { completeProposal, encodeWholeProposal, isLarge } from '../pbft/proposal.ts'
 import type { DurableVotes, Lock } from '../pbft/state.ts'
-import { stringOf } from '../wrapped.ts'
+import { safeInteger, stringOf } from '../wrapped.ts'
 import { newestOf, openRecord, quickCheck, sealRecord } from './sealed-record.ts'
 
 const FORMAT = 1
@@ -20,7 +26,7 @@ export interface VoteRecord {
   /** Increases with every record. The highest readable one is valid. */
   readonly sequence: number
   readonly votes: DurableVotes
-  /** The signed view changes that prove the view of the votes. Earlier releases do not read them. */
+  /** The signed view changes that prove the view of the votes. */
   readonly viewRequests?: readonly Uint8Array[]
 }
 
@@ -36,12 +42,12 @@ export function proofOf(height: number, lock: Lock, suite: CryptoSuite): LockPro
   }
 }
 
-/** The lock in a proof. Does not check the signatures in it. */
-export function lockOfProof(proof: LockProof, suite: CryptoSuite): Lock {
+/** The lock in a record. Its signatures and transactions were checked before it was stored. */
+function lockOfProof(proof: LockProof, suite: CryptoSuite): Lock {
   return lockWith(completeProposal(decodeBlock(proof.block, suite).block, suite), proof, suite)
 }
 
-/** The same for a proposal that was already read from the proof, whole or as hashes. */
+/** The lock in a proof whose proposal was already read, whole or as hashes. Checks no signature. */
 export function lockWith<TProposal extends Proposal>(
   proposal: TProposal,
   proof: LockProof,
@@ -88,12 +94,15 @@ export function decodeVoteRecord(bytes: Uint8Array, suite: CryptoSuite): VoteRec
   const signed = list.bytes(4)
   const lock = list.bytes(5)
   const requests = list.length > 6 ? list.list(6) : undefined
+  const viewRequests = requests?.items.map((_, i) =>
+    encodeBody(decodeStoredRequest(requests.bytes(i))),
+  )
   return {
     sequence: list.number(1),
-    ...(requests && { viewRequests: requests.items.map((_, i) => requests.bytes(i)) }),
+    ...(viewRequests && { viewRequests }),
     votes: {
       height: list.number(2),
-      view: list.number(3),
+      view: signedView(safeInteger(list, 3)),
       signed: signed.length === 0 ? undefined : toHex(signed),
       lock: lock.length === 0 ? undefined : lockOfProof(decodeLockProof(lock), suite),
     },

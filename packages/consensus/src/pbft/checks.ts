@@ -76,12 +76,12 @@ export function judgePrepare(state: PbftState, prepare: Prepare): Verdict {
     -1,
   )
   if (place.type !== 'good') return place
-  // An empty proposal gets no votes, so the lock does not apply to it. Only an empty proposal is refused during a view
-  // change: one with transactions is accepted until the view ends.
-  if (isEmpty(proposal)) return state.isLeaderFailed ? bad('a view change is in progress') : GOOD
   const { header } = proposal
   if (header.number !== height) return bad('block of another height')
   if (toHex(header.parentHash) !== head.hash) return bad('does not extend this chain')
+  // An empty proposal gets no votes, so the lock does not apply to it. Only an empty proposal is refused during a view
+  // change: one with transactions is accepted until the view ends.
+  if (isEmpty(proposal)) return state.isLeaderFailed ? bad('a view change is in progress') : GOOD
   if (!isSealerList(state, header.sealerList)) return bad('different list of sealers')
   if (!isWorking(state, Number(header.sealer))) return bad('its sealer is unknown')
   if (voted?.view === view && voted.hash !== proposal.hash) return bad('voted for another')

@@ -76,7 +76,8 @@ describe('packets recorded between nodes of the reference', () => {
   })
 
   it.each(recorded.cases)('$name: both signatures are the sealer’s', ({ hex }) => {
-    const body = decodeBody(decodeEnvelope(fromHex(hex)).data)
+    const { packetId, data } = decodeEnvelope(fromHex(hex))
+    const body = packetId === PacketId.prepare ? decodePrepare(data) : decodeBody(data)
     const key = fromHex(recorded.sealers[body.index] ?? '')
     const fields = standardSuite.hash(encodeSignedFields(body))
     expect(standardSuite.verify(body.signature, fromHex(body.hash), key)).toBe(true)
@@ -209,9 +210,21 @@ describe('any packet', () => {
     )
   })
 
-  it('writes the low 32 bits of height and view, as the reference does', () => {
+  it('signs every bit of a height', () => {
     const written = encodeSignedFields({ height: 2 ** 32 + 5, view: 7, index: 0, timestamp: 1n })
-    expect(toHex(written)).toBe('05078001')
+    expect(toHex(written)).toBe('850100000005078001')
+  })
+
+  it('is refused with a view of more than 32 bits', () => {
+    fc.assert(
+      fc.property(body, (one) => {
+        const far = { ...one, view: one.view + 2 ** 32, block: Uint8Array.of(0xc0) }
+        const proof = { ...far, executedHash: one.hash, signs: [] }
+        expect(() => decodeBody(encodeBody(far))).toThrow('more than 4 bytes')
+        expect(() => decodePrepare(encodePrepare(far))).toThrow('more than 4 bytes')
+        expect(() => decodeLockProof(encodeLockProof(proof))).toThrow('more than 4 bytes')
+      }),
+    )
   })
 
   const decoders = {

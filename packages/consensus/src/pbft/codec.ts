@@ -1,6 +1,9 @@
 /**
  * Encodes and decodes PBFT packets (protocol/pbft §2, §3, §6). Decoders return a value or throw {@link
  * InvalidPacketError}.
+ *
+ * A number is signed exactly as it is decoded, and a signed message has no room for further items. So no forwarding node
+ * can change what a receiver uses, stores or passes on (protocol/pbft §16).
  * @module
  */
 import { concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
@@ -15,16 +18,9 @@ import {
   type RlpList,
   splitTransactionList,
 } from '@bcos-ts/protocol'
+import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { InvalidPacketError } from '../errors.ts'
-import {
-  encodeLow32,
-  type Pieces,
-  safeInteger,
-  stringOf,
-  unwrap,
-  wrap,
-  wrapped,
-} from '../wrapped.ts'
+import { type Pieces, safeInteger, stringOf, unwrap, wrap, wrapped } from '../wrapped.ts'
 import type {
   Envelope,
   LockProof,
@@ -39,6 +35,11 @@ const EMPTY_BLOCK_FLAG = 0x80
 const TTL_MASK = 0x7f
 const HASH_BYTES = 32
 const NODE_ID_BYTES = 64
+/** C++ nodes sign only 32 bits of a view. An idle group would need 136 years to use them up. */
+const VIEW_BYTES = 4
+const BODY_ITEMS = 7
+/** The longest list of sealers, or of their votes, in a message. */
+export const SEALERS_MAX = 10_000
 
 /** Runs `read` and converts its errors to `CONSENSUS_INVALID_PACKET`. */
 export function reading<T>(part: string, read: () => T): T {
@@ -64,14 +65,14 @@ export function encodeEnvelope(envelope: Envelope): Uint8Array {
 /** Reads the outer layer of a PBFT packet, and leaves its `data` encoded. */
 export function decodeEnvelope(bytes: Uint8Array): Envelope {
   return reading('envelope', () => {
-    const list = unwrap(bytes)
+    const list = unwrap(bytes, 4)
     const flags = list.number(1, 1)
     return {
       packetId: list.number(0, 1),
       ttl: flags & TTL_MASK,
       isEmptyBlock: (flags & EMPTY_BLOCK_FLAG) !== 0,
       data: list.bytes(2),
-      forward: list.length > 3 ? nodeIds(list.list(3)) : undefined,
+      forward: list.length > 3 ? nodeIds(list.list(3, SEALERS_MAX)) : undefined,
     }
   })
 }
@@ -85,11 +86,22 @@ export function encodeSignedFields(
   body: Pick<SignedBody, 'height' | 'view' | 'index' | 'timestamp'>,
 ): Uint8Array {
   return concatBytes(
-    encodeLow32(body.height),
-    encodeLow32(body.view),
-    encodeLow32(body.index),
+    encodeInteger(body.height),
+    encodeInteger(body.view),
+    encodeInteger(body.index),
     encodeInteger(body.timestamp),
   )
+}
+
+/** Whether both signatures are those of this sealer. */
+export function verifiesBody(
+  body: SignedBody,
+  signer: NodeId,
+  suite: Pick<CryptoSuite, 'hash' | 'verify'>,
+): boolean {
+  const key = fromHex(signer)
+  if (!suite.verify(body.signature, fromHex(body.hash), key)) return false
+  return suite.verify(body.signature2, suite.hash(encodeSignedFields(body)), key)
 }
 
 function bodyItems(body: SignedBody): Uint8Array[] {
@@ -111,10 +123,10 @@ export function encodePrepare(body: PrepareBody): Uint8Array {
   return wrap(...bodyItems(body), ...stringOf(bytesArgument(body.block, 'block')))
 }
 
-function readBody(list: RlpList): SignedBody {
+function readBody(list: RlpList, view = list.number(1, VIEW_BYTES)): SignedBody {
   return {
     height: safeInteger(list, 0),
-    view: safeInteger(list, 1),
+    view,
     index: safeInteger(list, 2),
     timestamp: list.bigint(3),
     hash: toHex(list.fixed(4, HASH_BYTES)),
@@ -125,13 +137,26 @@ function readBody(list: RlpList): SignedBody {
 
 /** Reads the signed fields of a vote or view change. It verifies no signature. */
 export function decodeBody(bytes: Uint8Array): SignedBody {
-  return reading('body', () => readBody(unwrap(bytes)))
+  return reading('body', () => readBody(unwrap(bytes, BODY_ITEMS)))
+}
+
+/** The view that was signed. A record of votes can have a view with further bits, which a forwarding node has added. */
+export function signedView(stored: number): number {
+  return stored % 2 ** (8 * VIEW_BYTES)
+}
+
+/** A view change in a record of votes, without the bits and items that a forwarding node has added. */
+export function decodeStoredRequest(bytes: Uint8Array): SignedBody {
+  return reading('stored view change', () => {
+    const list = unwrap(bytes)
+    return readBody(list, signedView(safeInteger(list, 1)))
+  })
 }
 
 /** Reads a leader's proposal, and leaves its block encoded. */
 export function decodePrepare(bytes: Uint8Array): PrepareBody {
   return reading('prepare', () => {
-    const list = unwrap(bytes)
+    const list = unwrap(bytes, BODY_ITEMS + 1)
     return { ...readBody(list), block: list.bytes(7) }
   })
 }
@@ -193,8 +218,8 @@ export function encodeLockProof(proof: LockProof): Uint8Array {
 
 export function lockProofPieces(proof: LockProof): Pieces {
   return wrapped(
-    encodeLow32(proof.height),
-    encodeLow32(proof.view),
+    encodeInteger(proof.height),
+    encodeInteger(proof.view),
     encodeBytes(fromHex(proof.executedHash)),
     ...stringOf(bytesArgument(proof.block, 'block')),
     encodeList(
@@ -213,18 +238,18 @@ export function lockProofPieces(proof: LockProof): Pieces {
 /** Reads a block with the sign votes that locked it. It verifies no signature. */
 export function decodeLockProof(bytes: Uint8Array): LockProof {
   return reading('lock proof', () => {
-    const list = unwrap(bytes)
+    const list = unwrap(bytes, 5)
     const height = safeInteger(list, 0)
-    const view = safeInteger(list, 1)
+    const view = list.number(1, VIEW_BYTES)
     const hash = toHex(list.fixed(2, HASH_BYTES))
-    const signs = list.list(4)
+    const signs = list.list(4, SEALERS_MAX)
     return {
       height,
       view,
       executedHash: hash,
       block: list.bytes(3),
       signs: signs.items.map((_, i): SignedBody => {
-        const one = signs.list(i)
+        const one = signs.list(i, 4)
         return {
           height,
           view,

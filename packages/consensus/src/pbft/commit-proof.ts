@@ -9,11 +9,9 @@ import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { unwrap, wrap } from '../wrapped.ts'
 import { type VoteBinding, bindingOf, voteBinding } from './binding.ts'
-import { decodeBody, encodeBody, encodeSignedFields, reading } from './codec.ts'
+import { decodeBody, encodeBody, reading, SEALERS_MAX, verifiesBody } from './codec.ts'
 import type { SignedBody } from './messages.ts'
 
-/** Maximum number of commit votes in a proof. */
-const COMMITS_MAX = 10_000
 const HASH_BYTES = 32
 
 export interface CommitProof {
@@ -30,8 +28,8 @@ export function encodeCommitProof({ proposalHash, commits }: CommitProof): Uint8
 
 function decodeCommitProof(bytes: Uint8Array): CommitProof {
   return reading('commit proof', () => {
-    const list = unwrap(bytes)
-    const bodies = list.list(1, COMMITS_MAX)
+    const list = unwrap(bytes, 2)
+    const bodies = list.list(1, SEALERS_MAX)
     return {
       proposalHash: toHex(list.fixed(0, HASH_BYTES)),
       commits: bodies.items.map((_, i) => decodeBody(bodies.bytes(i))),
@@ -69,15 +67,13 @@ export function provesCommit(
   const view = proof.commits[0]?.view
   const signers = new Set<number>()
   for (const commit of proof.commits) {
-    const { index, timestamp, signature2 } = commit
+    const { index, timestamp } = commit
     const signer = committee.sealers[index]
     const isInPlace = commit.height === height && commit.view === view && commit.hash === hash
     const isBound = bindingOf(timestamp) === expected
     if (signer === undefined || !committee.working.includes(index)) return false
     if (!isInPlace || !isBound || signers.has(index)) return false
-    if (!suite.verify(signature2, suite.hash(encodeSignedFields(commit)), fromHex(signer))) {
-      return false
-    }
+    if (!verifiesBody(commit, signer, suite)) return false
     signers.add(index)
   }
   return signers.size >= committee.quorum

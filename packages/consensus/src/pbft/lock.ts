@@ -1,10 +1,9 @@
-import { refusesLockProof } from './checks.ts'
 /**
  * Locks, and the proofs that let a node replace a lock (README, "Locks that can be proven").
  * @module
  */
-import type { Draft } from './draft.ts'
-import { update } from './draft.ts'
+import { refusesLockProof } from './checks.ts'
+import { type Draft, update } from './draft.ts'
 import {
   consensusHeight,
   type Lock,
@@ -34,12 +33,10 @@ export function lockOf(state: PbftState, round: Round): Lock | undefined {
 
 /** What must be persisted for the current state. */
 export function persistVotes(draft: Draft): void {
-  const { voted, lock } = draft.state
+  const { view, voted, lock } = draft.state
   const height = consensusHeight(draft.state)
-  draft.effects.push({
-    type: 'persist',
-    votes: { height, view: voted?.view ?? 0, signed: voted?.hash, lock },
-  })
+  const signed = voted?.view === view ? voted.hash : undefined
+  draft.effects.push({ type: 'persist', votes: { height, view, signed, lock } })
 }
 
 /** Sends this node's lock to a sealer that may not have it. */

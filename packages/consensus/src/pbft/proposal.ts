@@ -111,7 +111,7 @@ export function decodeProposal(
   return proposal
 }
 
-/** The hash that a proposal by hashes names. Throws for malformed bytes. */
+/** The hash that a proposal names, in either form. Throws for malformed bytes. */
 export function announcedHash(bytes: Uint8Array): HashText {
   return toHex(decodeList(bytes).fixed(2, 32))
 }
@@ -146,11 +146,12 @@ function readProposal(bytes: Uint8Array, suite: CryptoSuite): Reading {
 }
 
 function readHashed(list: RlpList, suite: CryptoSuite): Reading {
-  const hash = suite.hash(list.raw(0))
+  const header = decodeHeader(list.list(0))
+  // With further items in its header, the proposal would have another hash in a lock proof and on disk.
+  const hash = suite.hash(encodeHeader(header))
   if (!equalBytes(hash, list.fixed(2, 32))) {
     throw new InvalidPacketError('proposal', 'it does not carry the hash of its header')
   }
-  const header = decodeHeader(list.list(0))
   const { digests: leaves, texts } = readHashList(list, 1)
   const isComplete = leaves.length === 0
   const proposal: Proposal = {

@@ -6,7 +6,7 @@ import { toHex } from '@bcos-ts/common'
 import { leaderOf } from '../committee.ts'
 import { judgePrepare } from './checks.ts'
 import { type Draft, update } from './draft.ts'
-import { lockOf, persistVotes } from './lock.ts'
+import { lockOf, offerLock, persistVotes } from './lock.ts'
 import type { CompleteProposal } from './proposal.ts'
 import {
   consensusHeight,
@@ -140,10 +140,12 @@ export function isTurnToSeal(state: PbftState): boolean {
  * Whether only absent leaders have had a turn at this height, as far as this node knows. No sealer then has a lock, so the
  * leader need not wait for its proof. If this node is wrong, that costs a view.
  */
-export function isFirstTurn({ committee, head, view, links, voted }: PbftState): boolean {
+export function isFirstTurn({ committee, head, view, links, hanging, voted }: PbftState): boolean {
   if (view >= committee.working.length || (view > 0 && voted !== undefined)) return false
-  for (let earlier = 0; earlier < view; earlier++)
-    if (links.get(leaderOf(committee, earlier, head.number))?.isUp !== false) return false
+  for (let earlier = 0; earlier < view; earlier++) {
+    const leader = leaderOf(committee, earlier, head.number)
+    if (links.get(leader)?.isUp !== false && !hanging.has(leader)) return false
+  }
   return true
 }
 
@@ -198,6 +200,8 @@ export function takeUpEarly(draft: Draft, proposal: CompleteProposal | undefined
 export function reproposeLock(draft: Draft): boolean {
   const { lock } = draft.state
   if (lock === undefined || !isTurnToPropose(draft.state)) return false
+  // Without the proof, a sealer refuses the author and the time of a block from an earlier view.
+  for (const to of draft.state.committee.working) offerLock(draft, to)
   propose(draft, lock.proposal, true)
   return true
 }

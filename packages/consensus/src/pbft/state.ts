@@ -77,9 +77,9 @@ export interface Lock {
 /** What must be persisted before a vote is sent. Refers to one height. */
 export interface DurableVotes {
   readonly height: number
-  /** The highest view in which this node signed. */
+  /** A view that this node has entered. It has signed in no later one. */
   readonly view: number
-  /** The only proposal that this node signs in that view; `undefined` before its first vote. */
+  /** The only proposal that this node signs in that view; `undefined` before its vote. */
   readonly signed: HashText | undefined
   readonly lock: Lock | undefined
 }
@@ -93,10 +93,16 @@ export interface PbftState {
   readonly head: Head
   /** `consensus_timeout` of the system configuration. */
   readonly consensusTimeoutMs: number
+  /** C++ sealers are expected. See `cpp-sealers.ts`. */
+  readonly hasCppMembers: boolean
+  /** The sealers whose last vote or view change had no binding. */
+  readonly cppSealers: ReadonlySet<number>
   readonly view: number
   /** The view that this node asks for; equal to {@link view} while it asks for none. */
   readonly toView: number
   readonly isLeaderFailed: boolean
+  /** Timeouts since this node entered its view. */
+  readonly viewTimeouts: number
   /** Consecutive timeouts. Each increases the next timeout. */
   readonly changeCycle: number
   /** Time of the last commit, view change or timeout. */
@@ -116,6 +122,8 @@ export interface PbftState {
   readonly peerViews: ReadonlyMap<number, number>
   /** Time of each sealer's last message, forwarded ones included, to half a second. */
   readonly heardAtMs: ReadonlyMap<number, number>
+  /** Sealers that were silent for a whole turn as leader, and have sent nothing since. */
+  readonly hanging: ReadonlySet<number>
   /** Connections to the other sealers. Sealers that the driver has not reported have none. */
   readonly links: ReadonlyMap<number, Link>
   /** When this node last sent its state to each sealer. */
@@ -156,6 +164,8 @@ export interface ViewChangeEvent extends Timed {
   readonly change: ViewChange
   /** Index of the sealer that delivered the message. Differs from `index` for forwarded messages. */
   readonly from: number
+  /** `false` for the request of a C++ node. @default true */
+  readonly isBound?: boolean
 }
 
 export interface LockProofEvent extends Timed {

@@ -6,6 +6,7 @@
 import { unreachable } from '@bcos-ts/common'
 import { type Committee, isSameCommittee, isSealer } from '../committee.ts'
 import { refusesVote } from './checks.ts'
+import { noteBinding } from './cpp-sealers.ts'
 import { type Draft, update } from './draft.ts'
 import { offerLock, onLockProof } from './lock.ts'
 import { onPeers, repeatPosition } from './position.ts'
@@ -42,6 +43,8 @@ export interface PbftInit {
   readonly nowMs: number
   /** Votes on disk when the node started. */
   readonly restored: DurableVotes | undefined
+  /** C++ sealers are expected, so votes without a binding count. @default false */
+  readonly hasCppMembers?: boolean
 }
 
 /** The initial state after a start. It includes every persisted vote. */
@@ -53,9 +56,12 @@ export function startPbft(init: PbftInit): Transition {
     committee: init.committee,
     head,
     consensusTimeoutMs: init.consensusTimeoutMs,
+    hasCppMembers: init.hasCppMembers ?? false,
+    cppSealers: new Set(),
     view,
     toView: view,
     isLeaderFailed: false,
+    viewTimeouts: 0,
     changeCycle: 0,
     lastConsensusMs: init.nowMs,
     lastQuorumMs: 0,
@@ -67,6 +73,7 @@ export function startPbft(init: PbftInit): Transition {
     future: [],
     peerViews: new Map(),
     heardAtMs: new Map(),
+    hanging: new Set(),
     links: new Map(),
     toldAtMs: new Map(),
     repeatedAtMs: init.nowMs,
@@ -100,6 +107,7 @@ function apply(draft: Draft, event: Exclude<PbftEvent, HeadEvent>): void {
       return onVote(draft, event)
     case 'viewChange':
       hear(draft, { index: event.index, ...event.change, height: event.change.height + 1 })
+      noteBinding(draft, event.index, event.isBound ?? true)
       return onViewChange(draft, event)
     case 'lockProof':
       return void onLockProof(draft, event)
@@ -123,8 +131,10 @@ function hear(
   draft: Draft,
   message: { readonly index: number; readonly height: number; readonly view: number },
 ): void {
-  const { peerViews, heardAtMs } = draft.state
+  const { peerViews, heardAtMs, hanging } = draft.state
   const { index, height, view } = message
+  if (hanging.has(index))
+    update(draft, { hanging: new Set([...hanging].filter((one) => one !== index)) })
   if (draft.nowMs - (heardAtMs.get(index) ?? -Infinity) >= HEARD_EVERY_MS) {
     update(draft, { heardAtMs: new Map(heardAtMs).set(index, draft.nowMs) })
   }
@@ -136,6 +146,7 @@ function onVote(draft: Draft, event: VoteEvent): void {
   const { kind, vote, deferUpTo } = event
   if (refusesVote(draft.state, kind, vote, deferUpTo) !== undefined) return
   hear(draft, vote)
+  noteBinding(draft, vote.index, vote.bond !== undefined)
   update(draft, { votes: withVote(draft.state, kind, vote) })
 }
 
@@ -162,6 +173,7 @@ function onHead(draft: Draft, event: HeadEvent): void {
     view: 0,
     toView: 0,
     isLeaderFailed: false,
+    viewTimeouts: 0,
     changeCycle: 0,
     lastConsensusMs: nowMs,
     lastQuorumMs: 0,
@@ -175,6 +187,8 @@ function onHead(draft: Draft, event: HeadEvent): void {
     future: isSame ? state.future.filter(({ height }) => height > head.number) : [],
     peerViews: isSame ? state.peerViews : new Map(),
     heardAtMs: isSame ? state.heardAtMs : new Map(),
+    hanging: isSame ? state.hanging : new Set(),
+    cppSealers: isSame ? state.cppSealers : new Set(),
     links: isSame ? state.links : new Map(),
     toldAtMs: new Map(),
   })

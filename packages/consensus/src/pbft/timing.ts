@@ -50,16 +50,37 @@ export function isTimeUsedUp(state: PbftState, nowMs: number): boolean {
   return state.round?.stage !== 'failed' && nowMs >= presentDeadlineMs(state)
 }
 
+/** The leader whose proposal this node waits for, if any. */
+function awaitedLeader({
+  committee,
+  view,
+  head,
+  round,
+  isLeaderFailed,
+}: PbftState): number | undefined {
+  const leader = leaderOf(committee, view, head.number)
+  return round !== undefined || isLeaderFailed || leader === committee.self ? undefined : leader
+}
+
+/** Whether the awaited leader is connected, and has sent nothing for longer than a running sealer does. */
+export function isLeaderSilent(state: PbftState, nowMs: number): boolean {
+  const leader = awaitedLeader(state)
+  if (leader === undefined || state.links.get(leader)?.isUp !== true) return false
+  return nowMs - (state.heardAtMs.get(leader) ?? -Infinity) >= SILENT_AFTER_MS
+}
+
 /**
- * When a leader counts as absent. One that has been silent for long loses each turn at once. Applies only while a quorum is connected: without one no view can be
- * entered, and asking for higher ones is useless.
+ * When a leader counts as absent. One that hangs, or that is disconnected and has been silent for long, loses each turn at
+ * once. Applies only while a quorum is connected, because no view can be entered without one.
  */
 function absentDeadlineMs(state: PbftState): number {
-  const { committee, round, links, heardAtMs } = state
-  const leader = leaderOf(committee, state.view, state.head.number)
-  if (round !== undefined || state.isLeaderFailed || leader === committee.self) return Infinity
+  const { links, heardAtMs, hanging } = state
+  const leader = awaitedLeader(state)
+  if (leader === undefined) return Infinity
   const link = links.get(leader)
-  if (link?.isUp !== false || !isQuorumReachable(state)) return Infinity
+  if (link === undefined || (link.isUp && !hanging.has(leader))) return Infinity
+  if (!isQuorumReachable(state)) return Infinity
+  if (link.isUp) return state.lastConsensusMs
   const heardMs = heardAtMs.get(leader)
   const absentMs =
     heardMs === undefined ? link.sinceMs + ABSENT_TIMEOUT_MS : heardMs + SILENT_AFTER_MS

@@ -4,26 +4,40 @@
  */
 import { isSealer, leaderOf } from '../committee.ts'
 import { isBehind, refusesViewChange } from './checks.ts'
+import { viewOfCppSealers } from './cpp-sealers.ts'
 import { type Draft, update } from './draft.ts'
-import { offerLock } from './lock.ts'
+import { offerLock, persistVotes } from './lock.ts'
 import { tellPosition } from './position.ts'
 import type { PbftState, ViewChange, ViewChangeEvent } from './state.ts'
-import { CHANGE_CYCLE_MAX, isTimeUsedUp } from './timing.ts'
+import { CHANGE_CYCLE_MAX, isLeaderSilent, isTimeUsedUp } from './timing.ts'
 import { votesFromView } from './votes.ts'
 
-/** The view has timed out: asks for the next one. */
+/**
+ * The view has timed out: asks for the next one. Without a quorum it repeats that request. A request for a far view would
+ * stay valid after the outage, and a malicious sealer could pair it with its own to choose each view up to that one.
+ */
 export function timeOut(draft: Draft): void {
-  const { round, view, toView, changeCycle } = draft.state
+  const { round, view, changeCycle, viewTimeouts } = draft.state
+  const toView = Math.max(view + 1, draft.state.toView, viewOfCppSealers(draft.state))
   const wasExecuted = round?.stage === 'executed'
   draft.effects.push({
     type: 'timedOut',
     view,
-    toView: toView + 1,
+    toView,
     txCount: wasExecuted ? round?.proposal.transactionHashes.length : undefined,
   })
   if (isTimeUsedUp(draft.state, draft.nowMs))
     update(draft, { changeCycle: Math.min(changeCycle + 1, CHANGE_CYCLE_MAX) })
-  askForView(draft, toView + 1)
+  noteHangingLeader(draft)
+  update(draft, { viewTimeouts: viewTimeouts + 1 })
+  askForView(draft, toView)
+}
+
+function noteHangingLeader(draft: Draft): void {
+  const { state, nowMs } = draft
+  const leader = currentLeader(state)
+  if (isLeaderSilent(state, nowMs) && !state.hanging.has(leader))
+    update(draft, { hanging: new Set(state.hanging).add(leader) })
 }
 
 /** The leader of an idle group gives up its turn. All sealers follow at once. */
@@ -106,11 +120,23 @@ function enterView(draft: Draft, view: number): void {
     view,
     toView: view,
     isLeaderFailed: false,
+    viewTimeouts: 0,
     lastConsensusMs: draft.nowMs,
     round: undefined,
     votes: votesFromView(state, view),
     viewChanges: new Map(kept),
   })
+  if (isNewRoundOfLeaders(state, view)) persistVotes(draft)
+}
+
+/**
+ * A node stores its view once in each round of all leaders, also when it has not voted. After a restart, old requests can
+ * then move it only within one round. Without that, a malicious sealer could repeat those of a long idle time, and skip
+ * every honest leader.
+ */
+function isNewRoundOfLeaders({ committee, view }: PbftState, nextView: number): boolean {
+  const leaders = committee.working.length
+  return committee.maxFaulty > 0 && Math.floor(nextView / leaders) > Math.floor(view / leaders)
 }
 
 /** Index of the leader of the current view. */

@@ -1,9 +1,10 @@
-import type { VoteKind } from './messages.ts'
 /**
  * Counts votes by their signer, not by their bytes (protocol/pbft §13, W4).
  * @module
  */
-import type { Vote, HeightVotes, PbftState } from './state.ts'
+import { isBesideCpp } from './cpp-sealers.ts'
+import type { VoteKind } from './messages.ts'
+import type { Execution, HeightVotes, PbftState, Vote } from './state.ts'
 
 const NO_VOTES: HeightVotes = { sign: new Map(), commit: new Map() }
 
@@ -27,20 +28,22 @@ export function withVote(state: PbftState, kind: VoteKind, vote: Vote): PbftStat
   return new Map(state.votes).set(vote.height, { ...ofHeight, [kind]: ofKind })
 }
 
-/**
- * Votes for the executed proposal of the current view, ascending by index. A bound vote counts only for the proposal it
- * was bound to.
- */
+/** A bound vote counts only for the kind and the proposal that it was bound to. */
+export function isForExecution(vote: Vote, kind: VoteKind, execution: Execution): boolean {
+  const isBoundElsewhere = vote.bond !== undefined && vote.bond !== execution.bonds[kind]
+  return vote.hash === execution.hash && !isBoundElsewhere
+}
+
+/** The votes that count for the executed proposal of the current view, ascending by index. */
 export function votesForRound(state: PbftState, kind: VoteKind): Vote[] {
   const { round } = state
+  const { self } = state.committee
   const execution = round?.execution
   if (round === undefined || execution === undefined) return []
   const counted: Vote[] = []
   for (const vote of votesAt(state, state.head.number + 1)[kind].values()) {
-    const isBoundElsewhere = vote.bond !== undefined && vote.bond !== execution.bonds[kind]
-    if (vote.hash === execution.hash && vote.view === round.view && !isBoundElsewhere) {
-      counted.push(vote)
-    }
+    if (vote.view !== round.view || !isForExecution(vote, kind, execution)) continue
+    if (vote.bond !== undefined || vote.index === self || isBesideCpp(state)) counted.push(vote)
   }
   return counted.toSorted((a, b) => a.index - b.index)
 }

@@ -4,9 +4,9 @@
  * @module
  */
 import { fromHex, messageOf, toHex } from '@bcos-ts/common'
-import { encodeBytes, type HashText } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, type HashText } from '@bcos-ts/protocol'
 import { InvalidPacketError } from '../errors.ts'
-import { encodeLow32, safeInteger, unwrap, wrap } from '../wrapped.ts'
+import { safeInteger, unwrap, wrap } from '../wrapped.ts'
 
 /** Not signed: only a hint where a prepare is available. */
 export interface Announcement {
@@ -22,9 +22,9 @@ const HASH_BYTES = 32
 
 export function encodeAnnouncement({ height, view, index, hash }: Announcement): Uint8Array {
   return wrap(
-    encodeLow32(height),
-    encodeLow32(view),
-    encodeLow32(index),
+    encodeInteger(height),
+    encodeInteger(view),
+    encodeInteger(index),
     encodeBytes(fromHex(hash)),
   )
 }

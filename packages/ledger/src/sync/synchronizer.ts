@@ -18,6 +18,7 @@ import {
   TransactionStatus,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
 import { type CompleteSync, dropUnsent } from '@bcos-ts/protocol/internal/parts'
 import {
   type CppSealers,
@@ -33,7 +34,6 @@ import type { BlockRange } from './blocks/block-ranges.ts'
 import { BlockSyncDriver } from './blocks/driver.ts'
 import { HeadProof } from './blocks/head-proof.ts'
 import { importBlock } from './blocks/import-block.ts'
-import { hasOnlyBcosTs } from './blocks/only-bcos-ts.ts'
 import { BlockServer } from './blocks/server.ts'
 import { BLOCK_SYNC_DEFAULTS } from './blocks/state.ts'
 import { type SyncCounters, syncCounters } from './counters.ts'

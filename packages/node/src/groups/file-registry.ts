@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { messageOf } from '@bcos-ts/common'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VersionRules } from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/ini'
 import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
 import type { NewGroup } from '@bcos-ts/protocol/ports'
 import { completeConfig, type NodeConfigInit } from '../config/complete-config.ts'
@@ -16,6 +16,13 @@ import type { GroupRegistry } from './group-registry.ts'
 
 const STATUS_FILE = '.group_status'
 const GENESIS_FILE = /^group\.([1-9]\d{0,4})\.genesis$/
+
+/** The text of a new `group.N.ini`. It expects C++ sealers if the settings of group 1 in this folder say so. */
+export function settingsOfNewGroup(configFolder: string): string {
+  const file = join(configFolder, 'group.1.ini')
+  const first = parseIni(existsSync(file) ? readText(file) : '', file)
+  return settingsText(undefined, undefined, first.boolean('sync.cpp_members', false))
+}
 
 /** The groups of a node's folder. */
 export function groupRegistryOf(
@@ -82,7 +89,7 @@ export class FileGroupRegistry implements GroupRegistry {
   async create(group: NewGroup): Promise<void> {
     const { genesis, settings } = this.#paths(group.groupId)
     makeFolder(this.#configFolder)
-    replaceFile(settings, settingsText())
+    replaceFile(settings, settingsOfNewGroup(this.#configFolder))
     replaceFile(genesis, genesisText({ ...group, consensus: 'pbft' }))
   }
 

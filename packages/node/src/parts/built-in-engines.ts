@@ -18,19 +18,19 @@ export const BUILT_IN_ENGINES: Readonly<Record<ConsensusType, EnginePart>> = {
   pbft: {
     name: 'pbft',
     signsBlocks: true,
-    create: (host, { config }) => createPbftEngine(host, pbftOptions(config.consensus)),
+    create: (host, { config }) => createPbftEngine(host, pbftOptions(config)),
   },
   rpbft: {
     name: 'rpbft',
     signsBlocks: true,
-    create: (host, { config: { consensus }, settingsFile }) =>
+    create: (host, { config, settingsFile }) =>
       createRpbftEngine(
         { ...host, lottery: proverOf(host.keys, host.random, settingsFile) },
         {
-          ...pbftOptions(consensus),
-          isPrepareByTree: consensus.sendsPrepareByTree,
-          mentionPercent: consensus.prepareMentionPercent,
-          prepareWaitMs: consensus.prepareWaitMs,
+          ...pbftOptions(config),
+          isPrepareByTree: config.consensus.sendsPrepareByTree,
+          mentionPercent: config.consensus.prepareMentionPercent,
+          prepareWaitMs: config.consensus.prepareWaitMs,
         },
       ),
   },
@@ -40,7 +40,7 @@ export const BUILT_IN_ENGINES: Readonly<Record<ConsensusType, EnginePart>> = {
   },
 }
 
-function pbftOptions(config: GroupConfig['consensus']): Partial<PbftOptions> {
+function pbftOptions({ consensus: config, sync }: GroupConfig): Partial<PbftOptions> {
   return {
     ttl: config.ttl,
     minBlockGenerationMs: config.minBlockGenerationMs,
@@ -48,6 +48,7 @@ function pbftOptions(config: GroupConfig['consensus']): Partial<PbftOptions> {
     isBlockSizeDynamic: config.hasDynamicBlockSize,
     isTtlOptimized: config.hasTtlOptimization,
     isPrepareByHashes: config.sendsPrepareWithHashes,
+    hasCppMembers: sync.hasCppMembers ?? true,
   }
 }
 

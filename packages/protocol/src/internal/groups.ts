@@ -12,6 +12,7 @@ export {
   requestFieldsOf,
 } from '../extensions/fields.ts'
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
+export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
 export {
   DOCUMENT_DAYS_MAX,
   giverOf,

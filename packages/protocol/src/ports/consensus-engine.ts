@@ -15,6 +15,8 @@ export interface ConsensusStatus {
   readonly view: number
   readonly toView: number
   readonly isLeaderFailed: boolean
+  /** PBFT: the timeouts since this node entered its view. A group with a quorum leaves a view after one. */
+  readonly viewTimeouts?: number
   readonly sealers: readonly NodeId[]
   /** Raft: the leader, if known. */
   readonly leader?: NodeId | undefined

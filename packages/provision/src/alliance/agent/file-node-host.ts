@@ -11,8 +11,8 @@ import type {
 } from '@bcos-ts/alliance/agent'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { genesisText, settingsText } from '@bcos-ts/node'
-import { encryptNewKeys } from '@bcos-ts/node/internal'
+import { genesisText } from '@bcos-ts/node'
+import { encryptNewKeys, settingsOfNewGroup } from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
@@ -231,7 +231,7 @@ export class FileNodeHost implements NodeHost {
 
   /** The text of a new `group.N.ini`. */
   protected settingsOf(_group: number): string {
-    return withHistory(settingsText())
+    return withHistory(settingsOfNewGroup(this.#files.conf))
   }
 
   /**
