@@ -101,7 +101,7 @@ describe('step', () => {
       })),
       root: header.receiptsRoot,
     }
-    expect(verifyMerkleProof(claim, standardSuite)).toBe(true)
+    expect(verifyMerkleProof(claim, standardSuite)).toBe(false)
     expect(isIncluded(claim, standardSuite)).toBe(false)
   })
 

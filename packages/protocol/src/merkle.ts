@@ -9,6 +9,11 @@ import { RlpWriter } from './codec/rlp-writer.ts'
 import { DIGEST_BYTES, hashEach } from './hash-each.ts'
 
 const WIDTH = 16
+/**
+ * From position 65,536 on a leaf has 36 bytes, so eight leaves pass for nine inner nodes. A proof that leads through them
+ * claims a position beyond this one, which no block has.
+ */
+const LEAVES_MAX = 2 ** 20
 
 /** Left and right siblings of a node, from the leaf upwards. The last level is always empty. */
 export interface MerkleLevel {
@@ -100,11 +105,35 @@ export interface MerkleClaim {
   readonly root: Uint8Array
 }
 
-/** Whether the proof leads from the item to the root. The caller must get the root from a trusted header. */
+/**
+ * Whether the transaction or receipt with this hash has this position in the block with this root. The caller must get
+ * the root from a trusted header.
+ */
 export function verifyMerkleProof(claim: MerkleClaim, suite: CryptoSuite): boolean {
-  let current = merkleLeaf(claim.index, claim.hash)
-  for (const { left, right } of claim.proof) {
-    current = suite.hash(concatBytes(...left, current, ...right))
-  }
+  const { index, proof } = claim
+  const hash = bytesArgument(claim.hash, 'hash')
+  const isPosition = Number.isInteger(index) && index >= 0 && index < LEAVES_MAX
+  if (!isPosition || hash.length !== DIGEST_BYTES) return false
+  let current = merkleLeaf(index, hash)
+  if (!hasFormOfTree(proof, index, current.length)) return false
+  for (const { left, right } of proof) current = suite.hash(concatBytes(...left, current, ...right))
   return equalBytes(current, claim.root)
+}
+
+/**
+ * The tree does not mark where a node ends. With siblings of any length, a proof could lead through the bytes of a
+ * transaction or receipt, and so prove any leaf that somebody has written there.
+ */
+function hasFormOfTree(proof: readonly MerkleLevel[], index: number, leafBytes: number): boolean {
+  let at = index
+  let bytes = leafBytes
+  for (const { left, right } of proof.slice(0, -1)) {
+    const place = at % WIDTH
+    if (left.length !== place || right.length >= WIDTH - place) return false
+    if ([...left, ...right].some((node) => node.length !== bytes)) return false
+    at = Math.floor(at / WIDTH)
+    bytes = DIGEST_BYTES
+  }
+  const top = proof.at(-1)
+  return at === 0 && top?.left.length === 0 && top.right.length === 0
 }

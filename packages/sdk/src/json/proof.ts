@@ -12,6 +12,8 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import type { TransactionReceipt } from '../receipt.ts'
+import { flawOf } from '../verify/rebuild.ts'
+import { hasUsualSpelling } from '../verify/spelling.ts'
 import { JsonReader, readBytes } from './read.ts'
 import { readReceipt } from './receipt.ts'
 import { type MinedTransaction, readMinedTransaction } from './transaction.ts'
@@ -67,17 +69,18 @@ export function readFullyProvenReceipt(method: string, value: unknown): FullyPro
   }
 }
 
-/** Whether the transaction is in the block with this transactions root. */
+/**
+ * Whether the transaction, with this sender and these fields, has its position in the block with this transactions root.
+ * The root does not cover `blockHash` and `blockNumber`: take them from the header.
+ */
 export function verifyTransactionProof(
   { transaction, proof }: ProvenTransaction,
   transactionsRoot: string,
   suite: CryptoSuite,
 ): boolean {
   const { transactionIndex: index, hash } = transaction
-  return verifyMerkleProof(
-    { index, hash: fromHex(hash), proof, root: fromHex(transactionsRoot) },
-    suite,
-  )
+  const claim = { index, hash: fromHex(hash), proof, root: fromHex(transactionsRoot) }
+  return verifyMerkleProof(claim, suite) && flawOf(transaction, suite) === undefined
 }
 
 /**
@@ -91,6 +94,7 @@ export function verifyReceiptProof(
   suite: CryptoSuite,
   rules?: VersionRules,
 ): boolean {
+  if (!hasUsualSpelling(receipt)) return false
   const { transactionIndex: index } = receipt
   return verifyMerkleProof(
     { index, hash: receiptHash(receipt, suite, rules), proof, root: fromHex(receiptsRoot) },

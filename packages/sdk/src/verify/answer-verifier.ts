@@ -2,26 +2,30 @@
  * Verifies answers of a node with the headers of the chain (protocol/light-client).
  * @module
  */
-import { bareHex, equalBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, messageOf, recordOf, toHex } from '@bcos-ts/common'
 import { ChainFollower, isIncluded, trustedBlock } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
   type CryptoSuite,
   hashHeader,
   merkleRoot,
-  type Transaction,
+  statusMessage,
   type VersionRules,
   versionRules,
 } from '@bcos-ts/protocol'
 import type { ChainInfo } from '../client/chain-info.ts'
-import { hash0x, quantity } from '../client/hex.ts'
+import { quantity } from '../client/hex.ts'
+import { inflateText } from '../client/inflate.ts'
 import { SdkError, UnverifiedAnswerError } from '../errors.ts'
 import { type BlockHeaderView, readBlock, readFullBlock, readHeader } from '../json/block.ts'
 import { readProvenReceipt, readProvenTransaction, receiptHash } from '../json/proof.ts'
-import { JsonReader, readNumber, readText } from '../json/read.ts'
+import { JsonReader, readJson, readNumber, readText } from '../json/read.ts'
+import { readBatchReceipts, readReceipt } from '../json/receipt.ts'
 import { type MinedTransaction, readMinedTransaction } from '../json/transaction.ts'
 import type { Transport } from '../transport.ts'
-import { chainHeaderOf, transactionOf } from './rebuild.ts'
+import { haveRootOf, haveSameResult, isBatchOf } from './batch-receipts.ts'
+import { chainHeaderOf, flawOf } from './rebuild.ts'
+import { hasUsualSpelling } from './spelling.ts'
 import type { VerifyInit } from './verify-init.ts'
 
 export interface AnswerVerifierInit {
@@ -42,8 +46,12 @@ interface VerifiedTransaction {
   /** The answer of the node. */
   readonly json: JsonReader
   readonly view: MinedTransaction
-  readonly transaction: Transaction
   readonly header: BlockHeader
+}
+
+interface ReceiptAnswer {
+  readonly transactionReceipt: unknown
+  readonly receiptProof: unknown
 }
 
 type Check = (names: readonly unknown[], method: string) => Promise<unknown>
@@ -63,18 +71,17 @@ export class AnswerVerifier {
     getBlockByHash: (names, method) => this.#blockAnswer(method, names),
     getTransactionByHash: async ([hash]) =>
       (await this.#transaction(hash))?.json.raw('transaction') ?? null,
-    getTransactionByHashWithProof: async ([hash], method) =>
-      (await this.#transaction(hash)) && this.#ask(method, [hash]),
+    getTransactionByHashWithProof: async ([hash]) => {
+      const json = (await this.#transaction(hash))?.json
+      if (json === undefined) return null
+      return { transaction: json.raw('transaction'), txProof: json.raw('txProof') }
+    },
     getTransactionByBlockHashAndIndex: (names, method) => this.#positionAnswer(method, names),
     getTransactionByBlockNumberAndIndex: (names, method) => this.#positionAnswer(method, names),
-    getTransactionReceipt: async ([hash]) =>
-      (await this.#receipt(hash))?.raw('transactionReceipt') ?? null,
-    getTransactionReceiptByHashWithProof: async ([hash]) => {
-      const json = await this.#receipt(hash)
-      if (json === null) return null
-      const members = ['transactionReceipt', 'receiptProof']
-      return Object.fromEntries(members.map((name) => [name, json.raw(name)]))
-    },
+    getTransactionReceipt: async ([hash]) => (await this.#receipt(hash))?.transactionReceipt ?? null,
+    getTransactionReceiptByHashWithProof: ([hash]) => this.#receipt(hash),
+    getBatchReceiptsByBlockNumberAndRange: (names, method) => this.#batchAnswer(method, names),
+    getBatchReceiptsByBlockHashAndRange: (names, method) => this.#batchAnswer(method, names),
   }
 
   constructor(init: AnswerVerifierInit) {
@@ -126,6 +133,7 @@ export class AnswerVerifier {
   async #signedHeader(number: number) {
     const method = 'getBlockHeaderByNumber'
     const view = readHeader(method, await this.#ask(method, [quantity(number), true]))
+    requireUsualSpelling(view)
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
@@ -137,6 +145,7 @@ export class AnswerVerifier {
 
   /** The answer describes the verified block, and the one that was requested. */
   async #checkHeader(view: BlockHeaderView, method: string, name: unknown): Promise<BlockHeader> {
+    requireUsualSpelling(view)
     const { suite, header } = await this.#header(view.number)
     const hash = hashHeader(header, suite)
     const isSame = equalBytes(hashHeader(chainHeaderOf(view), suite), hash)
@@ -161,17 +170,41 @@ export class AnswerVerifier {
     const hasTransactions = names[1] === true
     const block = hasTransactions ? readFullBlock(method, answer) : readBlock(method, answer)
     const header = await this.#checkHeader(block, method, names[0])
-    const hashes = hasTransactions
-      ? readFullBlock(method, answer).transactions.map((one, index) => {
-          if (one.transactionIndex !== index) throw new Error('transactions have other positions')
-          return this.#rebuild(one, one.hash, suite).hash
-        })
-      : readBlock(method, answer).transactions.map(fromHex)
+    const hashes = block.transactions.map((one, index) => {
+      if (typeof one === 'string') return fromHex(one)
+      const isInPlace =
+        one.transactionIndex === index &&
+        one.blockNumber === block.number &&
+        one.blockHash === block.hash
+      if (!isInPlace) throw new Error('transactions have other positions')
+      requireCovered(one, suite)
+      return fromHex(one.hash)
+    })
     const isWhole =
       header.number === 0
         ? hashes.length === 0
         : equalBytes(merkleRoot(hashes, suite), header.transactionsRoot)
     if (!isWhole) throw new Error('the block contains other transactions')
+    return answer
+  }
+
+  async #batchAnswer(method: string, names: readonly unknown[]): Promise<unknown> {
+    const answer = await this.#ask(method, names)
+    const [name, from, count, isPacked] = names
+    const batch = readBatchReceipts(
+      method,
+      isPacked === true ? readJson(method, await inflateText(method, readText(method, answer))) : answer,
+    )
+    const blockMethod = method.includes('Hash') ? 'getBlockByHash' : 'getBlockByNumber'
+    const block = readFullBlock(blockMethod, await this.#blockAnswer(blockMethod, [name, true]))
+    if (!isBatchOf(batch, block, { from: Number(from), count: Number(count) }))
+      throw new Error(`the receipts are not the requested ones of block ${block.number}`)
+    if (haveRootOf(batch.receipts, block, await this.#open())) return answer
+    for (const receipt of batch.receipts) {
+      const proven = (await this.#receipt(receipt.transactionHash))?.transactionReceipt
+      if (proven === undefined || !haveSameResult(receipt, readReceipt(method, proven)))
+        throw new Error(`a receipt is not in block ${block.number}`)
+    }
     return answer
   }
 
@@ -196,10 +229,12 @@ export class AnswerVerifier {
     if (answer === null || answer === undefined) return null
     const { transaction: view, proof } = readProvenTransaction(method, answer)
     const { suite, header } = await this.#header(view.blockNumber)
-    const transaction = this.#rebuild(view, readText(method, hash), suite)
+    requireCovered(view, suite)
+    if (bareHash(view.hash) !== bareHash(hash))
+      throw new Error(`the transaction does not have the hash ${String(hash)}`)
     const claim = {
       index: view.transactionIndex,
-      hash: transaction.hash,
+      hash: fromHex(view.hash),
       proof,
       root: header.transactionsRoot,
     }
@@ -207,22 +242,10 @@ export class AnswerVerifier {
     if (!isInBlock || !isIncluded(claim, suite)) {
       throw new Error(`the transaction is not in block ${view.blockNumber}`)
     }
-    return { json: new JsonReader(method, answer), view, transaction, header }
+    return { json: new JsonReader(method, answer), view, header }
   }
 
-  #rebuild(view: MinedTransaction, hash: string, suite: CryptoSuite): Transaction {
-    if (view.signature.length !== suite.signatureBytes) {
-      throw new Error('the node does not return signatures of transactions')
-    }
-    const transaction = transactionOf(view, hash, suite)
-    if (transaction === undefined || bareHash(view.hash) !== transaction.hashText) {
-      throw new Error(`the transaction does not have the hash ${hash0x(hash)}`)
-    }
-    if (transaction.sender(suite) !== bareHash(view.from)) throw new Error('another account signed')
-    return transaction
-  }
-
-  async #receipt(hash: unknown): Promise<JsonReader | null> {
+  async #receipt(hash: unknown): Promise<ReceiptAnswer | null> {
     const method = 'getTransactionReceiptByHashWithProof'
     const answer = await this.#ask(method, [hash])
     if (answer === null || answer === undefined) return null
@@ -230,13 +253,14 @@ export class AnswerVerifier {
     if (found === null) throw new Error('the node has the receipt but not the transaction')
     const { suite, rules } = await this.#open()
     const { receipt, proof } = readProvenReceipt(method, answer)
+    requireUsualSpelling(receipt)
     const { view, header } = found
     const isOfTransaction =
       receipt.transactionIndex === view.transactionIndex &&
       receipt.blockNumber === view.blockNumber &&
       equalBytes(receipt.input, view.input) &&
       (['from', 'to', 'blockHash'] as const).every((name) => receipt[name] === view[name]) &&
-      bareHash(receipt.transactionHash) === found.transaction.hashText
+      receipt.transactionHash === view.hash
     const claim = {
       index: view.transactionIndex,
       hash: receiptHash(receipt, suite, rules),
@@ -246,8 +270,24 @@ export class AnswerVerifier {
     if (!isOfTransaction || !isIncluded(claim, suite)) {
       throw new Error(`the receipt is not in block ${header.number}`)
     }
-    return new JsonReader(method, answer)
+    const json = new JsonReader(method, answer)
+    // The hash of a receipt covers neither its message, nor its remaining gas on an older chain.
+    const transactionReceipt = {
+      ...recordOf(json.raw('transactionReceipt')),
+      statusMsg: statusMessage(receipt.status),
+      ...(!rules.receiptHasRemainGas && { remainGas: '0x0' }),
+    }
+    return { transactionReceipt, receiptProof: json.raw('receiptProof') }
   }
+}
+
+function requireUsualSpelling(view: unknown): void {
+  if (!hasUsualSpelling(view)) throw new Error('a hash or an address has an unusual spelling')
+}
+
+function requireCovered(view: MinedTransaction, suite: CryptoSuite): void {
+  const flaw = flawOf(view, suite)
+  if (flaw !== undefined) throw new Error(flaw)
 }
 
 function bareHash(text: unknown): string {

@@ -1,8 +1,8 @@
-import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
 /**
  * The chain's own data from answers of a node, so that their hashes can be computed.
  * @module
  */
+import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
 import {
   type BlockHeader,
   type CryptoSuite,
@@ -15,6 +15,7 @@ import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
 import { NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
 import type { BlockHeaderView } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'
+import { hasUsualSpelling } from './spelling.ts'
 
 /** The header as it is in the chain, for `hashHeader` of `@bcos-ts/protocol`. */
 export function chainHeaderOf(view: BlockHeaderView): BlockHeader {
@@ -55,6 +56,15 @@ export function transactionOf(
       return decodeTransaction(encodeSigned(fields, view.signature), suite)
     })
     .find((transaction) => transaction.hashText === hash.replace(/^0x/, ''))
+}
+
+/** Why the hash in a view does not cover its other fields, except for its place in a block; `undefined` if it does. */
+export function flawOf(view: PendingTransaction, suite: CryptoSuite): string | undefined {
+  if (view.signature.length !== suite.signatureBytes)
+    return 'the node does not return signatures of transactions'
+  const transaction = hasUsualSpelling(view) ? transactionOf(view, view.hash, suite) : undefined
+  if (transaction === undefined) return `the transaction does not have the hash ${view.hash}`
+  return transaction.sender(suite) === bareHex(view.from) ? undefined : 'another account signed'
 }
 
 const NUMBERS = ['nonce', 'blockLimit', 'gas', 'gasPrice', 'value', 'chainId', 'groupId'] as const
