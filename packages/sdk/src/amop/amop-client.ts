@@ -3,6 +3,7 @@ import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { PrivateTopic } from '@bcos-ts/protocol/channel'
 import type { PushTransport, TopicMessage } from '../transport.ts'
+import { isChallenge } from './challenge.ts'
 
 /** A received message. */
 export interface AmopMessage {
@@ -74,9 +75,9 @@ export class AmopClient {
     const suffix = toHex(this.#random.bytes(SUFFIX_BYTES))
     const stops = [
       this.#push.listen(name, (message) => void handle(topic, message, handler)),
-      this.#push.listen(`${PrivateTopic.verify}${name}_${suffix}`, ({ payload, answer }) =>
-        answer?.(standardSuite.sign(standardSuite.hash(payload), keys)),
-      ),
+      this.#push.listen(`${PrivateTopic.verify}${name}_${suffix}`, ({ payload, answer }) => {
+        if (isChallenge(payload)) answer?.(standardSuite.sign(standardSuite.hash(payload), keys))
+      }),
     ]
     return () => stops.forEach((stop) => stop())
   }
