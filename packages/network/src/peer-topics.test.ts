@@ -85,4 +85,12 @@ describe('topics of a neighbour', () => {
     expect(openChallenges(both)).toEqual([{ topic: PRIVATE, topicForCertificate: CHANNEL }])
     expect(openChallenges(withVerification(both, PRIVATE, false))).toEqual([])
   })
+
+  // Comparing each topic with each channel would take a billion steps.
+  it('open the challenges of the longest list', () => {
+    const topics = Array.from({ length: 32_768 }, (_, at) => `${PRIVATE}${at}`)
+    const channels = topics.map((topic) => `#!$VerifyChannel_${topic}_${SUFFIX}`)
+    const list = withTopicList(NO_TOPICS, encodeTopicList(5, topics.concat(channels)))
+    expect(list && openChallenges(list).map((one) => one.topicForCertificate)).toEqual(channels)
+  })
 })

@@ -5,8 +5,8 @@
 import { fromUtf8, utf8 } from '@bcos-ts/common'
 
 const NEEDS_VERIFICATION = '#!$TopicNeedVerify_'
-const VERIFY_CHANNEL = '#!$VerifyChannel_'
-const CHALLENGE_SUFFIX = /^_[0-9a-f]{32}$/
+/** The channel on which the subscriber of a private topic answers challenges. The group is that topic. */
+const CHALLENGE_CHANNEL = /^#!\$VerifyChannel_(.*)_[0-9a-f]{32}$/s
 const SEPARATOR = '\t'
 const SEQ_MAX = 0xffff_ffff
 
@@ -92,17 +92,13 @@ export function verifiedTopics(known: PeerTopics): string[] {
  * the random suffix must follow immediately.
  */
 export function openChallenges(known: PeerTopics): Challenge[] {
-  const waiting = [...known.statuses].filter(([, status]) => status === 'verifying')
-  if (waiting.length === 0) return []
-  const channels = [...known.statuses.keys()].filter((topic) => topic.startsWith(VERIFY_CHANNEL))
-  const challenges: Challenge[] = []
-  for (const [topic] of waiting) {
-    const prefix = VERIFY_CHANNEL + topic
-    const topicForCertificate = channels.find(
-      (channel) =>
-        channel.startsWith(prefix) && CHALLENGE_SUFFIX.test(channel.slice(prefix.length)),
-    )
-    if (topicForCertificate !== undefined) challenges.push({ topic, topicForCertificate })
+  const channels = new Map<string, string>()
+  for (const channel of known.statuses.keys()) {
+    const topic = CHALLENGE_CHANNEL.exec(channel)?.[1]
+    if (topic !== undefined && !channels.has(topic)) channels.set(topic, channel)
   }
-  return challenges
+  return [...known.statuses].flatMap(([topic, status]) => {
+    const topicForCertificate = status === 'verifying' ? channels.get(topic) : undefined
+    return topicForCertificate === undefined ? [] : { topic, topicForCertificate }
+  })
 }

@@ -30,6 +30,8 @@ interface Neighbour {
   isAsking: boolean
   /** Private topics whose verification was requested since the last own heartbeat. */
   readonly challenged: Set<string>
+  /** The list in which this node has looked for challenges since its last heartbeat. */
+  searched?: PeerTopics | undefined
 }
 
 /**
@@ -106,6 +108,7 @@ export class Topics {
     this.#announcements = 0
     for (const [session, neighbour] of this.#neighbours) {
       neighbour.challenged.clear()
+      neighbour.searched = undefined
       this.#sendHeartbeat(session)
     }
   }
@@ -145,7 +148,10 @@ export class Topics {
   }
 
   /** Limits the rate of verifications, because a peer may send heartbeats and lists at any rate. */
-  #challenge({ topics, challenged }: Neighbour, { peer: { nodeId } }: Session): void {
+  #challenge(neighbour: Neighbour, { peer: { nodeId } }: Session): void {
+    const { topics, challenged, searched } = neighbour
+    if (topics === searched) return
+    neighbour.searched = topics
     for (const challenge of openChallenges(topics)) {
       if (challenged.size >= CHALLENGES_MAX) return
       if (challenged.has(challenge.topic)) continue
