@@ -32,6 +32,7 @@ import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
 import type { JoinEndpoint } from './join-server.ts'
+import { LooseStatements } from './loose-statements.ts'
 import { NodeReconciler } from './node-reconciler.ts'
 import { NodeReplacement } from './node-replacement.ts'
 import { Pace, PERIOD_MS } from './pace.ts'
@@ -39,6 +40,8 @@ import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './p
 
 const CATCH_UP_MS = 3000
 const REPORTS_MS = 30_000
+/** The wait after a cancellation of a statement has failed. */
+const CANCEL_AGAIN_MS = 30_000
 
 /** Acts for one organisation: founds or joins an alliance, follows its log, and reconciles the node with it. */
 export class AllianceAgent implements Startable, JoinEndpoint {
@@ -50,6 +53,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   readonly #pace: Pace
   /** For each statement read so far, by its id: why the log rejected it, or `undefined` if it was accepted. */
   readonly #outcomes = new Map<string, string | undefined>()
+  readonly #loose: LooseStatements
+  /** When the agent may next cancel a loose statement. It is infinite while it cancels one. */
+  #cancelFromMs = 0
   #followed: FollowedLog
   #log: StatementLog | undefined
   #memory: AgentMemory
@@ -64,6 +70,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#pace = new Pace(init)
     this.#followed = new FollowedLog(init.suite)
     this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
+    this.#loose = new LooseStatements(this.self, init.suite)
     this.#reconciler = new NodeReconciler({
       ...init,
       self: this.self,
@@ -373,10 +380,31 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const own = this.state.members.get(this.self)
     if (own !== undefined) {
       await this.#replacement.follow(own.place)
+      // The turn does not wait, because a group 1 that makes no blocks may need it.
+      void this.#cancelLooseStatement()
       return this.#reconciler.reconcile(this.state)
     }
     this.#phase = 'leaving'
     this.#remember({ isMember: false })
+  }
+
+  async #cancelLooseStatement(): Promise<void> {
+    const { logger, clock } = this.#init
+    const next = () => this.#loose.cancellation(this.state, this.nodeId)
+    if (clock.nowMs() < this.#cancelFromMs || next() === undefined) return
+    this.#cancelFromMs = Infinity
+    try {
+      await this.#statements.run(async () => {
+        // A statement that was before this one in the queue may have changed the address.
+        const cancellation = next()
+        if (cancellation) await this.#publish(this.#sign(cancellation.content, cancellation.afterAt))
+      })
+      this.#cancelFromMs = 0
+    } catch (error) {
+      if (error instanceof InvariantViolation) throw error
+      logger.warn('A statement without effect is not cancelled yet', { reason: messageOf(error) })
+      this.#cancelFromMs = clock.nowMs() + CANCEL_AGAIN_MS
+    }
   }
 
   /**
@@ -418,9 +446,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#memory = next
   }
 
-  #sign(content: Content): Uint8Array {
+  #sign(content: Content, afterAt = 0): Uint8Array {
     const { clock, keys, suite } = this.#init
-    return nextStatement(this.state, content, { keys, suite, nowMs: clock.nowMs() })
+    return nextStatement(this.state, content, { keys, suite, nowMs: clock.nowMs(), afterAt })
   }
 
   async #publish(bytes: Uint8Array): Promise<void> {
@@ -435,7 +463,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         // If this very statement drops the node from group 1, no receipt arrives. So look for the statement in the log
         // before failing.
         if (this.#phase === 'member') await this.#readToEnd().catch(emptyOnError)
-        if (!this.#outcomes.has(id)) throw error
+        if (this.#outcomes.has(id)) return
+        this.#loose.add(bytes, this.state.id)
+        throw error
       })
     }
     while (!this.#outcomes.has(id)) await this.#read()
@@ -467,7 +497,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       const refusal = this.#followed.add(entry)
       const id = statementId(entry.bytes, suite)
       if (!this.#outcomes.has(id)) this.#outcomes.set(id, refusal)
-      if (refusal !== undefined) logger.info('An entry of the log changes nothing', { refusal })
+      if (refusal === undefined) continue
+      logger.info('An entry of the log changes nothing', { refusal })
+      this.#loose.add(entry.bytes, this.state.id)
     }
   }
 }

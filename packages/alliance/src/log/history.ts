@@ -181,10 +181,13 @@ const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
       decision !== undefined && (decision ? 'admitted' : 'rejected'),
     )
   },
-  move: ({ place }, { by, before }) =>
-    before.members.get(by)?.place.nodeId === place.nodeId
-      ? about(endpointOf(place), 'moved')
-      : about(shortId(place.nodeId), 'replacedNode'),
+  move: ({ place }, { by, before }) => {
+    const old = before.members.get(by)?.place
+    if (old?.nodeId !== place.nodeId) return about(shortId(place.nodeId), 'replacedNode')
+    // An agent repeats its address to cancel a statement that the log has refused.
+    const isSame = endpointOf(old) === endpointOf(place) && old.reception === place.reception
+    return isSame ? [] : about(endpointOf(place), 'moved')
+  },
   remove: ({ member }, { after }) =>
     about(nameOf(after, member), 'votedToRemove', !after.members.has(member) && 'removed'),
   revoke: ({ nodeId }, { after }) => {
