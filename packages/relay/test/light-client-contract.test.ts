@@ -15,12 +15,14 @@ import {
 } from '@bcos-ts/solidity'
 import { compileWith, loadSm3Compiler } from '@bcos-ts/solidity/browser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   largeCase,
   type LightCase,
   lightCases,
   randomCases,
+  signaturesOf,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
 import { plainHttp } from '../../sdk/test/plain-http.ts'
@@ -105,6 +107,58 @@ for (const [index, { version }] of COMPILERS.entries())
           guomiSuite,
           await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)),
         )
+      })
+
+      it('learns nothing from changed headers and signatures', async () => {
+        const one = largeCase(standardSuite, 4, 2)
+        const [update] = one.updates
+        const headers = update!.headers.map(headerOf)
+        const signed = { header: headers.at(-1)!, signatures: signaturesOf(update!) }
+        const signers = encodeSigners(signed, standardSuite)
+        const deploy = () => new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+        let client = await deploy()
+        const found = await uncoveredAlterations({
+          message: {
+            headers,
+            signers: [0, 1, 2, 3].map((at) => signers.slice(67 * at, 67 * at + 67)),
+          },
+          isTried: keepsFields,
+          receive: async (given) => {
+            const { send, call } = client
+            if (
+              (await send(
+                'update',
+                encodeHeaders(given.headers),
+                concatBytes(...given.signers),
+              )) !== undefined
+            )
+              return undefined
+            client = await deploy()
+            const root = await call('receiptsRoots', headers[0]!.number)
+            return [root, await call('height'), await call('hash'), await call('currentSealers')]
+          },
+        })
+        expect(found).toEqual([])
+      })
+
+      it('confirms no changed receipt, position or proof', async () => {
+        const one = vectors.find(({ name }) => name === 'a block has 17 receipts')!
+        const client = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+        await check({ ...one, receipts: [] }, standardSuite, client)
+        const { block, index, receipt, proof } = one.receipts[1]!
+        const levels = proof.map(({ left, right }) => ({
+          left: left.map(fromHex),
+          right: right.map(fromHex),
+        }))
+        const found = await uncoveredAlterations({
+          message: [BigInt(block), BigInt(index), fromHex(receipt), encodeProof(index, levels)],
+          isTried: (name) => /^\d/.test(name),
+          receive: async (claim) => {
+            const [isConfirmed] = await client.call('isReceipt', ...claim).catch(() => [false])
+            return isConfirmed === true ? claim.slice(0, 3) : undefined
+          },
+        })
+        expect(found).toEqual([])
       })
 
       // encodeSigners drops repeated signers, but a dishonest relay does not use it.

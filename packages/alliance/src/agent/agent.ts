@@ -397,7 +397,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       await this.#statements.run(async () => {
         // A statement that was before this one in the queue may have changed the address.
         const cancellation = next()
-        if (cancellation) await this.#publish(this.#sign(cancellation.content, cancellation.afterAt))
+        if (cancellation)
+          await this.#publish(this.#sign(cancellation.content, cancellation.afterAt))
       })
       this.#cancelFromMs = 0
     } catch (error) {

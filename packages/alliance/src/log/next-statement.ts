@@ -24,5 +24,9 @@ export function nextStatement(
   const self = idOf(keys.publicKey, suite)
   const last = Math.max(...[state, notesOf(state)].map(({ lastAt }) => lastAt.get(self) ?? 0))
   const alliance = content.kind === 'found' ? '' : state.id
-  return signStatement({ alliance, at: Math.max(nowMs, last + 1, afterAt + 1), content }, keys, suite)
+  return signStatement(
+    { alliance, at: Math.max(nowMs, last + 1, afterAt + 1), content },
+    keys,
+    suite,
+  )
 }

@@ -21,6 +21,7 @@ import type { Books, Entry } from './books.ts'
 import type { Report } from './findings.ts'
 import type { Network } from './network.ts'
 import { type Action, type Features, type Forgery, PUPPETS } from './plan.ts'
+import { readVerified } from './verified-answers.ts'
 
 export interface ProveInit {
   /** The group of the transaction, and the other one. */
@@ -49,6 +50,7 @@ export async function prove(
   const runsPuppets = [...PUPPETS, 'messenger'].includes(own.group.nameOf(to))
   const mayBeUndone = runsPuppets && !features.groups[own.group.id].hasEthereum
   const isOwed = forgery === undefined && !mayBeUndone && !own.undone.has(hash)
+  await readVerified(own, entry, report)
   let evidence: Evidence | undefined
   try {
     evidence = await createEvidence(own.group.client, hash)

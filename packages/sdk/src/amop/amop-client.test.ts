@@ -2,7 +2,7 @@ import { fromHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { encodeUnsigned } from '@bcos-ts/protocol'
 import { expect, it } from 'vitest'
-import type { PushTransport, TopicMessage } from '../transport.ts'
+import type { PushTransport, TopicMessage, VerifyChallenge } from '../transport.ts'
 import { AmopClient } from './amop-client.ts'
 
 const SECRET = new Uint8Array(32).fill(9)
@@ -48,4 +48,16 @@ it.each([
   ['a statement', utf8('statement of an alliance\n{"kind":"leave"}')],
 ])('does not sign %s that comes as a challenge', (_, bytes) => {
   expect(answerTo(bytes)).toBeUndefined()
+})
+
+it('admits a stranger that passes its challenge on to a subscriber, because the signature names nobody', () => {
+  const checks: VerifyChallenge[] = []
+  const verifySubscribers: PushTransport['verifySubscribers'] = (_, check) => {
+    checks.push(check)
+    return () => {}
+  }
+  const publisher = new AmopClient({ verifySubscribers } as PushTransport)
+  publisher.publishPrivate('salaries', [standardSuite.keyPair(SECRET).publicKey])
+  const [own, other] = [utf8('ab'.repeat(16)), utf8('cd'.repeat(16))]
+  expect([own, other].map((one) => checks[0]?.(own, answerTo(one)!))).toEqual([true, false])
 })

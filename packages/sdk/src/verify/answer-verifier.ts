@@ -78,7 +78,8 @@ export class AnswerVerifier {
     },
     getTransactionByBlockHashAndIndex: (names, method) => this.#positionAnswer(method, names),
     getTransactionByBlockNumberAndIndex: (names, method) => this.#positionAnswer(method, names),
-    getTransactionReceipt: async ([hash]) => (await this.#receipt(hash))?.transactionReceipt ?? null,
+    getTransactionReceipt: async ([hash]) =>
+      (await this.#receipt(hash))?.transactionReceipt ?? null,
     getTransactionReceiptByHashWithProof: ([hash]) => this.#receipt(hash),
     getBatchReceiptsByBlockNumberAndRange: (names, method) => this.#batchAnswer(method, names),
     getBatchReceiptsByBlockHashAndRange: (names, method) => this.#batchAnswer(method, names),
@@ -193,7 +194,9 @@ export class AnswerVerifier {
     const [name, from, count, isPacked] = names
     const batch = readBatchReceipts(
       method,
-      isPacked === true ? readJson(method, await inflateText(method, readText(method, answer))) : answer,
+      isPacked === true
+        ? readJson(method, await inflateText(method, readText(method, answer)))
+        : answer,
     )
     const blockMethod = method.includes('Hash') ? 'getBlockByHash' : 'getBlockByNumber'
     const block = readFullBlock(blockMethod, await this.#blockAnswer(blockMethod, [name, true]))

@@ -4,7 +4,13 @@
  * @module
  */
 import { equalBytes, fromHex, to0x } from '@bcos-ts/common'
-import { type CryptoSuite, hashReceipt, logBloom, merkleRoot, type VersionRules } from '@bcos-ts/protocol'
+import {
+  type CryptoSuite,
+  hashReceipt,
+  logBloom,
+  merkleRoot,
+  type VersionRules,
+} from '@bcos-ts/protocol'
 import type { FullBlockView } from '../json/block.ts'
 import type { BatchReceipts } from '../json/receipt.ts'
 import type { ReceiptSummary } from '../receipt.ts'
@@ -28,7 +34,9 @@ export function isBatchOf(
       const receipt = batch.receipts[at]
       return (
         receipt?.transactionHash === transaction.hash &&
-        (['transactionIndex', 'from', 'to'] as const).every((name) => receipt[name] === transaction[name])
+        (['transactionIndex', 'from', 'to'] as const).every(
+          (name) => receipt[name] === transaction[name],
+        )
       )
     })
   )
@@ -60,6 +68,9 @@ export function haveSameResult(a: ReceiptSummary, b: ReceiptSummary): boolean {
 }
 
 function resultText({ status, gasUsed, contractAddress, output, logs }: ReceiptSummary): string {
-  const events = logs.map(({ address, topics, data }) => [address, [...topics, data].map((one) => to0x(one))])
+  const events = logs.map(({ address, topics, data }) => [
+    address,
+    [...topics, data].map((one) => to0x(one)),
+  ])
   return JSON.stringify([status, String(gasUsed), contractAddress, to0x(output), events])
 }

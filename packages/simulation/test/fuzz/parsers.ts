@@ -32,6 +32,7 @@ import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { channelReader } from './channel-client.ts'
 import { MEMBER_PARSERS } from './member-parsers.ts'
+import { SIGNED_PARSERS } from './signed-parsers.ts'
 
 export interface Parser {
   readonly name: string
@@ -156,4 +157,5 @@ export const PARSERS: readonly Parser[] = [
   { name: 'PEM', kind: 'pem', read: text(certificatesFromPem) },
   { name: 'key file', kind: 'pem', read: text(privateKeyFromPem) },
   ...MEMBER_PARSERS,
+  ...SIGNED_PARSERS,
 ]

@@ -1,3 +1,4 @@
+import { env } from 'node:process'
 import { isBcosError } from '@bcos-ts/common'
 import { goodInputs, inputOf, readCorpus } from './inputs.ts'
 import { type Parser, PARSERS } from './parsers.ts'
@@ -18,7 +19,11 @@ export interface Reading {
   readonly problem: string | undefined
 }
 
-const turns = PARSERS.flatMap((parser) => Array.from({ length: parser.turns ?? 10 }, () => parser))
+/** `BCOS_TS_PARSERS` limits a long run to the parsers whose names match it. */
+const wanted = new RegExp(env['BCOS_TS_PARSERS'] ?? '')
+const turns = PARSERS.filter(({ name }) => wanted.test(name)).flatMap((parser) =>
+  Array.from({ length: parser.turns ?? 10 }, () => parser),
+)
 
 export function parserOf(seed: number): Parser {
   const parser = turns[seed % turns.length]
