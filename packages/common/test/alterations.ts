@@ -108,6 +108,7 @@ export async function uncoveredAlterations<T>(format: SignedFormat<T>): Promise<
   for (const [name, altered] of alterationsOf(message, seededPick())) {
     if (!isTried(name) || isDeepStrictEqual(altered, message)) continue
     try {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a dishonest sender keeps to no type
       const used = await receive(altered as T)
       if (used !== undefined && !isDeepStrictEqual(used, honest)) found.push(name)
     } catch (error) {

@@ -43,7 +43,7 @@ it('covers all members of a group that is closed', async () => {
     role,
     member: `a${at}`.repeat(20),
     nodeId: `b${at}`.repeat(64),
-    ...(role === 'observer' && { isWriter: true }),
+    isWriter: role === 'observer',
   }))
   const text = encodeClosedGroup({ approvals: 2, observerContract: 'cd'.repeat(20), members })
   expect(await uncoveredIn(text, decodeClosedGroup, closingDigest)).toEqual([])

@@ -125,14 +125,8 @@ for (const [index, { version }] of COMPILERS.entries())
           isTried: keepsFields,
           receive: async (given) => {
             const { send, call } = client
-            if (
-              (await send(
-                'update',
-                encodeHeaders(given.headers),
-                concatBytes(...given.signers),
-              )) !== undefined
-            )
-              return undefined
+            const values = [encodeHeaders(given.headers), concatBytes(...given.signers)]
+            if ((await send('update', ...values)) !== undefined) return undefined
             client = await deploy()
             const root = await call('receiptsRoots', headers[0]!.number)
             return [root, await call('height'), await call('hash'), await call('currentSealers')]
@@ -145,13 +139,18 @@ for (const [index, { version }] of COMPILERS.entries())
         const one = vectors.find(({ name }) => name === 'a block has 17 receipts')!
         const client = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
         await check({ ...one, receipts: [] }, standardSuite, client)
-        const { block, index, receipt, proof } = one.receipts[1]!
+        const { block, index: position, receipt, proof } = one.receipts[1]!
         const levels = proof.map(({ left, right }) => ({
           left: left.map(fromHex),
           right: right.map(fromHex),
         }))
         const found = await uncoveredAlterations({
-          message: [BigInt(block), BigInt(index), fromHex(receipt), encodeProof(index, levels)],
+          message: [
+            BigInt(block),
+            BigInt(position),
+            fromHex(receipt),
+            encodeProof(position, levels),
+          ],
           isTried: (name) => /^\d/.test(name),
           receive: async (claim) => {
             const [isConfirmed] = await client.call('isReceipt', ...claim).catch(() => [false])

@@ -1,4 +1,5 @@
 /** A node changes each part of each of its answers in turn. A verifying client returns the honest result, or refuses. */
+import { Buffer } from 'node:buffer'
 import { deflateSync, inflateSync } from 'node:zlib'
 import { to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'

@@ -2,6 +2,7 @@
  * Reads a transaction and the receipts of its block with a client that verifies, from an honest node and from one that lies.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { deflateSync, inflateSync } from 'node:zlib'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { Client, type Transport } from '@bcos-ts/sdk'

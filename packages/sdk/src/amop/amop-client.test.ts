@@ -2,7 +2,7 @@ import { fromHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { encodeUnsigned } from '@bcos-ts/protocol'
 import { expect, it } from 'vitest'
-import type { PushTransport, TopicMessage, VerifyChallenge } from '../transport.ts'
+import type { PushTransport, VerifyChallenge } from '../transport.ts'
 import { AmopClient } from './amop-client.ts'
 
 const SECRET = new Uint8Array(32).fill(9)
@@ -24,7 +24,7 @@ function answerTo(payload: Uint8Array): Uint8Array | undefined {
   let signature: Uint8Array | undefined
   const listen: PushTransport['listen'] = (topic, listener) => {
     const message = { topic, payload, id: '', answer: (bytes: Uint8Array) => (signature = bytes) }
-    if (topic.startsWith('#!$VerifyChannel_')) listener(message as TopicMessage)
+    if (topic.startsWith('#!$VerifyChannel_')) listener(message)
     return () => {}
   }
   new AmopClient({ listen } as PushTransport).subscribePrivate('salaries', SECRET, () => {})
