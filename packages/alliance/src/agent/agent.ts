@@ -40,8 +40,6 @@ import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './p
 
 const CATCH_UP_MS = 3000
 const REPORTS_MS = 30_000
-/** The wait after a cancellation of a statement has failed. */
-const CANCEL_AGAIN_MS = 30_000
 
 /** Acts for one organisation: founds or joins an alliance, follows its log, and reconciles the node with it. */
 export class AllianceAgent implements Startable, JoinEndpoint {
@@ -54,8 +52,6 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   /** For each statement read so far, by its id: why the log rejected it, or `undefined` if it was accepted. */
   readonly #outcomes = new Map<string, string | undefined>()
   readonly #loose: LooseStatements
-  /** When the agent may next cancel a loose statement. It is infinite while it cancels one. */
-  #cancelFromMs = 0
   #followed: FollowedLog
   #log: StatementLog | undefined
   #memory: AgentMemory
@@ -70,7 +66,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#pace = new Pace(init)
     this.#followed = new FollowedLog(init.suite)
     this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
-    this.#loose = new LooseStatements(this.self, init.suite)
+    this.#loose = new LooseStatements(init, this.self)
     this.#reconciler = new NodeReconciler({
       ...init,
       self: this.self,
@@ -381,31 +377,11 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (own !== undefined) {
       await this.#replacement.follow(own.place)
       // The turn does not wait, because a group 1 that makes no blocks may need it.
-      void this.#cancelLooseStatement()
+      void this.#loose.cancel(this, this.#statements, (bytes) => this.#publish(bytes))
       return this.#reconciler.reconcile(this.state)
     }
     this.#phase = 'leaving'
     this.#remember({ isMember: false })
-  }
-
-  async #cancelLooseStatement(): Promise<void> {
-    const { logger, clock } = this.#init
-    const next = () => this.#loose.cancellation(this.state, this.nodeId)
-    if (clock.nowMs() < this.#cancelFromMs || next() === undefined) return
-    this.#cancelFromMs = Infinity
-    try {
-      await this.#statements.run(async () => {
-        // A statement that was before this one in the queue may have changed the address.
-        const cancellation = next()
-        if (cancellation)
-          await this.#publish(this.#sign(cancellation.content, cancellation.afterAt))
-      })
-      this.#cancelFromMs = 0
-    } catch (error) {
-      if (error instanceof InvariantViolation) throw error
-      logger.warn('A statement without effect is not cancelled yet', { reason: messageOf(error) })
-      this.#cancelFromMs = clock.nowMs() + CANCEL_AGAIN_MS
-    }
   }
 
   /**
@@ -447,9 +423,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#memory = next
   }
 
-  #sign(content: Content, afterAt = 0): Uint8Array {
+  #sign(content: Content): Uint8Array {
     const { clock, keys, suite } = this.#init
-    return nextStatement(this.state, content, { keys, suite, nowMs: clock.nowMs(), afterAt })
+    return nextStatement(this.state, content, { keys, suite, nowMs: clock.nowMs() })
   }
 
   async #publish(bytes: Uint8Array): Promise<void> {
