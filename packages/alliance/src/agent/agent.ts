@@ -32,6 +32,7 @@ import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
 import { FollowedLog } from './followed-log.ts'
 import type { JoinEndpoint } from './join-server.ts'
+import { LooseStatements } from './loose-statements.ts'
 import { NodeReconciler } from './node-reconciler.ts'
 import { NodeReplacement } from './node-replacement.ts'
 import { Pace, PERIOD_MS } from './pace.ts'
@@ -50,6 +51,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   readonly #pace: Pace
   /** For each statement read so far, by its id: why the log rejected it, or `undefined` if it was accepted. */
   readonly #outcomes = new Map<string, string | undefined>()
+  readonly #loose: LooseStatements
   #followed: FollowedLog
   #log: StatementLog | undefined
   #memory: AgentMemory
@@ -64,6 +66,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#pace = new Pace(init)
     this.#followed = new FollowedLog(init.suite)
     this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
+    this.#loose = new LooseStatements(init, this.self)
     this.#reconciler = new NodeReconciler({
       ...init,
       self: this.self,
@@ -373,6 +376,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const own = this.state.members.get(this.self)
     if (own !== undefined) {
       await this.#replacement.follow(own.place)
+      // The turn does not wait, because a group 1 that makes no blocks may need it.
+      void this.#loose.cancel(this, this.#statements, (bytes) => this.#publish(bytes))
       return this.#reconciler.reconcile(this.state)
     }
     this.#phase = 'leaving'
@@ -435,7 +440,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         // If this very statement drops the node from group 1, no receipt arrives. So look for the statement in the log
         // before failing.
         if (this.#phase === 'member') await this.#readToEnd().catch(emptyOnError)
-        if (!this.#outcomes.has(id)) throw error
+        if (this.#outcomes.has(id)) return
+        this.#loose.add(bytes, this.state.id)
+        throw error
       })
     }
     while (!this.#outcomes.has(id)) await this.#read()
@@ -467,7 +474,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
       const refusal = this.#followed.add(entry)
       const id = statementId(entry.bytes, suite)
       if (!this.#outcomes.has(id)) this.#outcomes.set(id, refusal)
-      if (refusal !== undefined) logger.info('An entry of the log changes nothing', { refusal })
+      if (refusal === undefined) continue
+      logger.info('An entry of the log changes nothing', { refusal })
+      this.#loose.add(entry.bytes, this.state.id)
     }
   }
 }
