@@ -46,7 +46,7 @@ function treesOf(list: RlpList): Tree[] {
     if (list.isList(i)) return treesOf(list.list(i))
     const bytes = list.bytes(i)
     if (bytes.length <= NUMBER_BYTES_MAX && bytes[0] !== 0) return list.bigint(i)
-    if (OPAQUE_BYTES.has(bytes.length)) return bytes
+    if (bytes.length <= NUMBER_BYTES_MAX || OPAQUE_BYTES.has(bytes.length)) return bytes
     try {
       const sequence = treesOf(decodeSequence(bytes))
       return toHex(concatBytes(...sequence.map(bytesOf))) === toHex(bytes) ? { sequence } : bytes
