@@ -181,8 +181,7 @@ describe.each(['simulated', 'standard', 'guomi'] as const)('with the %s suite', 
     return 'event' in reading ? textOf(reading.event) : undefined
   }
 
-  const tags = name === 'simulated' ? [] : 'long'
-  it.each(packets)('no altered field of %s is used', { tags }, async (_, packetId, data, state) => {
+  it.each(packets)('no altered field of %s is used', async (_, packetId, data, state) => {
     const message = treesOf(decodeList(data))
     const receive = (trees: Tree[]) => read(packetId, bytesOf(trees), state)
     expect(await uncoveredAlterations({ message, receive })).toEqual([])
@@ -193,7 +192,7 @@ describe.each(['simulated', 'standard', 'guomi'] as const)('with the %s suite', 
     expect(new Set(events)).toEqual(new Set([undefined, read(packetId, data, state)]))
   })
 
-  it('no altered vote passes in a commit proof', { tags }, async () => {
+  it('no altered vote passes in a commit proof', async () => {
     const commits = [0, 2, 3].map((index) => vote('commit', index))
     const message = treesOf(decodeList(encodeCommitProof({ proposalHash: proposal.hash, commits })))
     const receive = (trees: Tree[]): string | undefined => {
@@ -206,6 +205,9 @@ describe.each(['simulated', 'standard', 'guomi'] as const)('with the %s suite', 
       // The receiver stores the proof, with its votes in any order.
       return isProven ? toHex(bytes.toSorted()) : undefined
     }
-    expect(await uncoveredAlterations({ message, receive })).toEqual([])
+    // No reader of a commit proof uses the key at the end of an SM2 signature.
+    const isTried = (change: string) =>
+      Number(/in byte (\d+)/.exec(change)?.[1] ?? 0) < 64 || name !== 'guomi'
+    expect(await uncoveredAlterations({ message, receive, isTried })).toEqual([])
   })
 })

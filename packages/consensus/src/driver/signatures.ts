@@ -2,7 +2,7 @@
  * Signs and verifies consensus messages at the boundary, so that the protocol only handles verified ones.
  * @module
  */
-import { type Clock, fromHex } from '@bcos-ts/common'
+import { type Clock, concatBytes, equalBytes, fromHex } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
@@ -59,13 +59,29 @@ export class Signer {
   }
 }
 
+const SM2_BYTES = 64
+const KEY_BYTES = 64
+
+/**
+ * An SM2 signature of a chain ends with a public key, which a check against a known key does not read. Light clients find
+ * the signers of a block by it, so it must be that of the signer. Other signatures stay as they are.
+ */
+export function withKeyOf(signer: NodeId, signature: Uint8Array): Uint8Array {
+  if (signature.length !== SM2_BYTES + KEY_BYTES) return signature
+  return concatBytes(signature.subarray(0, SM2_BYTES), fromHex(signer))
+}
+
 /**
  * Whether both signatures are valid for the sealer with this index (protocol/pbft §3) and in canonical form. Anyone can
  * turn a valid signature into a second valid one without the key, and a node that counts signatures by their bytes (W4)
  * would count it as a second vote.
  */
 export function isSignedBy(body: SignedBody, signer: NodeId, suite: CryptoSuite): boolean {
-  const isCanonical = [body.signature, body.signature2].every((one) => suite.isWellFormed(one))
+  const isCanonical = [body.signature, body.signature2].every(
+    (one) =>
+      suite.isWellFormed(one) &&
+      (suite.name !== 'guomi' || equalBytes(one, withKeyOf(signer, one))),
+  )
   return isCanonical && verifiesBody(body, signer, suite)
 }
 

@@ -1,4 +1,5 @@
 import { toHex } from '@bcos-ts/common'
+import { guomiSuite } from '@bcos-ts/crypto'
 import { type Block, hashHeader } from '@bcos-ts/protocol'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
@@ -45,6 +46,21 @@ describe('a block that came by synchronisation (protocol/pbft §8)', () => {
       signatures: [signed(0), signed(1), signed(3)],
       isDecided: false,
     })
+  })
+
+  it('is stored with the key of each signer, although the sender has changed it in SM2 signatures', () => {
+    const keys = guomiSuite.keyPair(new Uint8Array(32).fill(1))
+    const only = [toHex(keys.publicKey)]
+    const own = { ...header, sealerList: only }
+    const ownHash = hashHeader(own, guomiSuite)
+    const signature = guomiSuite.sign(ownHash, keys)
+    const changed = [{ index: 0, signature: signature.with(100, signature[100]! ^ 1) }]
+    const verdict = checkSyncedBlock({ ...unsigned, header: own, signatures: changed }, ownHash, {
+      committee: committeeOf({ sealers: only, workingSealers: only }, ''),
+      txCountLimit: 1000,
+      suite: guomiSuite,
+    })
+    expect(verdict).toMatchObject({ signatures: [{ index: 0, signature }] })
   })
 
   it('does not count a signature of one sealer for another', () => {

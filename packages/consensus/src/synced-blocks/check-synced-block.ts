@@ -5,6 +5,7 @@ import { byIndex, countSigners, NO_SEALER } from '@bcos-ts/protocol/internal/quo
 import type { CryptoSuite, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { type ChainSource, viewChain } from '../driver/chain-view.ts'
+import { withKeyOf } from '../driver/signatures.ts'
 import { decisionOn } from './decided.ts'
 
 /** What the sealers, signatures and size of a downloaded block are checked against. */
@@ -71,7 +72,11 @@ export function checkSyncedBlock(
     return { refusal: `${valid.length} valid signatures, ${committee.quorum} are needed` }
   const decision = decisionOn({ number: block.header.number, hash }, evidence, terms)
   if (decision === 'another') return { refusal: 'the group has committed another block' }
-  return { signatures: valid, isDecided: decision === 'this' }
+  const signatures = valid.map(({ index, signature }) => ({
+    index,
+    signature: withKeyOf(committee.sealers[index]!, signature),
+  }))
+  return { signatures, isDecided: decision === 'this' }
 }
 
 const NO_EVIDENCE: SyncedBlockEvidence = { claims: new Map() }

@@ -34,6 +34,7 @@ import { envelopeOf } from '../model/trace.ts'
 import { type Recordings } from './recordings.ts'
 
 const TX_COUNT_LIMIT = 1000
+const BOUND: VoteForm = { isBound: true }
 
 /** What a malicious node needs to forge and send messages in one group. */
 export interface ToolboxInit {
@@ -113,7 +114,12 @@ export class Toolbox {
 
   // Signing
 
-  vote(kind: VoteKind, place: Place, hashes: VoteHashes, { isBound = true } = {}): ModelMessage {
+  vote(
+    kind: VoteKind,
+    place: Place,
+    hashes: VoteHashes,
+    { isBound }: VoteForm = BOUND,
+  ): ModelMessage {
     const bond = voteBinding(kind, hashes, this.suite)
     const signer = isBound ? this.#signer : this.#unboundSigner
     const body = signer.sign({ ...place, index: this.self, hash: hashes.executed, bond })
@@ -199,7 +205,7 @@ export class Toolbox {
     proposal: Proposal,
     view: number,
     targets: readonly number[],
-    form = { isBound: true },
+    form: VoteForm = BOUND,
   ): void {
     const executed = this.executedHash(proposal)
     if (executed === undefined) return
@@ -213,6 +219,11 @@ export class Toolbox {
 export interface Place {
   readonly height: number
   readonly view: number
+}
+
+/** A vote without a binding looks like that of a C++ node. */
+interface VoteForm {
+  readonly isBound: boolean
 }
 
 interface VoteHashes {
