@@ -342,21 +342,27 @@ describe('sweeping', () => {
     expect(outcomes).toHaveLength(1)
   })
 
-  it('logs each expired transaction once, also one that sealing has dropped', async () => {
-    const records: LogRecord[] = []
-    const logger = createLogger({ isOn: () => true, write: (record) => void records.push(record) })
-    const pool = poolWith({ expirationMs: 1000 }, { logger })
-    await pool.start()
-    for (const one of [transaction(), transaction()]) pool.submit(one)
-    await world.pass(1001)
-    expect(pool.fetch(10, NOTHING)).toEqual([])
-    pool.submit(transaction())
-    await world.pass(9000)
-    await pool.stop()
-    expect(records).toMatchObject([
-      { message: 'expired transactions dropped', fields: { dropped: 3 } },
-    ])
-  })
+  it.each([undefined, {}])(
+    'logs each expired one once, also if sealing drops it; shares: %j',
+    async (shares) => {
+      const records: LogRecord[] = []
+      const logger = createLogger({
+        isOn: () => true,
+        write: (record) => void records.push(record),
+      })
+      const pool = poolWith({ expirationMs: 1000, shares }, { logger })
+      await pool.start()
+      for (const one of [transaction(), transaction()]) pool.submit(one)
+      await world.pass(1001)
+      expect(pool.fetch(10, NOTHING)).toEqual([])
+      pool.submit(transaction())
+      await world.pass(9000)
+      await pool.stop()
+      expect(records).toMatchObject([
+        { message: 'expired transactions dropped', fields: { dropped: 3 } },
+      ])
+    },
+  )
 
   it('lets nothing expire because somebody sets the clock', async () => {
     let aheadMs = 0

@@ -194,7 +194,8 @@ class MemoryTxPool implements RunningTxPool {
 
   #choose(limit: number, except: ReadonlySet<HashText>, bytesMax: number): readonly Transaction[] {
     const waiting = this.#waiting
-    const stale: [Transaction, ImportResult][] = []
+    // The shares may ask for a slot twice.
+    const stale = new Map<Slot, [Transaction, ImportResult]>()
     const counters = new Map<Address, bigint>()
     const height = this.#components.chain.height()
     const nowMs = this.#time.nowMs()
@@ -203,14 +204,14 @@ class MemoryTxPool implements RunningTxPool {
       if (waiting.isNonceUsed(slot)) return undefined
       const reason =
         whyStale(this.#expiry, slot, height, nowMs) ?? whyUnable(this.#expiry, slot, nowMs)
-      if (reason !== undefined) return void stale.push([waiting.transaction(slot), reason])
+      if (reason !== undefined) return void stale.set(slot, [waiting.transaction(slot), reason])
       const queued = waiting.extras(slot)?.queued
       const next = queued ? this.#nextInPlaceOf(queued, counters) : waiting.transaction(slot)
       return next && except.size > 0 && except.has(next.hashText) ? undefined : next
     }
     const request = { limit, bytesMax, take }
     const chosen = this.#shares?.choose(request) ?? fillInOrder(waiting, request)
-    for (const [one, reason] of stale) this.#sweeper.expire(one, reason)
+    for (const [one, reason] of stale.values()) this.#sweeper.expire(one, reason)
     return chosen
   }
 
