@@ -18,7 +18,7 @@ const GUIDE = {
   },
   CONSENSUS_VALUE_REFUSED: {
     cause:
-      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum, the member is a learner, it keeps too many idempotency keys, or another member runs an earlier release.',
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum, the member is a learner, it keeps too many idempotency keys, its clock has passed the deadline of the key, or another member runs an earlier release.',
     evidence: '`order` rejects at once. No member will deliver the value.',
     remedy:
       'Correct the value, start the members, or wait for earlier values. Then order it again.',
@@ -36,6 +36,21 @@ const GUIDE = {
     evidence: '`call` rejects. The first value has taken effect, and this one has not.',
     remedy:
       'Repeat a call with the same bytes, without a new time or random number in them. Give each new call a new key.',
+  },
+  CONSENSUS_RETRY_TOO_LATE: {
+    cause:
+      'A call of an orderer has the idempotency key of an earlier call whose result is no longer kept: `timeouts.keyMs` has passed, or newer results of the same member have filled 256 MiB.',
+    evidence: '`call` rejects. The earlier call has taken effect, and this one has not.',
+    remedy:
+      'Do not repeat the call, and read the state instead. Never use a key for a second purpose. If clients retry this late, raise `timeouts.keyMs`.',
+  },
+  CONSENSUS_KEY_EXPIRED: {
+    cause:
+      'An idempotency key begins with `valid-until:` and a deadline, and the clocks of a majority of the voters have passed that deadline.',
+    evidence:
+      '`call` rejects. No call with this key takes effect from now on, but an earlier one may have.',
+    remedy:
+      'Read the state. Only if it lacks the effect, call again with a new key. If the key is new, check the clock of its client, and that the deadline is in milliseconds since 1970.',
   },
   CONSENSUS_RESULT_LOST: {
     cause:

@@ -94,6 +94,28 @@ export class KeyReusedError extends ConsensusError<'CONSENSUS_KEY_REUSED'> {
   }
 }
 
+/** A call with this idempotency key has taken effect so long ago that its result is gone. The new value is not delivered. */
+export class RetryTooLateError extends ConsensusError<'CONSENSUS_RETRY_TOO_LATE'> {
+  constructor() {
+    super(
+      'CONSENSUS_RETRY_TOO_LATE',
+      'an earlier call with this key has taken effect, and its result is no longer kept, so this value is not delivered; read the state, and give only a new call a new key',
+      { details: {} },
+    )
+  }
+}
+
+/** The deadline of an idempotency key has passed. No call with it is delivered any more. */
+export class KeyExpiredError extends ConsensusError<'CONSENSUS_KEY_EXPIRED'> {
+  constructor() {
+    super(
+      'CONSENSUS_KEY_EXPIRED',
+      'the deadline of this key has passed, so no call with it is delivered any more; read the state to learn whether an earlier one has taken effect',
+      { details: {} },
+    )
+  }
+}
+
 /** A call has taken effect, but this member does not have its result. */
 export class ResultLostError extends ConsensusError<
   'CONSENSUS_RESULT_LOST',

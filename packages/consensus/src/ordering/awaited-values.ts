@@ -8,8 +8,15 @@ const DELAY_MAX_MS = 2 ** 31 - 1
 
 /** In place of a result: `deliver` was not called here, because the value came within a snapshot or repeats a key. */
 export const NO_RESULT: unique symbol = Symbol('no result')
-/** In place of a result: no member has delivered the value, because its author keeps too many keys. */
-export const TOO_MANY_KEYS: unique symbol = Symbol('too many keys')
+
+/** In place of a result: no member has delivered the value, and its key stays free. */
+export class Refusal {
+  readonly reason: string
+
+  constructor(reason: string) {
+    this.reason = reason
+  }
+}
 
 /** Ends a wait with the position of its value and the result of `deliver`, or with an error. Only the first call counts. */
 export type Settle = (position: number | Error, result?: unknown) => void

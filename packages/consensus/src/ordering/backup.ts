@@ -15,11 +15,12 @@ import {
 import { InvalidOrdererError } from '../errors.ts'
 import type { SavedState } from './application.ts'
 import type { Context } from './context.ts'
-import { firstState, LOG_FORMAT } from './log-state.ts'
+import { firstState, LogFormat } from './log-state.ts'
 import type { Manifest } from './snapshot.ts'
 
 const TITLE = 'bcos-ts/orderer/backup'
-const FORMAT = 1
+/** A backup of format 1 begins a log of format 2, and one of format 2 a log of format 3. */
+const FORMAT = 2
 const HASH_BYTES = 32
 
 /** The first batch of a log that begins with a backup. */
@@ -27,10 +28,15 @@ export type Origin = SavedState & Pick<Manifest, 'header' | 'state'>
 
 export function encodeBackup(
   { data, callsSize }: SavedState,
-  { position, format }: { readonly position: number; readonly format: number },
+  {
+    position,
+    format,
+    hasLastingKeys,
+  }: { position: number; format: number; hasLastingKeys: boolean },
   { keyring, logId }: Context,
 ): Uint8Array {
-  const head = [encodeBytes(utf8(TITLE)), encodeInteger(FORMAT), encodeBytes(logId)]
+  const ownFormat = hasLastingKeys ? FORMAT : 1
+  const head = [encodeBytes(utf8(TITLE)), encodeInteger(ownFormat), encodeBytes(logId)]
   const numbers = [position, format, callsSize].map(encodeInteger)
   const list = encodeList([...head, ...numbers, encodeBytes(data)])
   return concatBytes(list, keyring.suite.hash(list))
@@ -54,9 +60,10 @@ export function originOf(backup: Uint8Array, context: Context): Origin {
     )
   const first = { number: 1, timestamp: 1n, parentHash: context.logId, stateRoot: hash }
   const counters = { position: items.number(3), snapshotFormat: items.number(4), entries: 1 }
+  const format = items.number(1) === FORMAT ? LogFormat.lastingKeys : LogFormat.extended
   return {
     header: { ...context.firstHeader, ...first, extraData: [] },
-    state: { ...firstState(context), ...counters, format: LOG_FORMAT },
+    state: { ...firstState(context), ...counters, format },
     callsSize: items.number(5),
     data: items.bytes(6),
   }

@@ -40,15 +40,23 @@ const Kind = { plain: 0n, bundle: 1n } as const
 
 export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
 
-/** What a bundle can have in a log of format 2. Release 0.4.0 cannot read such an *extended* bundle. */
+/** How long a round of `group-time.ts` has lasted at the author. A length of 0 reports nothing. */
+export interface RoundReport {
+  readonly round: number
+  readonly lengthMs: number
+}
+
+/** What a bundle can have in a log of format 2 or 3. Release 0.4.0 cannot read such an *extended* bundle. */
 export interface Extension {
-  /** The clock of the author, and how long it wants its idempotency keys to be kept. */
+  /** The clock of the author, and how long it wants the results of its calls to be kept. */
   readonly clockMs: number
   readonly keepMs: number
   /** The newest format of snapshots that the program of the author can write. */
   readonly snapshotFormat: number
   /** The idempotency key of each value. An empty or missing one is none. */
   readonly keys: readonly Uint8Array[]
+  /** Only a bundle of format 3 has it. Release 0.5.0 cannot read such a bundle. */
+  readonly report: RoundReport | undefined
 }
 
 export interface BundleContent {
@@ -110,7 +118,7 @@ export class Bundles {
       sequence: content.number(1),
       values: stringsOf(content.list(3, BUNDLE_ITEMS_MAX)),
       votes: stringsOf(content.list(4, BUNDLE_ITEMS_MAX)),
-      extension: content.length > 5 ? decodeExtension(content.list(5, 4)) : undefined,
+      extension: content.length > 5 ? decodeExtension(content.list(5, 5)) : undefined,
       id: toHex(this.#digestOf(signed.raw(0))),
       signature: signed.bytes(1),
     }
@@ -129,18 +137,21 @@ export class Bundles {
   }
 }
 
-function encodeExtension({ clockMs, keepMs, snapshotFormat, keys }: Extension): Uint8Array {
+function encodeExtension({ clockMs, keepMs, snapshotFormat, keys, report }: Extension): Uint8Array {
   const numbers = [clockMs, keepMs, snapshotFormat].map(encodeInteger)
-  return encodeList([...numbers, encodeList(keys.map(encodeBytes))])
+  const reports = report ? [encodeList([report.round, report.lengthMs].map(encodeInteger))] : []
+  return encodeList([...numbers, encodeList(keys.map(encodeBytes)), ...reports])
 }
 
 function decodeExtension(items: RlpList): Extension {
   const keys = stringsOf(items.list(3, BUNDLE_ITEMS_MAX))
+  const report = items.length > 4 ? items.list(4, 2) : undefined
   return {
     clockMs: items.number(0),
     keepMs: items.number(1),
     snapshotFormat: items.number(2),
     keys,
+    report: report && { round: report.number(0), lengthMs: report.number(1) },
   }
 }
 

@@ -1,18 +1,21 @@
-import { utf8 } from '@bcos-ts/common'
+import { bytesToText, utf8 } from '@bcos-ts/common'
 import { copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import {
+  KeyExpiredError,
   KeyReusedError,
   OutcomeUnknownError,
   ResultLostError,
+  RetryTooLateError,
   ValueRefusedError,
 } from '../errors.ts'
-import { type AwaitedValues, NO_RESULT, TOO_MANY_KEYS } from './awaited-values.ts'
+import { type AwaitedValues, NO_RESULT, Refusal } from './awaited-values.ts'
 import { IDEMPOTENCY_KEY_BYTES_MAX } from './bundle.ts'
 import type { CallOptions } from './init.ts'
-import type { KeptCall, KeptCalls } from './kept-calls.ts'
+import type { Finding, KeptCalls } from './kept-calls.ts'
 import type { Propose } from './outbox.ts'
 import type { QuorumGuard } from './quorum-guard.ts'
 import { decodeResult, encodeResult } from './results.ts'
+import { DEADLINE_PREFIX, deadlineOf } from './used-keys.ts'
 
 export interface CallsInit {
   readonly kept: KeptCalls
@@ -39,10 +42,7 @@ export async function call(
       if (refusal !== undefined) throw new ValueRefusedError(refusal)
     },
     (_, result) => {
-      if (result === TOO_MANY_KEYS)
-        throw new ValueRefusedError(
-          'the kept idempotency keys of this member fill 256 MiB; wait, or shorten timeouts.keyMs',
-        )
+      if (result instanceof Refusal) throw new ValueRefusedError(result.reason)
       if (result !== NO_RESULT) return copyOf(result)
       const first = key && kept.find(key, bytes)
       if (first !== undefined) return resultOf(first)
@@ -64,7 +64,10 @@ function copyOf(result: unknown): unknown {
   return bytes.length === 0 ? result : decodeResult(bytes)
 }
 
-function resultOf({ hasSameValue, result }: KeptCall): unknown {
+function resultOf(finding: Finding): unknown {
+  if (finding === 'used') throw new RetryTooLateError()
+  if (finding === 'expired') throw new KeyExpiredError()
+  const { hasSameValue, result } = finding
   if (!hasSameValue) throw new KeyReusedError()
   if (result.length === 0)
     throw new ResultLostError('it is longer than 64 KiB, or is no plain data')
@@ -82,6 +85,12 @@ function keyOf(options: CallOptions): Uint8Array | undefined {
   const { key } = options
   if (key === undefined) return undefined
   const bytes = typeof key === 'string' ? utf8(key) : copyOfArgument(key, 'key')
-  if (bytes.length > 0 && bytes.length <= IDEMPOTENCY_KEY_BYTES_MAX) return bytes
-  throw new InvalidArgumentError('key', `must have 1 to ${IDEMPOTENCY_KEY_BYTES_MAX} bytes`)
+  if (bytes.length === 0 || bytes.length > IDEMPOTENCY_KEY_BYTES_MAX)
+    throw new InvalidArgumentError('key', `must have 1 to ${IDEMPOTENCY_KEY_BYTES_MAX} bytes`)
+  const text = bytesToText(bytes)
+  if (!text.startsWith(DEADLINE_PREFIX) || deadlineOf(text) !== undefined) return bytes
+  throw new InvalidArgumentError(
+    'key',
+    `must continue after ${DEADLINE_PREFIX} with whole milliseconds since 1970 and a colon`,
+  )
 }

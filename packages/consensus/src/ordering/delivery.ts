@@ -1,13 +1,13 @@
 import { assert } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Application } from './application.ts'
-import { NO_RESULT, type Settle, TOO_MANY_KEYS } from './awaited-values.ts'
+import { NO_RESULT, type Settle } from './awaited-values.ts'
 import type { AppliedBatch, Submission } from './batch-log.ts'
 import { costOf, MEMBER_BYTES_MAX } from './bundle.ts'
 import type { Background } from './context.ts'
 import type { MemberName } from './init.ts'
 import type { KeptCalls } from './kept-calls.ts'
-import type { LogState } from './log-state.ts'
+import { LogFormat, type LogState } from './log-state.ts'
 
 /**
  * The backlog of undelivered bytes at which a member stops proposing and fetching batches. At twice this size it stops
@@ -152,8 +152,9 @@ export class Delivery {
   }
 
   async #deliver(batch: AppliedBatch, callers: readonly Callers[]): Promise<void> {
-    const { application, afterBatch } = this.#init
+    const { application, kept, afterBatch } = this.#init
     const isNew = this.#isNew(batch)
+    if (isNew && batch.after.format >= LogFormat.lastingKeys) kept.upgrade()
     let { position } = batch.before
     for (const [at, submission] of batch.submissions.entries()) {
       const { values, extension } = submission
@@ -193,20 +194,13 @@ export class Delivery {
     const deliver = (index: number, position: number): unknown =>
       application.deliver(values[index]!, position, name)
     const publicKey = members.get(author ?? '')?.key
-    if (publicKey === undefined || !extension?.keys.length) return deliver
-    const { keys, keepMs } = extension
-    kept.advance(
-      publicKey,
-      extension,
-      Array.from(members.values(), ({ key }) => key),
-    )
+    if (publicKey === undefined || extension === undefined) return deliver
+    const voters = Array.from(members.values(), ({ key }) => key)
+    const admit = kept.openBundle(publicKey, extension, voters)
     return (index, position) => {
-      const key = keys[index]
+      const key = extension.keys[index]
       if (!key?.length) return deliver(index, position)
-      const keep = kept.admit(publicKey, { key, value: values[index]!, keepMs })
-      if (typeof keep === 'string') return keep === 'full' ? TOO_MANY_KEYS : NO_RESULT
-      const result = deliver(index, position)
-      return result instanceof Promise ? result.then(keep) : keep(result)
+      return admit(key, values[index]!, () => deliver(index, position))
     }
   }
 

@@ -50,7 +50,7 @@ export interface OrdererTimeouts {
    * @default 2000
    */
   readonly silenceMs?: number
-  /** How long the group keeps the idempotency key of a call of this member, at least. The most is 31 days. @default 3_600_000 */
+  /** How long a retry gets the result of a call of this member, at least. A later retry is refused. The most is 31 days. @default 3_600_000 */
   readonly keyMs?: number
 }
 
@@ -107,7 +107,7 @@ export interface OrdererInit<TMember extends MemberName = number> {
   onMembers?(members: readonly ListedMember[]): void
   /** Gets the gauges `bcos_orderer_…` at each heartbeat. */
   readonly metrics?: Metrics
-  /** Only measures timeouts: the clocks of the members may differ. @default that of the platform */
+  /** The time of day, for timeouts and the deadlines of keys. The clocks of the members may differ. @default that of the platform */
   readonly clock?: Clock
   readonly timers?: Timers
   readonly random?: RandomSource
@@ -168,7 +168,10 @@ export interface AwaitableOrderer<TMember extends MemberName = number> extends O
 
 /** The options of `call`. */
 export interface CallOptions extends OrderOptions {
-  /** An idempotency key of at most 256 bytes. Of all calls with this key, at any member, only the first takes effect. */
+  /**
+   * An idempotency key of at most 256 bytes. Of all calls with this key, at any member and at any time, only the first takes
+   * effect. A key that begins with `valid-until:MILLISECONDS:` has that deadline, and needs no memory after it.
+   */
   readonly key?: string | Uint8Array | undefined
 }
 
@@ -209,7 +212,8 @@ export interface OrdererMember<
 > extends Replica<TMember> {
   /**
    * Orders a value, and resolves with what `deliver` has returned for it. With a `key`, the call can be repeated safely.
-   * Rejects as `order` does, and with `CONSENSUS_KEY_REUSED` and `CONSENSUS_RESULT_LOST`.
+   * Rejects as `order` does, and with `CONSENSUS_KEY_REUSED`, `CONSENSUS_RESULT_LOST`, `CONSENSUS_RETRY_TOO_LATE` and
+   * `CONSENSUS_KEY_EXPIRED`.
    */
   call(value: Uint8Array, options?: CallOptions): Promise<Awaited<TResult>>
   /**

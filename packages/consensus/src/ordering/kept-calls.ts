@@ -1,34 +1,32 @@
 /**
- * The idempotency keys of recent calls, with their results. All members have the same ones after the same values, and a
- * snapshot contains them.
+ * Decides whether a call with an idempotency key is delivered, and what its retry gets. All members decide alike after the
+ * same values, and a snapshot contains all that they need for it.
  * @module
  */
-import { type ByteText, bytesToText, EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
+import { decodeList, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { NO_RESULT, Refusal } from './awaited-values.ts'
 import type { Extension } from './bundle.ts'
-import type { Keyring } from './keyring.ts'
+import type { Context } from './context.ts'
+import { ExpiringKeys } from './expiring-keys.ts'
+import { GroupTime } from './group-time.ts'
+import { KeptResults, RESULTS_BYTES_MAX } from './kept-results.ts'
+import { LogFormat } from './log-state.ts'
 import { encodeResult } from './results.ts'
-import { KEEP_MS_MAX } from './timeouts.ts'
+import { DEADLINE_PREFIX, type Key, keyOf, KEYS_MAX, UsedKeys } from './used-keys.ts'
 
-/** The limit for the calls of one member. Further calls are refused, because no key may be forgotten early. */
-const AUTHOR_BYTES_MAX: number = 256 << 20
-/** The memory that a call needs beside its key and its record. */
-const CALL_BYTES = 160
-const TIME_BYTES = 6
-const TIME_MAX = 2 ** (8 * TIME_BYTES) - 1
+/** The record of a call has this many bytes of the hash of its value, followed by its result. */
 const HASH_BYTES = 16
-const LENGTH_BYTES = 3
 
-/** The calls that one member has submitted. They age by its clock, so the clocks of the members need not agree. */
-interface Author {
-  /** Its clock in its last bundle with keys. */
-  clockMs: number
-  /** The sum of the forward steps of that clock. */
-  elapsedMs: number
-  bytes: number
-  /** By key, oldest first. A record is the time of expiry, the hash of the value, and the result. */
-  readonly records: Map<ByteText, ByteText>
-}
+const FULL_IN_FORMAT_2 = new Refusal(
+  'the idempotency keys of this member fill 256 MiB, and a member may run release 0.5.0; upgrade and start it, or remove it',
+)
+const FULL = new Refusal(
+  `this member keeps too many idempotency keys; use another member, and begin new keys with ${DEADLINE_PREFIX} and a near deadline`,
+)
+const LATE = new Refusal(
+  'the deadline of its key has passed by the clock of this member; repeat the call to learn its outcome',
+)
 
 /** What is known of an earlier call with a key. `result` is empty if it could not be kept. */
 export interface KeptCall {
@@ -36,141 +34,178 @@ export interface KeptCall {
   readonly result: Uint8Array
 }
 
-/** Keeps the result of a call, and returns it. */
-type KeepResult = (result: unknown) => unknown
+/** `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect any more. */
+export type Finding = KeptCall | 'used' | 'expired'
+
+/** Calls `deliver` unless the key forbids that. Returns its result, `NO_RESULT` or a {@link Refusal}. */
+export type Admit = (key: Uint8Array, value: Uint8Array, deliver: () => unknown) => unknown
+
+/** The room of each member. */
+export interface Room {
+  readonly keysMax: number
+  readonly resultBytesMax: number
+}
+
+/** Stores the record of a delivered call, or tells why the call is not delivered. */
+type Verdict = ((record: ByteText) => void) | Refusal | typeof NO_RESULT
+
+/** The tables of a log of format 3. */
+interface Tables {
+  readonly time: GroupTime
+  readonly used: UsedKeys
+  readonly results: KeptResults
+}
 
 export class KeptCalls {
-  readonly #keyring: Keyring
-  readonly #bytesMax: number
-  /** By public key, which also names a member of the log that a backup is from. */
-  #authors = new Map<ByteText, Author>()
+  /** The numbers of keys, and of keys with a deadline, that delivery has checked in this process. */
+  readonly checked = { keys: 0, deadlines: 0 }
+  readonly #context: Pick<Context, 'keyring' | 'protocol' | 'random'>
+  readonly #room: Room
+  #tables: Tables | ExpiringKeys = new ExpiringKeys()
 
-  constructor(keyring: Keyring, bytesMax: number = AUTHOR_BYTES_MAX) {
-    this.#keyring = keyring
-    this.#bytesMax = bytesMax
+  constructor(
+    context: Pick<Context, 'keyring' | 'protocol' | 'random'>,
+    room: Room = { keysMax: KEYS_MAX, resultBytesMax: RESULTS_BYTES_MAX },
+  ) {
+    this.#context = context
+    this.#room = room
   }
 
-  find(key: Uint8Array, value: Uint8Array): KeptCall | undefined {
-    const record = this.#recordOf(bytesToText(key))
-    if (record === undefined) return undefined
-    const hasSameValue = record.startsWith(this.#hashOf(value), TIME_BYTES)
-    return { hasSameValue, result: textToBytes(record.slice(TIME_BYTES + HASH_BYTES)) }
+  /** `undefined` until the log has format 3. */
+  get time(): GroupTime | undefined {
+    return this.#tables instanceof ExpiringKeys ? undefined : this.#tables.time
   }
 
-  /** Forgets the keys that have expired at the time of this bundle. Call it before {@link admit}. */
-  advance(publicKey: Uint8Array, { clockMs }: Extension, voters: readonly Uint8Array[]): void {
-    const name = bytesToText(publicKey)
-    const author = this.#authors.get(name) ?? {
-      clockMs,
-      elapsedMs: 0,
-      bytes: 0,
-      records: new Map(),
+  /** The clock by which the keys of this author age in a log of format 2. */
+  agingClockOf(publicKey: Uint8Array): number | undefined {
+    const tables = this.#tables
+    return tables instanceof ExpiringKeys ? tables.clockOf(bytesToText(publicKey)) : undefined
+  }
+
+  /** The part of its room that the keys of this author fill which are kept for good. */
+  fillOf(publicKey: Uint8Array): number {
+    const tables = this.#tables
+    return tables instanceof ExpiringKeys ? 0 : tables.used.fillOf(bytesToText(publicKey))
+  }
+
+  find(key: Uint8Array, value: Uint8Array): Finding | undefined {
+    const [tables, text] = [this.#tables, bytesToText(key)]
+    const record = (tables instanceof ExpiringKeys ? tables : tables.results).recordOf(text)
+    if (record !== undefined) {
+      const hasSameValue = record.startsWith(this.#hashOf(value))
+      return { hasSameValue, result: textToBytes(record.slice(HASH_BYTES)) }
     }
-    const stepMs = Math.max(0, clockMs - author.clockMs)
-    author.clockMs = clockMs
-    this.#authors.set(name, author)
-    age(author, stepMs)
-    const present = new Set(voters.map(bytesToText))
-    // A former voter has no clock any more. Together, the clocks of the voters age its calls no faster than time.
-    for (const [other, former] of this.#authors) {
-      if (present.has(other)) continue
-      age(former, Math.floor(stepMs / voters.length))
-      if (former.records.size === 0) this.#authors.delete(other)
-    }
+    return tables instanceof ExpiringKeys ? undefined : findIn(tables.used, this.#keyOf(text))
   }
 
-  /** Decides whether a value with a key is delivered. If it is, the caller passes its result to the returned function. */
-  admit(
-    publicKey: Uint8Array,
-    { key, value, keepMs }: { key: Uint8Array; value: Uint8Array; keepMs: number },
-  ): KeepResult | 'repeated' | 'full' {
-    const name = bytesToText(key)
-    if (this.#recordOf(name) !== undefined) return 'repeated'
-    const author = this.#authors.get(bytesToText(publicKey))!
-    if (author.bytes >= this.#bytesMax) return 'full'
-    const expiry = textOfNumber(
-      Math.min(author.elapsedMs + Math.min(keepMs, KEEP_MS_MAX), TIME_MAX),
-      TIME_BYTES,
-    )
-    return (result) => {
-      add(author, name, [expiry, this.#hashOf(value), bytesToText(encodeResult(result))].join(''))
-      return result
+  /** Goes on to the rules of format 3, with all keys and results that the log has. */
+  upgrade(): void {
+    const earlier = this.#tables
+    if (!(earlier instanceof ExpiringKeys)) return
+    const { used, results } = (this.#tables = this.#tablesOf(undefined))
+    for (const { author, key, record } of earlier.calls()) {
+      used.add(author, this.#keyOf(key))
+      results.add(author, key, record)
     }
   }
 
-  /** `[[public key, clock, elapsed time, calls], …]`. The calls are keys and records, each after its length. */
+  /** Takes the times in an extended bundle, and returns the check for its calls. */
+  openBundle(publicKey: Uint8Array, extension: Extension, voterKeys: readonly Uint8Array[]): Admit {
+    const tables = this.#tables
+    const bundle = { author: bytesToText(publicKey), voters: voterKeys.map(bytesToText), extension }
+    const judge =
+      tables instanceof ExpiringKeys ? judgeInFormat2(tables, bundle) : this.#judge(tables, bundle)
+    return (key, value, deliver) => {
+      const verdict = judge(bytesToText(key))
+      if (typeof verdict !== 'function') return verdict
+      const keep = (result: unknown): unknown => {
+        verdict([this.#hashOf(value), bytesToText(encodeResult(result))].join(''))
+        return result
+      }
+      const result = deliver()
+      return result instanceof Promise ? result.then(keep) : keep(result)
+    }
+  }
+
+  /** Format 3 is `[3, time, used keys, results]`. */
   encode(): Uint8Array {
-    if (this.#authors.size === 0) return EMPTY_BYTES
-    const rows = [...this.#authors].map(([name, { clockMs, elapsedMs, records }]) => {
-      const texts: ByteText[] = []
-      for (const pair of records)
-        for (const text of pair) texts.push(textOfNumber(text.length, LENGTH_BYTES), text)
-      const times = [clockMs, elapsedMs].map(encodeInteger)
-      const [key, calls] = [name, texts.join('')].map((text) => encodeBytes(textToBytes(text)))
-      return encodeList([key!, ...times, calls!])
-    })
-    return encodeList(rows)
+    const tables = this.#tables
+    if (tables instanceof ExpiringKeys) return tables.encode()
+    const parts = [tables.time, tables.used, tables.results].map((table) => table.encode())
+    return encodeList([encodeInteger(LogFormat.lastingKeys), ...parts])
   }
 
   /** Replaces all calls by a result of {@link encode}. */
   load(bytes: Uint8Array): void {
-    this.#authors = new Map()
-    if (bytes.length === 0) return
-    const rows = decodeList(bytes)
-    for (const row of rows.items.map((_, i) => rows.list(i))) {
-      const author = {
-        clockMs: row.number(1),
-        elapsedMs: row.number(2),
-        bytes: 0,
-        records: new Map(),
+    const items = bytes.length === 0 ? undefined : decodeList(bytes)
+    this.#tables = items?.isList(0) === false ? this.#tablesOf(items) : new ExpiringKeys(items)
+  }
+
+  #judge({ time, used, results }: Tables, bundle: BundleTerms): (key: ByteText) => Verdict {
+    const { author, voters, extension } = bundle
+    const { clockMs, keepMs, report } = extension
+    if (report !== undefined) time.note(author, clockMs, report)
+    const nowMs = time.timeOfDay(voters)
+    if (time.endRound(voters, this.#context.protocol.quorum(voters.length))) {
+      results.endRound(time.elapsedMs)
+      used.forget(nowMs)
+    }
+    if (report !== undefined) results.keepFor(author, keepMs)
+    return (text) => {
+      const key = this.#keyOf(text)
+      const { deadlineMs = Infinity } = key
+      this.checked.keys++
+      if (deadlineMs < Infinity) this.checked.deadlines++
+      if (deadlineMs <= nowMs) used.pass(deadlineMs)
+      if (findIn(used, key) !== undefined) return NO_RESULT
+      // One clock can refuse the calls of its own member, but cannot make a key expire.
+      if (deadlineMs <= clockMs) return LATE
+      if (!used.hasRoom(author, key)) return FULL
+      return (record) => {
+        used.add(author, key)
+        results.add(author, text, record)
       }
-      const calls = bytesToText(row.bytes(3))
-      let at = 0
-      const next = (): ByteText => {
-        const start = at + LENGTH_BYTES
-        at = start + numberAt(calls, at, LENGTH_BYTES)
-        return calls.slice(start, at)
-      }
-      while (at < calls.length) add(author, next(), next())
-      this.#authors.set(bytesToText(row.bytes(0)), author)
     }
   }
 
-  #recordOf(key: ByteText): ByteText | undefined {
-    for (const { records } of this.#authors.values()) if (records.has(key)) return records.get(key)
-    return undefined
+  #tablesOf(items: RlpList | undefined): Tables {
+    const { keysMax, resultBytesMax } = this.#room
+    const salt = this.#context.random.bytes(4).reduce((sum, byte) => 256 * sum + byte, 0)
+    return {
+      time: new GroupTime(items?.list(1)),
+      used: new UsedKeys({ salt, keysMax }, items?.list(2)),
+      results: new KeptResults(resultBytesMax, items?.list(3)),
+    }
+  }
+
+  #keyOf(text: ByteText): Key {
+    return keyOf(text, this.#context.keyring.suite.hash)
   }
 
   #hashOf(value: Uint8Array): ByteText {
-    return bytesToText(this.#keyring.suite.hash(value).subarray(0, HASH_BYTES))
+    return bytesToText(this.#context.keyring.suite.hash(value).subarray(0, HASH_BYTES))
   }
 }
 
-const sizeOf = (key: ByteText, record: ByteText): number => CALL_BYTES + key.length + record.length
-
-function add(author: Author, key: ByteText, record: ByteText): void {
-  author.records.set(key, record)
-  author.bytes += sizeOf(key, record)
+/** Members are named by their public keys. */
+interface BundleTerms {
+  readonly author: ByteText
+  readonly voters: readonly ByteText[]
+  readonly extension: Extension
 }
 
-function age(author: Author, stepMs: number): void {
-  author.elapsedMs = Math.min(author.elapsedMs + stepMs, TIME_MAX)
-  for (const [key, record] of author.records) {
-    if (numberAt(record, 0, TIME_BYTES) >= author.elapsedMs) return
-    author.records.delete(key)
-    author.bytes -= sizeOf(key, record)
+function findIn(used: UsedKeys, key: Key): Finding | undefined {
+  if (used.has(key)) return 'used'
+  return used.isExpired(key) ? 'expired' : undefined
+}
+
+function judgeInFormat2(table: ExpiringKeys, bundle: BundleTerms): (key: ByteText) => Verdict {
+  const { author, voters, extension } = bundle
+  const { clockMs, keepMs, keys } = extension
+  if (keys.length > 0) table.advance(author, clockMs, voters)
+  return (key) => {
+    if (table.recordOf(key) !== undefined) return NO_RESULT
+    if (table.isFull(author)) return FULL_IN_FORMAT_2
+    return (record) => table.add(author, { key, record, keepMs })
   }
-}
-
-function textOfNumber(number: number, length: number): ByteText {
-  let text = ''
-  for (let rest = number; text.length < length; rest = Math.floor(rest / 256))
-    text = String.fromCharCode(rest % 256) + text
-  return text
-}
-
-function numberAt(text: ByteText, start: number, length: number): number {
-  let number = 0
-  for (let at = start; at < start + length; at++) number = 256 * number + text.charCodeAt(at)
-  return number
 }

@@ -24,13 +24,20 @@ import {
   type Voter,
 } from './member-votes.ts'
 
-/** The newest format of a log. Format 2 has learners, idempotency keys and formats of snapshots. */
-export const LOG_FORMAT = 2
+/** The formats of a log after the first. */
+export const LogFormat = {
+  /** It has learners, idempotency keys and formats of snapshots. */
+  extended: 2,
+  /** Its idempotency keys outlive their results. */
+  lastingKeys: 3,
+} as const
+/** The newest format of a log. */
+export const LOG_FORMAT: number = LogFormat.lastingKeys
 /** The weight of a batch beside its values: its header, its proof and the work to read it. */
 const BATCH_WEIGHT = 8192
 
 export interface LogState extends Membership {
-  /** It is 1, as in release 0.4.0, until the log has an extended bundle. */
+  /** It is 1, as in release 0.4.0, until the log has an extended bundle. It never falls. */
   readonly format: number
   /** The number of values. */
   readonly position: number
@@ -63,7 +70,8 @@ export function afterBundles(
     let voter = members.get(author)
     if (voter === undefined) continue
     const isExtended = extension !== undefined
-    if (isExtended) format = LOG_FORMAT
+    if (isExtended)
+      format = Math.max(format, extension.report ? LogFormat.lastingKeys : LogFormat.extended)
     for (const bytes of votes) voter = afterVote(voter, { bytes, isExtended }, state, rules)
     const { snapshotFormat } = extension ?? voter
     members.set(author, {
@@ -84,7 +92,7 @@ export function afterBundles(
 }
 
 /**
- * Format 1 is `[position, entries, weight, changes, [voter, …]]`. Format 2 is `[that list, 2, snapshot format, [goal, …]]`,
+ * Format 1 is `[position, entries, weight, changes, [voter, …]]`. A later one is `[that list, format, snapshot format, [goal, …]]`,
  * which release 0.4.0 cannot mistake for its own. Its voters have two more items, and their votes name their goals.
  */
 export function encodeLogState(state: LogState): Uint8Array {

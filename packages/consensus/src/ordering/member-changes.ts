@@ -6,6 +6,7 @@ import type { BatchLog } from './batch-log.ts'
 import type { Context } from './context.ts'
 import type { MemberChangeOptions, MemberChangeResult } from './init.ts'
 import type { Links } from './links.ts'
+import { LogFormat } from './log-state.ts'
 import type { MemberHistory } from './member-history.ts'
 import {
   emptyVote,
@@ -170,7 +171,7 @@ export class MemberChanges {
     const voters = history.latest()
     const hasLeft = history.isRemoved(context.self)
     // An earlier release says no farewell. It falls silent when it has the batch.
-    const earlier = hasLeft ? voters.filter((id) => !progress.upgraded.has(id)) : []
+    const earlier = hasLeft ? voters.filter((id) => !progress.reads(id, LogFormat.extended)) : []
     if (earlier.some((id) => links.isConnected(id))) return false
     const informed = voters.filter(
       (id) =>

@@ -1,7 +1,7 @@
 /**
  * The rules by which votes change the members.
  *
- * In a log of format 1, enough votes add or remove a voter at once. In format 2 they only set the *goal* of a key. A key
+ * In a log of format 1, enough votes add or remove a voter at once. From format 2 on they only set the *goal* of a key. A key
  * that shall become a voter is a learner first. The voters then vote for the *step* to a goal when it is safe, and a batch
  * takes at most one step.
  * @module

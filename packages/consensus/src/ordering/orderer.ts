@@ -209,7 +209,7 @@ class Member implements OrdererMember<MemberName, unknown> {
   }
 
   async backup(options: OrderOptions = {}): Promise<Uint8Array> {
-    const { application, delivery } = this.#parts
+    const { application, delivery, kept } = this.#parts
     application.requireSnapshots()
     await this.#whenReadable()
     let bytes: Uint8Array = new Uint8Array()
@@ -219,7 +219,8 @@ class Member implements OrdererMember<MemberName, unknown> {
         delivery.afterwards(async () => {
           const { position } = delivery
           const format = Math.max(delivery.snapshotFormat, application.formats[0]!)
-          bytes = encodeBackup(await application.save(format), { position, format }, this.#context)
+          const about = { position, format, hasLastingKeys: kept.time !== undefined }
+          bytes = encodeBackup(await application.save(format), about, this.#context)
           settle(position)
         }),
       () => {},
@@ -262,7 +263,7 @@ class Member implements OrdererMember<MemberName, unknown> {
 
   #onHeartbeat(): void {
     const { links, historyCheck, guard, progress, snapshots, download, catchUp } = this.#parts
-    const { outbox, reads, changes, report, votes } = this.#parts
+    const { outbox, reads, changes, report, timekeeper, votes } = this.#parts
     for (const part of [
       links,
       historyCheck,
@@ -273,6 +274,7 @@ class Member implements OrdererMember<MemberName, unknown> {
       catchUp,
       outbox,
       reads,
+      timekeeper,
     ])
       part.onHeartbeat()
     changes.update()

@@ -23,6 +23,7 @@ import type { Links } from './links.ts'
 import { hasBundles, type LogState } from './log-state.ts'
 import type { Voter } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
+import type { Timekeeper } from './timekeeper.ts'
 import type { Transport } from './transport.ts'
 import type { Offer, ValuePool } from './value-pool.ts'
 
@@ -76,6 +77,7 @@ export interface OutboxInit {
   readonly links: Links
   readonly delivery: Delivery
   readonly pool: ValuePool
+  readonly timekeeper: Timekeeper
   /** The members that may propose the next batches. */
   readonly proposers: () => readonly NodeId[]
   readonly state: () => LogState
@@ -223,11 +225,10 @@ export class Outbox {
   }
 
   #extensionOf(values: readonly Entry[]): Extension {
-    const { context, snapshotFormat } = this.#init
-    const { clock, keyMs } = context.timeouts
+    const { timekeeper, snapshotFormat } = this.#init
     const hasKeys = values.some(({ key }) => key !== undefined)
     const keys = hasKeys ? values.map(({ key }) => key ?? EMPTY_BYTES) : []
-    return { clockMs: Math.max(0, Math.floor(clock.nowMs())), keepMs: keyMs, snapshotFormat, keys }
+    return { ...timekeeper.times(), snapshotFormat, keys }
   }
 
   #send(id: HashText, sent: Sent): void {

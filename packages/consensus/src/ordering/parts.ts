@@ -27,6 +27,7 @@ import { Reads } from './reads.ts'
 import { Report } from './report.ts'
 import { Snapshots } from './snapshots.ts'
 import { StoredVotes } from './stored-votes.ts'
+import { Timekeeper } from './timekeeper.ts'
 import { Transport } from './transport.ts'
 import { ValuePool } from './value-pool.ts'
 
@@ -63,6 +64,7 @@ export interface Parts extends Pick<Owner, 'awaited' | 'propose'> {
   readonly reads: Reads
   readonly report: Report
   readonly snapshots: Snapshots
+  readonly timekeeper: Timekeeper
   readonly transport: Transport
   readonly votes: StoredVotes
 }
@@ -86,7 +88,7 @@ function createLogParts(
     onAdvanced(batch)
   }
   const log = new BatchLog({ context, bundles, history, onBatch })
-  const kept = new KeptCalls(context.keyring)
+  const kept = new KeptCalls(context)
   const application = new Application({ init, kept, head: () => log.head, onFailure })
   const delivery = new Delivery({
     application,
@@ -119,7 +121,8 @@ export function createParts(
   const votes = new StoredVotes(shared)
   const proposers = (): NodeId[] =>
     context.protocol.hasOneLeader ? [standing()?.leader ?? []].flat() : [...state().members.keys()]
-  const outbox = new Outbox({ ...shared, pool, proposers })
+  const timekeeper = new Timekeeper(shared)
+  const outbox = new Outbox({ ...shared, pool, timekeeper, proposers })
   const onInstalled = (): void => {
     onAdvanced()
     engine.onBlockCommitted()
@@ -153,6 +156,6 @@ export function createParts(
   })
   const report = new Report({ ...shared, snapshots })
   const own = { catchUp, changes, download, engine, guard, outbox, pool, reads, report }
-  const parts: Parts = { ...shared, ...own, snapshots, votes }
+  const parts: Parts = { ...shared, ...own, snapshots, timekeeper, votes }
   return parts
 }

@@ -2,12 +2,12 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
 import { type Heartbeat, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { Links } from './links.ts'
-import { LOG_FORMAT, type LogState } from './log-state.ts'
+import { LogFormat, type LogState } from './log-state.ts'
 
-/** What the heartbeats of the other members tell: how far each has come, and whether its release knows the newest log format. */
+/** What the heartbeats of the other members tell: how far each has come, and which formats of a log its release knows. */
 export class Progress {
-  /** Those that were last heard with the newest log format. A store keeps them, because a member may be down for long. */
-  readonly upgraded: Set<NodeId> = new Set()
+  /** The newest log format that each member has last named. A store keeps it, because a member may be down for long. */
+  readonly formats: Map<NodeId, number> = new Map()
   readonly #context: Context
   readonly #links: Links
   readonly #state: () => LogState
@@ -23,18 +23,31 @@ export class Progress {
 
   note(id: NodeId, heartbeat: Heartbeat): void {
     this.#heartbeats.set(id, heartbeat)
-    this.upgraded[heartbeat.logFormat >= LOG_FORMAT ? 'add' : 'delete'](id)
+    this.formats.set(id, heartbeat.logFormat)
   }
 
   onHeartbeat(): void {
     if (this.#positions.push(this.#state().position) > SILENT_BEATS_MAX) this.#positions.shift()
   }
 
+  /** Whether a member can read a log of this format, as far as this member knows. */
+  reads(id: NodeId, format: number): boolean {
+    return id === this.#context.self || (this.formats.get(id) ?? 1) >= format
+  }
+
   /** The voters that could not read an extended bundle, as far as this member knows. */
   outdated(): NodeId[] {
     const { format, members } = this.#state()
-    if (format >= LOG_FORMAT) return []
-    return [...members.keys()].filter((id) => id !== this.#context.self && !this.upgraded.has(id))
+    if (format >= LogFormat.extended) return []
+    return [...members.keys()].filter((id) => !this.reads(id, LogFormat.extended))
+  }
+
+  /** The format of the next extended bundle. A learner that was never heard may not exist, and holds nothing back. */
+  commonFormat(): number {
+    const { format, members, goals } = this.#state()
+    const readers = [...members.keys(), ...[...goals.keys()].filter((id) => this.formats.has(id))]
+    const isKnown = readers.every((id) => this.reads(id, LogFormat.lastingKeys))
+    return Math.max(format, isKnown ? LogFormat.lastingKeys : LogFormat.extended)
   }
 
   headOf(id: NodeId): number {

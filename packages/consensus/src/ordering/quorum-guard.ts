@@ -65,7 +65,7 @@ export class QuorumGuard {
     return members.includes(self) ? undefined : 'This member is a learner, and has not caught up'
   }
 
-  /** The reason to refuse what only a log of the newest format can do. */
+  /** The reason to refuse what a log of format 1 cannot do. */
   outdatedRelease(): string | undefined {
     const { context, progress } = this.#init
     const positions = progress.outdated().map((id) => context.keyring.get(id)!.position)
@@ -83,7 +83,7 @@ export class QuorumGuard {
     if (goal !== 'none' && !lengths.has(key.length))
       return `the key has ${key.length} bytes, and the members have ${[...lengths].join(' or ')}; correct it, or pass force`
     if (members.has(subject) === (goal === 'voter')) return undefined
-    // A log of the newest format makes a newcomer a learner first, and takes one step at a time.
+    // From format 2 on, a log makes a newcomer a learner first, and takes one step at a time.
     const hasSteps = progress.outdated().length === 0
     if (hasSteps && goal === 'voter') return undefined
     const others = hasSteps ? [] : [...(members.get(context.self)?.votes ?? []), ...unordered]

@@ -1,6 +1,6 @@
 /**
  * A snapshot is the state of the application in parts, and a manifest. The manifest has the hashes of the parts and the
- * orderer's own state: `[log id, header of the last batch, log state, size, [hash, …]]`. In a log of format 2, the size of the kept calls follows, which end the bytes. A certificate is the manifest
+ * orderer's own state: `[log id, header of the last batch, log state, size, [hash, …]]`. From log format 2 on, the size of the kept calls follows, which end the bytes. A certificate is the manifest
  * with the signatures of a quorum: `[manifest, [[member, signature], …]]`.
  * @module
  */

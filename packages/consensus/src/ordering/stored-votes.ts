@@ -1,6 +1,6 @@
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
 import type { VoteStore } from '../driver/host.ts'
 import { openRecord, quickCheck, sealRecord } from '../driver/sealed-record.ts'
 import { StoreDamagedError } from '../errors.ts'
@@ -8,10 +8,13 @@ import { BATCH_PREFIX, type BatchLog } from './batch-log.ts'
 import { stringsOf } from './bundle.ts'
 import { type Background, type Context, otherLog } from './context.ts'
 import { decodeStored } from './damage.ts'
+import { LogFormat } from './log-state.ts'
 import type { Progress } from './progress.ts'
 
 const FORMAT = 1
 const VOTERS_KEY = 'voters'
+/** From its fifth item on, the record lists the members that know each of these formats. */
+const LISTED_FORMATS = [LogFormat.extended, LogFormat.lastingKeys]
 
 export interface StoredVotesInit {
   readonly context: Context
@@ -21,9 +24,9 @@ export interface StoredVotesInit {
 }
 
 /**
- * The votes of the engine, and a second record that shows their loss: `[format, log id, batch, [member, …], [member, …]]`
+ * The votes of the engine, and a second record that shows their loss: `[format, log id, batch, [member, …], …]`
  * with a checksum. It names this member once it has voted, a batch that the log had at that time, and the members that
- * know the newest log format.
+ * know each log format.
  */
 export class StoredVotes implements VoteStore {
   /** Whether the engine waits for a write. */
@@ -33,7 +36,7 @@ export class StoredVotes implements VoteStore {
   #hasVoted = false
   #head = 0
   #isChanged = false
-  /** The upgraded members in the record, as text. */
+  /** The lists of upgraded members in the record, as text. */
   #upgraded = ''
   #record: Uint8Array | undefined
 
@@ -50,9 +53,11 @@ export class StoredVotes implements VoteStore {
     if (!equalBytes(items.bytes(1), logId)) throw otherLog()
     this.#head = items.number(2)
     this.#hasVoted = stringsOf(items.list(3)).some((id) => toHex(id) === self)
-    const upgraded = items.length > 4 ? stringsOf(items.list(4)).map((id) => toHex(id)) : []
-    for (const id of upgraded) this.#init.progress.upgraded.add(id)
-    this.#upgraded = upgraded.join()
+    for (const [i, format] of LISTED_FORMATS.slice(0, items.length - 4).entries()) {
+      for (const id of stringsOf(items.list(4 + i)))
+        this.#init.progress.formats.set(toHex(id), format)
+    }
+    this.#upgraded = this.#upgradedLists().join(' ')
     return true
   }
 
@@ -68,9 +73,11 @@ export class StoredVotes implements VoteStore {
     if (Math.max(head ?? 0, this.#head) > log.head)
       throw new StoreDamagedError(`${BATCH_PREFIX}${log.head + 1}`, 'missing')
     if (record !== undefined) this.#noteVote()
-    // The founders of a new log run one release, unless their heartbeats say otherwise.
+    // The founders of a new log can use keys at once, unless their heartbeats say otherwise.
     const isNewLog = record === undefined && log.head === 0 && log.state.members.has(context.self)
-    if (isNewLog) for (const { id } of keyring.founders) this.#init.progress.upgraded.add(id)
+    const { formats } = this.#init.progress
+    for (const { id } of isNewLog ? keyring.founders : [])
+      if (!formats.has(id)) formats.set(id, LogFormat.extended)
   }
 
   restore(): Uint8Array[] {
@@ -93,6 +100,14 @@ export class StoredVotes implements VoteStore {
     this.flush()
   }
 
+  #upgradedLists(): NodeId[][] {
+    const { progress } = this.#init
+    const known = [...progress.formats]
+    return LISTED_FORMATS.map((least) =>
+      known.filter(([, format]) => format >= least).map(([id]) => id),
+    )
+  }
+
   #noteVote(): void {
     this.#isChanged ||= !this.#hasVoted
     this.#hasVoted = true
@@ -100,13 +115,13 @@ export class StoredVotes implements VoteStore {
 
   /** Writes the second record if it has changed. No vote waits for it. */
   flush(): void {
-    const { context, background, progress } = this.#init
-    const upgraded = [...progress.upgraded]
-    this.#isChanged ||= this.#hasVoted && upgraded.join() !== this.#upgraded
+    const { context, background } = this.#init
+    const upgraded = this.#upgradedLists()
+    this.#isChanged ||= this.#hasVoted && upgraded.join(' ') !== this.#upgraded
     if (!this.#isChanged || this.isWriting) return
     this.#isChanged = false
-    this.#upgraded = upgraded.join()
-    const lists = [[context.self], upgraded].map((ids) =>
+    this.#upgraded = upgraded.join(' ')
+    const lists = [[context.self], ...upgraded].map((ids) =>
       encodeList(ids.map((id) => encodeBytes(fromHex(id)))),
     )
     const items = [encodeInteger(FORMAT), encodeBytes(context.logId), encodeInteger(this.#head)]

@@ -2,7 +2,7 @@ import { type Clock, SteadyClock, systemClock, systemTimers, type Timers } from 
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { OrdererOptions } from './init.ts'
 
-/** No idempotency key is kept for longer, so those of a removed cheater expire too. */
+/** No result of a call is kept for longer, so those of a removed cheater expire too. */
 export const KEEP_MS_MAX: number = 31 * 24 * 3_600_000
 const SILENCE_MS = SILENT_BEATS_MAX * HEARTBEAT_MS
 
@@ -12,7 +12,8 @@ export interface Timeouts {
   readonly keyMs: number
   /** How many times longer than by default each timeout of the protocol is. */
   readonly stretch: number
-  readonly clock: Clock
+  /** The clock as the program has given it, which may be set forward and back. */
+  readonly timeOfDay: Clock
   readonly timers: Timers
 }
 
@@ -23,10 +24,14 @@ export function timeOf(init: Pick<OrdererOptions, 'clock' | 'timers' | 'timeouts
   readonly timeouts: Timeouts
 } {
   const { callMs = 30_000, keyMs = 3_600_000, silenceMs = SILENCE_MS } = init.timeouts ?? {}
-  const clock = new SteadyClock(init.clock ?? systemClock)
+  const timeOfDay = init.clock ?? systemClock
+  // The engine signs its clock, which therefore must stay a small positive number.
+  const startMs = Math.min(0, timeOfDay.nowMs())
+  const sinceStart = { nowMs: () => timeOfDay.nowMs() - startMs }
+  const clock = new SteadyClock(sinceStart, { leapMaxMs: KEEP_MS_MAX })
   const timers = init.timers ?? systemTimers
   const stretch = silenceMs / SILENCE_MS
-  const timeouts = { callMs, keyMs, stretch, clock, timers }
+  const timeouts = { callMs, keyMs, stretch, timeOfDay, timers }
   if (stretch === 1) return { clock, timers, timeouts }
   return {
     clock: { nowMs: () => Math.floor(clock.nowMs() / stretch) },

@@ -1,8 +1,6 @@
 import { fromUtf8, utf8 } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
-import { KeptCalls } from '../../src/ordering/kept-calls.ts'
-import { Keyring } from '../../src/ordering/keyring.ts'
-import { type Init, keyOf, memberOf, type Options } from './group.ts'
+import { type Init, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const code = (name: string) => ({ code: `CONSENSUS_${name}` })
@@ -36,21 +34,6 @@ describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
     expect(await ledgers.call(1, 'pay', 'k')).toBe(1)
     expect(await ledgers.call(1, 'pay twice', 'k')).toMatchObject(code('KEY_REUSED'))
     expect(await ledgers.read(2)).toHaveLength(9)
-  })
-
-  it('keeps its key for keyMs by the clock of its author, whatever the other clocks say', async () => {
-    const change = ({ clock }: Init, machine: number): Partial<Options> => ({
-      timeouts: { keyMs: 10_000 },
-      ...(machine === 1 && { clock: { nowMs: () => clock!.nowMs() + 1e10 } }),
-    })
-    const ledgers = new Ledgers({ protocol, change })
-    await ledgers.call(0, 'pay', 'k')
-    await ledgers.group.pass(7000)
-    for (const machine of [0, 1]) await ledgers.call(machine, 'other', `of ${machine}`)
-    expect(await ledgers.call(1, 'pay', 'k')).toBe(1)
-    await ledgers.group.pass(4000)
-    await ledgers.call(0, 'later', 'later')
-    expect(await ledgers.call(0, 'pay', 'k')).toBe(5)
   })
 
   it('of a member that gets it within a snapshot has its result only with a key', async () => {
@@ -120,32 +103,14 @@ describe('the result of a repeated call', () => {
   })
 })
 
-it.each([{ key: '' }, { key: 'k'.repeat(257) }, { key: 7 }, { idempotencyKey: 'k' }])(
-  'a call with the options %j is refused',
-  async (options) => {
-    const ledgers = new Ledgers({ founders: 1 })
-    const call = ledgers.at(0).call(utf8('a'), options as never)
-    expect(await ledgers.group.outcome(call)).toMatchObject({ code: 'COMMON_INVALID_ARGUMENT' })
-  },
-)
-
-it('a member whose keys fill their room is refused until they expire, and the others are not', () => {
-  const hash = (): Uint8Array => new Uint8Array(32)
-  const kept = new KeptCalls(new Keyring({ hash, sign: hash, verify: () => true }, []), 1000)
-  const voters = [keyOf(0), keyOf(1)]
-  const admit = (member: number, key: string, clockMs: number): unknown => {
-    kept.advance(keyOf(member), { clockMs, keepMs: 100, snapshotFormat: 1, keys: [] }, voters)
-    const verdict = kept.admit(keyOf(member), { key: utf8(key), value: utf8(''), keepMs: 100 })
-    return typeof verdict === 'string' ? verdict : verdict('delivered')
-  }
-  const verdicts = Array.from({ length: 7 }, (_, i) => admit(0, `${i}`, 0))
-  expect([verdicts[0], verdicts[6]]).toEqual(['delivered', 'full'])
-  expect([admit(0, '0', 100), admit(1, '6', 0), admit(0, '7', 101)]).toEqual([
-    'repeated',
-    'delivered',
-    'delivered',
-  ])
-  // The keys of a former voter age by the clocks of the others.
-  voters.shift()
-  expect([admit(1, '7', 100), admit(1, '7', 101)]).toEqual(['repeated', 'delivered'])
+it.each([
+  { key: '' },
+  { key: 'k'.repeat(257) },
+  { key: 7 },
+  { key: 'valid-until:tomorrow:1' },
+  { idempotencyKey: 'k' },
+])('a call with the options %j is refused', async (options) => {
+  const ledgers = new Ledgers({ founders: 1 })
+  const call = ledgers.at(0).call(utf8('a'), options as never)
+  expect(await ledgers.group.outcome(call)).toMatchObject({ code: 'COMMON_INVALID_ARGUMENT' })
 })

@@ -1,4 +1,4 @@
-/** Groups in which each restart may bring a member to release 0.4.0 or back to this one. */
+/** Groups in which each restart may bring a member to an earlier release or back to this one. */
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,10 +13,19 @@ import type { createOrderer } from '../../src/index.ts'
 import { Group, keyOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
-const RELEASE = '5c35eb74'
+const [RELEASE_0_4, RELEASE_0_5] = ['5c35eb74', '3318e06a']
+
+async function ordererOf(release: string, folder: string): Promise<typeof createOrderer> {
+  buildEarlierRelease(folder, release)
+  // Vitest runs the sources of that release, as it does those of this one.
+  const config = new URL('../../../../tsconfig.base.json', import.meta.url)
+  copyFileSync(config, join(folder, 'release/tsconfig.base.json'))
+  const entry = pathToFileURL(join(folder, 'release/packages/consensus/src/ordering/index.ts'))
+  return (await import(entry.href)).createOrderer
+}
 
 describe.runIf(hasEarlierRelease)(
-  'orderers of two releases (skipped: a full clone)',
+  'orderers of release 0.4.0 and this one (skipped: a full clone)',
   { tags: 'long' },
   () => {
     let folder: string
@@ -24,12 +33,7 @@ describe.runIf(hasEarlierRelease)(
 
     beforeAll(async () => {
       folder = mkdtempSync(join(tmpdir(), 'orderer-'))
-      buildEarlierRelease(folder, RELEASE)
-      // Vitest runs the sources of that release, as it does those of this one.
-      const config = new URL('../../../../tsconfig.base.json', import.meta.url)
-      copyFileSync(config, join(folder, 'release/tsconfig.base.json'))
-      const entry = pathToFileURL(join(folder, 'release/packages/consensus/src/ordering/index.ts'))
-      earlier = (await import(entry.href)).createOrderer
+      earlier = await ordererOf(RELEASE_0_4, folder)
     })
 
     afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -115,5 +119,85 @@ describe.runIf(hasEarlierRelease)(
         await group.order((leaver + 1) % 3, 1)
       }
     })
+  },
+)
+
+describe.runIf(hasEarlierRelease)(
+  'orderers of release 0.5.0 and this one (skipped: a full clone)',
+  { tags: 'long' },
+  () => {
+    let folder: string
+    let earlier: typeof createOrderer
+
+    beforeAll(async () => {
+      folder = mkdtempSync(join(tmpdir(), 'orderer-'))
+      earlier = await ordererOf(RELEASE_0_5, folder)
+    })
+
+    afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+    it.each(
+      [1, 2, 3, 4].flatMap((seed) =>
+        (['pbft', 'raft'] as const).map((protocol) => ({ protocol, seed })),
+      ),
+    )(
+      'agree on keys and snapshots, and keep the keys after the last upgrade: %j',
+      async (options) => {
+        const prng = new Prng(options.seed)
+        const [all, learner] = [[0, 1, 2, 3, 4], 4]
+        const old = new Set([3, learner, ...all.filter(() => prng.chance(0.6))])
+        const ledgers = new Ledgers({
+          ...options,
+          size: 5,
+          every: prng.pick([3, 1000]),
+          create: (machine) => (old.has(machine) ? earlier : undefined),
+          change: () => ({ timeouts: { keyMs: 3000 } }),
+        })
+        const { group, lists } = ledgers
+        const restart = (machine: number): void => {
+          group.cluster.crash(machine)
+          group.cluster.start(machine)
+        }
+        const expectAgreement = async (): Promise<void> => {
+          for (const machine of all) await ledgers.read(machine)
+          const backups = await group.outcome(
+            Promise.all(all.map((one) => ledgers.at(one).backup())),
+          )
+          expect(backups).toEqual(all.map(() => Object(backups)[0]))
+          expect([lists, group.failures]).toEqual([all.map(() => lists[0]), []])
+        }
+        group.cluster.start(learner)
+        for (const voter of [0, 1, 2]) await group.vote(voter, 'addLearner', learner)
+        // The keys repeat, so members of 0.5.0 let some of them expire and take effect again.
+        for (let i = 0; i < 40; i++) {
+          const [machine, key] = [prng.below(4), `key ${prng.below(15)}`]
+          if (prng.chance(0.3)) old[prng.chance(0.5) ? 'add' : 'delete'](machine)
+          if (prng.chance(0.3)) restart(machine)
+          expect(await ledgers.call(machine, key, key)).toBeTypeOf('number')
+          await group.pass(prng.pick([0, 2000]))
+        }
+        await expectAgreement()
+        const results = []
+        for (const machine of all) {
+          old.delete(machine)
+          restart(machine)
+          await group.pass(2000)
+          results.push(await ledgers.call(0, `pay ${machine}`, `pay ${machine}`))
+        }
+        await expectAgreement()
+        for (let i = 0; i < 12; i++) {
+          await group.pass(1500)
+          await ledgers.call(i % 4, 'other', `other ${i}`)
+        }
+        for (const machine of all) {
+          const retry = await ledgers.call(1, `pay ${machine}`, `pay ${machine}`)
+          expect([results[machine], retry]).toMatchObject([
+            expect.any(Number),
+            { code: 'CONSENSUS_RETRY_TOO_LATE' },
+          ])
+        }
+        await expectAgreement()
+      },
+    )
   },
 )

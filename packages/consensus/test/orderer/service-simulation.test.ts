@@ -1,5 +1,6 @@
 /**
- * Reads, retries and learners under crashes, partitions, losses and, with PBFT, a cheating member.
+ * Reads, retries and learners under crashes, partitions, losses, wrong clocks, suspensions of hours or days and, with PBFT,
+ * a cheating member.
  * `ORDERER_SEEDS=1-500` runs other seeds. `npm run test:mistakes -- orderer` plants a mistake in each of the three.
  */
 import { concatBytes, isBcosError, sleep, utf8 } from '@bcos-ts/common'
@@ -21,6 +22,20 @@ const FINAL_ROLES = { 1: 'voter', 2: 'voter', 3: 'voter', 4: 'voter', 5: 'learne
 const FAULTS = { untilMs: 30_000, profile: { ...MIXED_FAULTS, everyMs: 2000 } }
 /** The type and the tag of a message. */
 const HEAD_BYTES = 9
+const HOUR_MS = 3_600_000
+const LEAPS_MS = [0.1, 2, 30, 1000, 100_000].map((hours) => hours * HOUR_MS)
+/** The results of calls expire within a run only with the short one. */
+const KEY_MS = [HOUR_MS, 8000]
+const CALLS = 60
+
+interface Call {
+  readonly key: string
+  readonly deadlineMs: number
+  /** When its first attempt began, without the suspensions. */
+  readonly startMs: number
+  /** What its attempts have got: results, and the codes of final refusals. */
+  readonly answers: unknown[]
+}
 
 /** The cheater runs twice with one key, and tells every reader that nothing has been committed. */
 function cheat({ send }: Init): Partial<Init> {
@@ -38,15 +53,20 @@ function cheat({ send }: Init): Partial<Init> {
 class Run {
   readonly ledgers: Ledgers
   readonly faults: string[] = []
-  /** The results that the attempts of each call have got. */
-  readonly results = new Map<string, unknown[]>()
+  readonly calls = new Map<string, Call>()
   reads = 0
   readonly #isCheater: (machine: number) => boolean
   readonly #prng: Prng
   /** The most values that an honest member has delivered. */
   #longest = 0
+  readonly #keyMs: number
+  /** The honest machine whose clock is set, and how wrong that clock is. */
+  readonly #wrongClock: { readonly machine: number; aheadMs: number }
+  /** The true time of day minus the time of the simulator. */
+  #epochMs = 1_700_000_000_000
 
   constructor(protocol: 'pbft' | 'raft', seed: number) {
+    const keyMs = (this.#keyMs = KEY_MS[seed % 2]!)
     this.#isCheater = (machine) => protocol === 'pbft' && [CHEATER, TWIN].includes(machine)
     this.ledgers = new Ledgers({
       protocol,
@@ -54,13 +74,20 @@ class Run {
       size: 6,
       every: [3, 10, 25][seed % 3]!,
       ...(protocol === 'pbft' && { twinOf: CHEATER }),
-      change: (init, machine) => (this.#isCheater(machine) ? cheat(init) : {}),
+      change: (init, machine) => ({
+        timeouts: { keyMs },
+        ...(this.#isCheater(machine) && cheat(init)),
+      }),
     })
     this.#prng = this.ledgers.group.cluster.prng.fork()
+    this.#wrongClock = { machine: this.#prng.pick([0, 1, 2, NEWCOMER]), aheadMs: 0 }
     // The hardest moment for a read is the first one in which a value is confirmed anywhere.
     this.ledgers.onValue = (machine, length) => {
       if (this.#isCheater(machine) || length <= this.#longest) return
       this.#longest = length
+      const list = this.ledgers.lists[machine]!
+      if (list.indexOf(list.at(-1)!) < length - 1)
+        this.faults.push(`${list.at(-1)} takes effect twice`)
       for (const reader of this.honest()) if (reader !== machine) this.read(reader)
     }
   }
@@ -83,26 +110,59 @@ class Run {
       .catch(() => {})
   }
 
-  /** A client tries one member after the other with a short timeout, and twice more after its first result. */
+  /** A client tries one member after the other with a short timeout, and twice more after its first answer. */
   async call(value: string): Promise<void> {
     const { world } = this.ledgers.group.cluster
+    const startMs = world.nowMs()
+    const deadlineMs = this.#prng.chance(0.3)
+      ? Math.ceil(this.#epochMs + startMs + this.#prng.pick(LEAPS_MS))
+      : Infinity
+    const key = deadlineMs === Infinity ? value : `valid-until:${deadlineMs}:${value}`
     const answers: unknown[] = []
-    this.results.set(value, answers)
-    for (; answers.length < 3; await sleep(world, this.#prng.pick([20, 400, 3000]))) {
-      const machines = this.honest()
-      if (machines.length === 0) continue
-      const options = { key: value, timeoutMs: this.#prng.pick([30, 2000]) }
-      this.ledgers
-        .at(machines[this.#prng.below(machines.length)]!)
-        .call(utf8(value), options)
-        .then(
-          (result) => answers.push(result),
-          (error: unknown) =>
-            isBcosError(error, 'CONSENSUS_OUTCOME_UNKNOWN') ||
-            isBcosError(error, 'CONSENSUS_VALUE_REFUSED') ||
-            this.faults.push(String(error)),
-        )
+    this.calls.set(value, { key, deadlineMs, startMs, answers })
+    for (; answers.length < 3; await sleep(world, this.#prng.pick([20, 400, 3000])))
+      void this.attempt(value, this.#prng.pick([30, 2000]))
+  }
+
+  async attempt(value: string, timeoutMs: number): Promise<void> {
+    const { key, deadlineMs, startMs, answers } = this.calls.get(value)!
+    const machines = this.honest()
+    if (machines.length === 0) return
+    try {
+      const orderer = this.ledgers.at(this.#prng.pick(machines))
+      answers.push(await orderer.call(utf8(value), { key, timeoutMs }))
+    } catch (error) {
+      const code = isBcosError(error) ? error.code : String(error)
+      if (code === 'CONSENSUS_OUTCOME_UNKNOWN' || code === 'CONSENSUS_VALUE_REFUSED') return
+      const nowMs = this.ledgers.group.cluster.world.nowMs()
+      const isLate =
+        code === 'CONSENSUS_KEY_EXPIRED'
+          ? this.#epochMs + nowMs >= deadlineMs
+          : code === 'CONSENSUS_RETRY_TOO_LATE' && nowMs - startMs >= this.#keyMs
+      answers.push(code)
+      if (!isLate) this.faults.push(`${value} gets ${code}`)
     }
+  }
+
+  /** Sometimes repeats an old call, suspends all machines, or sets a clock. What waits behind a partition goes on waiting. */
+  disturbTime(): void {
+    const { cluster } = this.ledgers.group
+    const prng = this.#prng
+    const machines = Array.from({ length: cluster.size }, (_, machine) => machine)
+    if (prng.chance(0.3)) void this.attempt(prng.pick([...this.calls.keys()]), 2000)
+    if (prng.chance(0.04)) {
+      const leapMs = prng.pick(LEAPS_MS.slice(0, -1))
+      this.#epochMs += leapMs
+      for (const machine of machines) cluster.shiftClock(machine, leapMs)
+    }
+    if (prng.chance(0.1)) {
+      const clock = this.#wrongClock
+      const aheadMs = prng.pick([-1, 0, 1]) * prng.pick(LEAPS_MS)
+      cluster.shiftClock(clock.machine, aheadMs - clock.aheadMs)
+      clock.aheadMs = aheadMs
+    }
+    for (const machine of machines.filter(this.#isCheater))
+      if (prng.chance(0.1)) cluster.shiftClock(machine, prng.pick([-1, 1]) * prng.pick(LEAPS_MS))
   }
 
   /** Each voter repeats the votes that it does not see decided. Member 0 leaves when the newcomer has its vote. */
@@ -137,17 +197,24 @@ async function simulate(protocol: 'pbft' | 'raft', seed: number): Promise<void> 
     )
   const calls: Promise<void>[] = []
   for (let round = 0; round < 200 && !isDone() && run.faults.length === 0; round++) {
-    if (round < 60) calls.push(run.call(`call ${round}`))
+    if (round < CALLS) calls.push(run.call(`call ${round}`))
+    run.disturbTime()
     if (round % 4 === 0) run.vote()
     await group.pass(600)
   }
   await group.outcome(Promise.all(calls), 120_000)
+  for (const value of run.calls.keys()) await group.outcome(run.attempt(value, 10_000))
 
   expect([run.faults, group.failures]).toEqual([[], []])
   const list = (await run.ledgers.read(REPLICA)) as string[]
-  expect(list.toSorted()).toEqual([...run.results.keys()].toSorted())
-  for (const [value, results] of run.results)
-    expect([...new Set(results)]).toEqual([list.indexOf(value) + 1])
+  expect(list.filter((value) => run.calls.has(value))).toEqual([...new Set(list)])
+  for (const [value, { answers }] of run.calls) {
+    const possible = list.includes(value)
+      ? [list.indexOf(value) + 1, 'CONSENSUS_RETRY_TOO_LATE', 'CONSENSUS_KEY_EXPIRED']
+      : ['CONSENSUS_KEY_EXPIRED']
+    expect(answers.length, value).toBeGreaterThan(0)
+    expect(possible, value).toEqual(expect.arrayContaining(answers))
+  }
   for (const machine of members()) {
     await run.ledgers.read(machine)
     expect([group.rolesAt(machine), lists[machine]]).toEqual([FINAL_ROLES, list])
