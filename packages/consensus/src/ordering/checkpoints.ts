@@ -18,6 +18,7 @@ import {
   type Certificate,
   type Manifest,
   manifestOf,
+  type SignedManifest,
   snapshotDigest,
   verifyCertificate,
 } from './snapshot.ts'
@@ -132,7 +133,7 @@ export class Checkpoints {
   }
 
   /** The signatures of a quorum count as votes. Fewer may be old ones, from before the program was repaired. */
-  onCertificate(certificate: Certificate): void {
+  onCertificate(certificate: SignedManifest): void {
     const { header, hash } = certificate
     const manifest = this.#candidateAt(header.number)?.manifest
     if (manifest === undefined) return

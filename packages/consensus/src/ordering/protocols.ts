@@ -98,7 +98,7 @@ const pbft: Protocol = {
   signsChanges: false,
   proveChange: ({ header, proof }) => encodeList([encodeHeader(header), encodeBytes(proof)]),
   isChangeProven(proof, digest, members, keyring) {
-    const items = decodeList(proof)
+    const items = decodeList(proof, 2)
     const header = decodeHeader(items.list(0))
     if (!equalBytes(header.receiptsRoot, digest)) return false
     return pbft.isCommitted({ header, proof: items.bytes(1) }, members, keyring)
@@ -125,7 +125,7 @@ const raft: Protocol = {
   proveChange: ({ header }, self, keyring) =>
     encodeList([fromHex(self), keyring.sign(header.receiptsRoot)].map(encodeBytes)),
   isChangeProven(proof, digest, members, keyring) {
-    const items = decodeList(proof)
+    const items = decodeList(proof, 2)
     const signer = toHex(items.bytes(0))
     return members.includes(signer) && keyring.verify(items.bytes(1), digest, signer)
   },

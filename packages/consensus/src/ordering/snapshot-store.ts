@@ -14,7 +14,8 @@ import { decodeStored } from './damage.ts'
 import { LOG_FORMAT } from './log-state.ts'
 import {
   type Certificate,
-  decodeCertificate,
+  certificateOf,
+  decodeSignedManifest,
   encodeCertificate,
   isPartOf,
   PART_BYTES,
@@ -149,8 +150,9 @@ export class SnapshotStore {
     const content = concatBytes(...[0, 1, 2, 3].map((i) => items.raw(i)))
     if (items.length > 4 && !equalBytes(items.bytes(4), quickCheck(content))) return undefined
     const ranges = items.list(3)
+    const signed = items.isList(1) ? decodeSignedManifest(items.raw(1), this.#context) : undefined
     return {
-      newest: items.isList(1) ? decodeCertificate(items.raw(1), this.#context) : undefined,
+      newest: signed && certificateOf(signed, this.#context),
       firstBatch: items.number(2),
       obsolete: ranges.items
         .map((_, i) => ranges.list(i))

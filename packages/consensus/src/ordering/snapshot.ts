@@ -23,6 +23,7 @@ import { decodeLogState, encodeLogState, type LogState } from './log-state.ts'
 export const PART_BYTES: number = 1 << 19
 /** The number of parts that are hashed before yielding to the event loop. */
 const PARTS_IN_A_TURN = 16
+const SIGNATURES_MAX = 10_000
 
 export interface Manifest {
   readonly bytes: Uint8Array
@@ -38,6 +39,9 @@ export interface Manifest {
 export interface Certificate extends Manifest {
   readonly signatures: ReadonlyMap<NodeId, Uint8Array>
 }
+
+/** The part of a certificate that the check of its signatures needs. */
+export type SignedManifest = Pick<Certificate, 'bytes' | 'hash' | 'header' | 'signatures'>
 
 export function partOf(data: Uint8Array, index: number): Uint8Array {
   return data.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)
@@ -88,30 +92,37 @@ export function encodeCertificate({ bytes, signatures }: Certificate): Uint8Arra
 }
 
 /** Does not check the signatures. Throws a typed error for malformed bytes. */
-export function decodeCertificate(certificate: Uint8Array, context: Context): Certificate {
+export function decodeSignedManifest(certificate: Uint8Array, context: Context): SignedManifest {
   const items = decodeList(certificate, 2)
-  const manifest = items.list(0)
-  const rows = items.list(1)
+  const rows = items.list(1, SIGNATURES_MAX)
   const signatures = rows.items.map((_, i) => rows.list(i, 2))
   return {
     bytes: items.raw(0),
     hash: context.keyring.suite.hash(items.raw(0)),
-    logId: manifest.bytes(0),
-    header: decodeHeader(manifest.list(1)),
-    state: decodeLogState(manifest.list(2), context),
-    size: manifest.number(3),
-    callsSize: manifest.length > 5 ? manifest.number(5) : 0,
-    partHashes: stringsOf(manifest.list(4)),
+    header: decodeHeader(items.list(0).list(1)),
     signatures: new Map(signatures.map((row) => [toHex(row.bytes(0)), row.bytes(1)])),
   }
 }
 
-/** The certificate with its valid signatures only, if they are those of a quorum of the members after its batch. */
+/** Decodes the rest of a manifest. That can take long, so verify the signatures of a peer's manifest first. */
+export function certificateOf(signed: SignedManifest, context: Context): Certificate {
+  const manifest = decodeList(signed.bytes)
+  return {
+    ...signed,
+    logId: manifest.bytes(0),
+    state: decodeLogState(manifest.list(2), context),
+    size: manifest.number(3),
+    callsSize: manifest.length > 5 ? manifest.number(5) : 0,
+    partHashes: stringsOf(manifest.list(4)),
+  }
+}
+
+/** The manifest with its valid signatures only, if they are those of a quorum of the members after its batch. */
 export function verifyCertificate(
-  certificate: Certificate,
+  certificate: SignedManifest,
   members: readonly NodeId[],
   context: Context,
-): Certificate | undefined {
+): SignedManifest | undefined {
   const digest = snapshotDigest(certificate.header.number, certificate.hash, context)
   const signatures = new Map<NodeId, Uint8Array>()
   for (const id of members) {

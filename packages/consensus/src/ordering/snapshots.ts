@@ -16,7 +16,8 @@ import { SnapshotDownload } from './snapshot-download.ts'
 import { INDEX_KEY, SnapshotStore } from './snapshot-store.ts'
 import {
   type Certificate,
-  decodeCertificate,
+  certificateOf,
+  decodeSignedManifest,
   encodeCertificate,
   verifyCertificate,
 } from './snapshot.ts'
@@ -192,13 +193,13 @@ export class Snapshots {
   /** Throws a typed error for malformed bytes, as the other handlers of messages do. */
   onOffer(payload: Uint8Array): void {
     const { context, history, application, background } = this.#init
-    const offer = decodeCertificate(payload, context)
+    const offer = decodeSignedManifest(payload, context)
     const batch = offer.header.number
     this.#checkpoints.onCertificate(offer)
     if (!this.#isOfUse(batch) || batch <= (this.#offer?.header.number ?? 0)) return
-    if (offer.state.changes > history.changes) return
-    const verified = verifyCertificate(offer, history.membersAfter(batch), context)
-    if (verified === undefined) return
+    const signed = verifyCertificate(offer, history.membersAfter(batch), context)
+    const verified = signed && certificateOf(signed, context)
+    if (verified === undefined || verified.state.changes > history.changes) return
     if (this.#init.options !== undefined) this.#offer = verified
     else background('fetching a snapshot', async () => void application.requireSnapshots())
   }
