@@ -135,6 +135,13 @@ export const MISTAKES: readonly Mistake[] = [
     foundBy: 'packages/consensus/test/orderer/service-simulation.test.ts',
   },
   {
+    name: 'orderer: a key expires with its result',
+    file: 'packages/consensus/src/ordering/kept-calls.ts',
+    correct: 'if (findIn(used, key) !== undefined) return NO_RESULT',
+    wrong: 'if (results.recordOf(text) !== undefined) return NO_RESULT',
+    foundBy: 'packages/consensus/test/orderer/keys.test.ts',
+  },
+  {
     name: 'orderer: a learner gets its vote before it has caught up',
     file: 'packages/consensus/src/ordering/quorum-guard.ts',
     correct: 'if (!progress.hasCaughtUp(id, history.latestBatch)) return false',

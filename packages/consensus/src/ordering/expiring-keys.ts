@@ -71,8 +71,9 @@ export class ExpiringKeys {
     }
   }
 
-  isFull(author: ByteText): boolean {
-    return this.#authors.get(author)!.bytes >= RESULTS_BYTES_MAX
+  /** The part of its room that the calls of an author fill. */
+  fillOf(author: ByteText): number {
+    return (this.#authors.get(author)?.bytes ?? 0) / RESULTS_BYTES_MAX
   }
 
   add(name: ByteText, call: { key: ByteText; record: ByteText; keepMs: number }): void {

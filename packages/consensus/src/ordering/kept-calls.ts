@@ -19,7 +19,7 @@ import { DEADLINE_PREFIX, type Key, keyOf, KEYS_MAX, UsedKeys } from './used-key
 const HASH_BYTES = 16
 
 const FULL_IN_FORMAT_2 = new Refusal(
-  'the idempotency keys of this member fill 256 MiB, and a member may run release 0.5.0; upgrade and start it, or remove it',
+  'the idempotency keys of this member fill 256 MiB, while other members may run release 0.5.0; upgrade and start them',
 )
 const FULL = new Refusal(
   `this member keeps too many idempotency keys; use another member, and begin new keys with ${DEADLINE_PREFIX} and a near deadline`,
@@ -82,10 +82,10 @@ export class KeptCalls {
     return tables instanceof ExpiringKeys ? tables.clockOf(bytesToText(publicKey)) : undefined
   }
 
-  /** The part of its room that the keys of this author fill which are kept for good. */
+  /** The part of its room that the keys of this author fill, without those that have a deadline. */
   fillOf(publicKey: Uint8Array): number {
     const tables = this.#tables
-    return tables instanceof ExpiringKeys ? 0 : tables.used.fillOf(bytesToText(publicKey))
+    return (tables instanceof ExpiringKeys ? tables : tables.used).fillOf(bytesToText(publicKey))
   }
 
   find(key: Uint8Array, value: Uint8Array): Finding | undefined {
@@ -205,7 +205,7 @@ function judgeInFormat2(table: ExpiringKeys, bundle: BundleTerms): (key: ByteTex
   if (keys.length > 0) table.advance(author, clockMs, voters)
   return (key) => {
     if (table.recordOf(key) !== undefined) return NO_RESULT
-    if (table.isFull(author)) return FULL_IN_FORMAT_2
+    if (table.fillOf(author) >= 1) return FULL_IN_FORMAT_2
     return (record) => table.add(author, { key, record, keepMs })
   }
 }

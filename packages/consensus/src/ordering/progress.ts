@@ -42,12 +42,20 @@ export class Progress {
     return [...members.keys()].filter((id) => !this.reads(id, LogFormat.extended))
   }
 
-  /** The format of the next extended bundle. A learner that was never heard may not exist, and holds nothing back. */
-  commonFormat(): number {
+  /**
+   * Whether the next extended bundle may have format 3. A learner that was never heard may not exist, and holds nothing back.
+   * If the format `isUrgent`, a quorum is enough, so that no absent or cheating voter can stop the calls of the others.
+   */
+  allowsLastingKeys(isUrgent: boolean): boolean {
+    const { protocol } = this.#context
     const { format, members, goals } = this.#state()
-    const readers = [...members.keys(), ...[...goals.keys()].filter((id) => this.formats.has(id))]
-    const isKnown = readers.every((id) => this.reads(id, LogFormat.lastingKeys))
-    return Math.max(format, isKnown ? LogFormat.lastingKeys : LogFormat.extended)
+    const lacks = (id: NodeId): boolean => !this.reads(id, LogFormat.lastingKeys)
+    const voters = [...members.keys()].filter(lacks)
+    const learners = [...goals.keys()].filter((id) => this.formats.has(id) && lacks(id))
+    if (format >= LogFormat.lastingKeys || voters.length + learners.length === 0) return true
+    // A sole leader that cannot read the bundle would never order it.
+    const mayLead = protocol.hasOneLeader && voters.some((id) => this.#links.isConnected(id))
+    return isUrgent && !mayLead && members.size - voters.length >= protocol.quorum(members.size)
   }
 
   headOf(id: NodeId): number {

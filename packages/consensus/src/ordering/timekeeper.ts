@@ -4,7 +4,7 @@ import type { Context } from './context.ts'
 import type { GroupTime } from './group-time.ts'
 import { HEARTBEAT_MS } from './heartbeat.ts'
 import type { KeptCalls } from './kept-calls.ts'
-import { LogFormat, type LogState } from './log-state.ts'
+import type { LogState } from './log-state.ts'
 import { emptyVote } from './member-votes.ts'
 import type { Propose } from './outbox.ts'
 import type { Progress } from './progress.ts'
@@ -15,6 +15,8 @@ import { DEADLINE_PREFIX } from './used-keys.ts'
 const ROUND_MS = 60_000
 /** The greatest number that a receiver decodes. */
 const CLOCK_MS_MAX = 2 ** 48 - 1
+/** The part of its room in format 2 from which a member waits for no minority. */
+const NEARLY_FULL = 7 / 8
 const HALF_FULL = `The idempotency keys of this member fill half of its room, and are kept for good. Begin new keys with ${DEADLINE_PREFIX} and a deadline, or its calls will be refused`
 
 export type Times = Pick<Extension, 'clockMs' | 'keepMs' | 'report'>
@@ -44,12 +46,12 @@ export class Timekeeper {
   times(): Times {
     const { context, kept, progress } = this.#init
     const clockMs = this.#clockMs()
-    if (progress.commonFormat() >= LogFormat.lastingKeys) {
+    const publicKey = context.keyring.get(context.self)!.key
+    if (progress.allowsLastingKeys(kept.fillOf(publicKey) >= NEARLY_FULL)) {
       const report = { round: this.#measured?.round ?? 0, lengthMs: this.#roundMs() }
       return { clockMs, keepMs: context.timeouts.keyMs, report }
     }
     // In format 2, each step of this clock ages keys. So it stands still, and the keys last until format 3.
-    const publicKey = context.keyring.get(context.self)!.key
     this.#stoppedMs = kept.agingClockOf(publicKey) ?? this.#stoppedMs ?? clockMs
     return { clockMs: this.#stoppedMs, keepMs: KEEP_MS_MAX, report: undefined }
   }

@@ -100,6 +100,27 @@ describe.each(['pbft', 'raft'] as const)('a key with %s', (protocol) => {
     expect(await ledgers.call(1, 'pay', 'k')).toBe(1)
   })
 
+  it(
+    'is taken beyond 256 MiB of results, although one founder has never run',
+    { tags: 'long' },
+    async () => {
+      const result = new Uint8Array(60_000)
+      const ledgers = new Ledgers({
+        protocol,
+        isPlain: true,
+        change: () => ({ deliver: () => result }),
+      })
+      ledgers.group.cluster.crash(3)
+      for (let round = 0; round < 50; round++) {
+        const keys = Array.from({ length: 100 }, (_, i) => `${round} ${i}`)
+        const calls = keys.map((key) => ledgers.at(0).call(utf8('pay'), { key }))
+        expect(await ledgers.group.outcome(Promise.all(calls))).toHaveLength(keys.length)
+      }
+      expect(await ledgers.call(1, 'pay', '0 0')).toMatchObject(code('RETRY_TOO_LATE'))
+      expect(await ledgers.call(1, 'pay', '40 0')).toHaveLength(result.length)
+    },
+  )
+
   it('has its result for keyMs after a long pause, and is refused for good afterwards', async () => {
     const ledgers = await start(SHORT)
     await work(ledgers, 1)
