@@ -152,14 +152,13 @@ export class Delivery {
   }
 
   async #deliver(batch: AppliedBatch, callers: readonly Callers[]): Promise<void> {
-    const { application, kept, afterBatch } = this.#init
+    const { application, afterBatch } = this.#init
     const isNew = this.#isNew(batch)
-    if (isNew && batch.after.format >= LogFormat.lastingKeys) kept.upgrade()
     let { position } = batch.before
     for (const [at, submission] of batch.submissions.entries()) {
       const { values, extension } = submission
       const own = callers[at]!
-      const deliver = isNew ? this.#delivererOf(submission, batch.before) : () => NO_RESULT
+      const deliver = isNew ? this.#delivererOf(submission, batch) : () => NO_RESULT
       for (let i = 0; i < values.length; i++) {
         let result = deliver(i, position)
         // The result of a call with a key belongs to the state.
@@ -187,9 +186,10 @@ export class Delivery {
   /** A function that delivers the value with an index, unless it repeats an idempotency key, and returns its result. */
   #delivererOf(
     { author, values, extension }: Submission,
-    { members }: LogState,
+    { before: { members }, after }: AppliedBatch,
   ): (index: number, position: number) => unknown {
     const { application, kept, nameOf } = this.#init
+    if (after.format >= LogFormat.lastingKeys) kept.upgrade()
     const name = author === undefined ? undefined : nameOf(author)
     const deliver = (index: number, position: number): unknown =>
       application.deliver(values[index]!, position, name)

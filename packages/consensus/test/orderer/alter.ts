@@ -11,6 +11,7 @@ import {
   type RlpList,
 } from '@bcos-ts/protocol'
 import type { Prng } from '@bcos-ts/testing/simulator'
+import { oneOf } from './group.ts'
 
 /** A signature that covers too few bits of a number misses one of these. */
 const STEPS = [1n, 1n << 8n, 1n << 16n, 1n << 31n, 1n << 32n, 1n << 40n, 1n << 47n, 1n << 64n]
@@ -40,9 +41,9 @@ function alterItems(list: RlpList, prng: Prng): Uint8Array[] {
   if (items.length === 0) return [encodeInteger(prng.below(4))]
   const at = prng.below(items.length)
   if (prng.chance(0.05)) return items.toSpliced(at, 1)
-  if (prng.chance(0.05)) return items.toSpliced(at + 1, 0, prng.pick(items))
+  if (prng.chance(0.05)) return items.toSpliced(at + 1, 0, oneOf(prng, items))
   if (prng.chance(0.05))
-    return items.with(at, prng.pick([...items, encodeList([]), encodeInteger(0)]))
+    return items.with(at, oneOf(prng, [...items, encodeList([]), encodeInteger(0)]))
   if (list.isList(at)) {
     const inner = unlessRefused(() => list.list(at))
     return items.with(at, encodeList(inner ? alterItems(inner, prng) : []))
@@ -51,6 +52,6 @@ function alterItems(list: RlpList, prng: Prng): Uint8Array[] {
   if (content.length > 8) return items.with(at, encodeBytes(alter(content, prng)))
   const number = prng.chance(0.2)
     ? BigInt(prng.below(20))
-    : bytesToBigInt(content) + prng.pick(STEPS)
+    : bytesToBigInt(content) + oneOf(prng, STEPS)
   return items.with(at, encodeInteger(number))
 }

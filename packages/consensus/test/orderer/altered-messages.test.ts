@@ -7,7 +7,7 @@ import { Prng } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { alter } from './alter.ts'
-import { type Init, keyOf, type Options, seedsOf, typeOf } from './group.ts'
+import { type Init, keyOf, oneOf, type Options, seedsOf, typeOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const [HONEST, CHEATER, LEARNER, STRANGER] = [[0, 1, 2], 3, 4, 8]
@@ -37,14 +37,19 @@ it.each(seedsOf(process.env['ORDERER_SEEDS'] ?? '1'))(
     const ledgers = new Ledgers({ seed, size: 5, change })
     const { group } = ledgers
     const attack = (): void => {
-      const message = prng.pick(prng.pick([...recorded.values()]))
+      const message = oneOf(prng, oneOf(prng, [...recorded.values()]))
       const head = message.slice(0, HEAD_BYTES)
-      if (prng.chance(0.2)) head[0] = (head[0]! & 0xc0) | prng.pick(TYPES)
+      if (prng.chance(0.2)) head[0] = (head[0]! & 0xc0) | oneOf(prng, TYPES)
       let payload = message.subarray(HEAD_BYTES)
       for (let changes = prng.below(3); changes > 0; changes--) payload = alter(payload, prng)
       const from = keyOf(prng.chance(0.9) ? CHEATER : STRANGER)
       ledgers
-        .at(prng.pick(group.cluster.up().filter((one) => one !== CHEATER)))
+        .at(
+          oneOf(
+            prng,
+            group.cluster.up().filter((one) => one !== CHEATER),
+          ),
+        )
         .receive(concatBytes(head, payload), from)
     }
     for (const voter of HONEST) await group.vote(voter, 'addLearner', LEARNER)
@@ -52,7 +57,7 @@ it.each(seedsOf(process.env['ORDERER_SEEDS'] ?? '1'))(
     for (let round = 0; round < 200; round++) {
       if (round % 40 === 20) group.cluster.start(LEARNER)
       if (round % 40 === 0) group.cluster.crash(LEARNER)
-      const orderer = ledgers.at(prng.pick(HONEST))
+      const orderer = ledgers.at(oneOf(prng, HONEST))
       const value = utf8(`call ${round}`.padEnd(round % 50 === 0 ? 40_000 : 0))
       if (round % 10 === 0)
         calls.push(orderer.call(value, { key: `${round}`, timeoutMs: Infinity }))

@@ -15,6 +15,7 @@ import {
 import {
   createSimulatedSuite,
   type NodeEnvironment,
+  type Prng,
   SimulatedCluster,
   type Site,
 } from '@bcos-ts/testing/simulator'
@@ -232,6 +233,9 @@ export class Machine {
 
   readonly start: () => Promise<void>
 }
+
+/** One of the items, which must not be empty. */
+export const oneOf = <T>(prng: Prng, items: readonly T[]): T => items[prng.below(items.length)]!
 
 /** The seeds of a range such as `1-500`. */
 export function seedsOf(range: string): number[] {

@@ -8,7 +8,7 @@ import { decodeList, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import { faultsEndMs, injectFaults, MIXED_FAULTS, type Prng } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
-import { type Init, keyOf, seedsOf, typeOf } from './group.ts'
+import { type Init, keyOf, oneOf, seedsOf, typeOf } from './group.ts'
 import { Ledgers } from './ledger.ts'
 
 const [CHEATER, NEWCOMER, REPLICA, TWIN, ABSENT] = [3, 4, 5, 6, 7]
@@ -115,7 +115,7 @@ class Run {
     const { world } = this.ledgers.group.cluster
     const startMs = world.nowMs()
     const deadlineMs = this.#prng.chance(0.3)
-      ? Math.ceil(this.#epochMs + startMs + this.#prng.pick(LEAPS_MS))
+      ? Math.ceil(this.#epochMs + startMs + oneOf(this.#prng, LEAPS_MS))
       : Infinity
     const key = deadlineMs === Infinity ? value : `valid-until:${deadlineMs}:${value}`
     const answers: unknown[] = []
@@ -129,7 +129,7 @@ class Run {
     const machines = this.honest()
     if (machines.length === 0) return
     try {
-      const orderer = this.ledgers.at(this.#prng.pick(machines))
+      const orderer = this.ledgers.at(oneOf(this.#prng, machines))
       answers.push(await orderer.call(utf8(value), { key, timeoutMs }))
     } catch (error) {
       const code = isBcosError(error) ? error.code : String(error)
@@ -149,20 +149,20 @@ class Run {
     const { cluster } = this.ledgers.group
     const prng = this.#prng
     const machines = Array.from({ length: cluster.size }, (_, machine) => machine)
-    if (prng.chance(0.3)) void this.attempt(prng.pick([...this.calls.keys()]), 2000)
+    if (prng.chance(0.3)) void this.attempt(oneOf(prng, [...this.calls.keys()]), 2000)
     if (prng.chance(0.04)) {
-      const leapMs = prng.pick(LEAPS_MS.slice(0, -1))
+      const leapMs = oneOf(prng, LEAPS_MS.slice(0, -1))
       this.#epochMs += leapMs
       for (const machine of machines) cluster.shiftClock(machine, leapMs)
     }
     if (prng.chance(0.1)) {
       const clock = this.#wrongClock
-      const aheadMs = prng.pick([-1, 0, 1]) * prng.pick(LEAPS_MS)
+      const aheadMs = prng.pick([-1, 0, 1]) * oneOf(prng, LEAPS_MS)
       cluster.shiftClock(clock.machine, aheadMs - clock.aheadMs)
       clock.aheadMs = aheadMs
     }
     for (const machine of machines.filter(this.#isCheater))
-      if (prng.chance(0.1)) cluster.shiftClock(machine, prng.pick([-1, 1]) * prng.pick(LEAPS_MS))
+      if (prng.chance(0.1)) cluster.shiftClock(machine, prng.pick([-1, 1]) * oneOf(prng, LEAPS_MS))
   }
 
   /** Each voter repeats the votes that it does not see decided. Member 0 leaves when the newcomer has its vote. */
