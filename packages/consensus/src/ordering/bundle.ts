@@ -59,6 +59,8 @@ export interface Extension {
   readonly report: RoundReport | undefined
 }
 
+export type Times = Pick<Extension, 'clockMs' | 'keepMs' | 'report'>
+
 export interface BundleContent {
   readonly author: NodeId
   readonly sequence: number

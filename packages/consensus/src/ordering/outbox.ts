@@ -16,6 +16,7 @@ import {
   costOf,
   type Extension,
   MEMBER_BYTES_MAX,
+  type Times,
 } from './bundle.ts'
 import type { Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
@@ -23,7 +24,6 @@ import type { Links } from './links.ts'
 import { hasBundles, type LogState } from './log-state.ts'
 import type { Voter } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
-import type { Timekeeper } from './timekeeper.ts'
 import type { Transport } from './transport.ts'
 import type { Offer, ValuePool } from './value-pool.ts'
 
@@ -77,7 +77,7 @@ export interface OutboxInit {
   readonly links: Links
   readonly delivery: Delivery
   readonly pool: ValuePool
-  readonly timekeeper: Timekeeper
+  readonly times: () => Times
   /** The members that may propose the next batches. */
   readonly proposers: () => readonly NodeId[]
   readonly state: () => LogState
@@ -225,10 +225,10 @@ export class Outbox {
   }
 
   #extensionOf(values: readonly Entry[]): Extension {
-    const { timekeeper, snapshotFormat } = this.#init
+    const { times, snapshotFormat } = this.#init
     const hasKeys = values.some(({ key }) => key !== undefined)
     const keys = hasKeys ? values.map(({ key }) => key ?? EMPTY_BYTES) : []
-    return { ...timekeeper.times(), snapshotFormat, keys }
+    return { ...times(), snapshotFormat, keys }
   }
 
   #send(id: HashText, sent: Sent): void {

@@ -122,7 +122,7 @@ export function createParts(
   const proposers = (): NodeId[] =>
     context.protocol.hasOneLeader ? [standing()?.leader ?? []].flat() : [...state().members.keys()]
   const timekeeper = new Timekeeper(shared)
-  const outbox = new Outbox({ ...shared, pool, timekeeper, proposers })
+  const outbox = new Outbox({ ...shared, pool, proposers, times: () => timekeeper.times() })
   const onInstalled = (): void => {
     onAdvanced()
     engine.onBlockCommitted()

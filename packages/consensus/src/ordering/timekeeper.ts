@@ -1,5 +1,5 @@
 import { bytesToText } from '@bcos-ts/common'
-import type { Extension } from './bundle.ts'
+import type { Times } from './bundle.ts'
 import type { Context } from './context.ts'
 import type { GroupTime } from './group-time.ts'
 import { HEARTBEAT_MS } from './heartbeat.ts'
@@ -18,8 +18,6 @@ const CLOCK_MS_MAX = 2 ** 48 - 1
 /** The part of its room in format 2 from which a member waits for no minority. */
 const NEARLY_FULL = 7 / 8
 const HALF_FULL = `The idempotency keys of this member fill half of its room, and are kept for good. Begin new keys with ${DEADLINE_PREFIX} and a deadline, or its calls will be refused`
-
-export type Times = Pick<Extension, 'clockMs' | 'keepMs' | 'report'>
 
 export interface TimekeeperInit {
   readonly context: Context
