@@ -16,6 +16,7 @@ import {
   costOf,
   type Extension,
   MEMBER_BYTES_MAX,
+  type Times,
 } from './bundle.ts'
 import type { Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
@@ -76,6 +77,7 @@ export interface OutboxInit {
   readonly links: Links
   readonly delivery: Delivery
   readonly pool: ValuePool
+  readonly times: () => Times
   /** The members that may propose the next batches. */
   readonly proposers: () => readonly NodeId[]
   readonly state: () => LogState
@@ -223,11 +225,10 @@ export class Outbox {
   }
 
   #extensionOf(values: readonly Entry[]): Extension {
-    const { context, snapshotFormat } = this.#init
-    const { clock, keyMs } = context.timeouts
+    const { times, snapshotFormat } = this.#init
     const hasKeys = values.some(({ key }) => key !== undefined)
     const keys = hasKeys ? values.map(({ key }) => key ?? EMPTY_BYTES) : []
-    return { clockMs: Math.max(0, Math.floor(clock.nowMs())), keepMs: keyMs, snapshotFormat, keys }
+    return { ...times(), snapshotFormat, keys }
   }
 
   #send(id: HashText, sent: Sent): void {
