@@ -12,6 +12,13 @@ export function update(draft: RaftDraft, change: Partial<RaftState>): void {
   draft.state = { ...draft.state, ...change }
 }
 
+export function isMajority(
+  { quorum, committee }: RaftState,
+  members: ReadonlySet<number>,
+): boolean {
+  return [...members].filter((index) => committee.working.includes(index)).length >= quorum
+}
+
 /** Persists this term or a higher one, with the vote in it. */
 export function enterTerm(draft: RaftDraft, term: number, votedFor: number | undefined): void {
   const { failedTerms = 0 } = draft.state

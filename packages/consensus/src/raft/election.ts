@@ -2,9 +2,10 @@
  * Elects a leader (protocol/raft §3): trial, candidacy, votes.
  * @module
  */
-import { common, enterTerm, type RaftDraft, update } from './draft.ts'
-import { beginLeading, isMajority } from './leading.ts'
+import { common, enterTerm, isMajority, type RaftDraft, update } from './draft.ts'
+import { beginLeading } from './leading.ts'
 import { VoteFlag, type VoteRequest, type VoteResponse } from './messages.ts'
+import { noteAnswer } from './patience.ts'
 import type { RaftState } from './state.ts'
 import {
   electionDeadlineMs,
@@ -170,6 +171,7 @@ function awaitCandidate(draft: RaftDraft): void {
 }
 
 export function onVoteResponse(draft: RaftDraft, from: number, response: VoteResponse): void {
+  if (response.flag === VoteFlag.granted) noteAnswer(draft, from, response.term)
   const { state } = draft
   const isTrial = state.role === 'trial'
   // A C++ node takes a trial for a request, and may enter the next term to vote for this node.

@@ -3,20 +3,14 @@
  * @module
  */
 import type { CompleteProposal } from '../pbft/proposal.ts'
-import { common, persist, type RaftDraft, update } from './draft.ts'
+import { common, isMajority, persist, type RaftDraft, update } from './draft.ts'
 import { type Heartbeat, type HeartbeatResponse, NO_HASH } from './messages.ts'
+import { noteCalm } from './patience.ts'
 import { needsEntry, withAnswer, withEntrySent } from './replication.ts'
 import type { RaftState } from './state.ts'
 import { HEARTBEAT_MS, majorityTimeoutMs } from './timing.ts'
 
 const NO_BLOCK = new Uint8Array(0)
-
-export function isMajority(
-  { quorum, committee }: RaftState,
-  members: ReadonlySet<number>,
-): boolean {
-  return [...members].filter((index) => committee.working.includes(index)).length >= quorum
-}
 
 /**
  * Starts a term as leader. A block of a former leader must be accepted again: acceptances of former terms prove
@@ -37,6 +31,12 @@ export function beginLeading(draft: RaftDraft): void {
   if (entry !== undefined) persist(draft)
   beat(draft)
   concludeAcceptances(draft)
+}
+
+/** The heartbeat that the timer asks for. */
+export function beatOnTime(draft: RaftDraft): void {
+  if (isTurnToSealRaft(draft.state)) noteCalm(draft)
+  beat(draft)
 }
 
 export function beat(draft: RaftDraft): void {
@@ -64,10 +64,13 @@ export function beat(draft: RaftDraft): void {
 /** A leader stays in office as long as it hears a majority. */
 function renewOffice(draft: RaftDraft): void {
   const { state, nowMs } = draft
-  const timeoutMs = majorityTimeoutMs(state)
-  const recent = [...state.members].filter(([, { heardAtMs }]) => heardAtMs > nowMs - timeoutMs)
-  const heard = new Set([state.committee.self, ...recent.map(([index]) => index)])
-  if (isMajority(state, heard)) update(draft, { deadlineMs: nowMs + timeoutMs })
+  const { committee, members, quorum, deadlineMs } = state
+  const heardMs = committee.working
+    .map((index) => (index === committee.self ? nowMs : members.get(index)?.heardAtMs))
+    .filter((atMs) => atMs !== undefined)
+    .toSorted((a, b) => b - a)
+  const majorityAtMs = heardMs[quorum - 1] ?? -Infinity
+  update(draft, { deadlineMs: Math.max(deadlineMs, majorityAtMs + majorityTimeoutMs(state)) })
 }
 
 /** The answers of these followers wait behind other data. */

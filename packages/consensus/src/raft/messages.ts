@@ -80,3 +80,8 @@ export type RaftMessage = VoteRequest | VoteResponse | Heartbeat | HeartbeatResp
 
 /** Stands for no block. */
 export const NO_HASH: HashText = '00'.repeat(32)
+
+/** Whether the leader has an uncommitted block. A C++ leader shows that only by sending the block. */
+export function hasEntry({ entryHash = NO_HASH, blockNumber }: Heartbeat): boolean {
+  return entryHash !== NO_HASH || blockNumber > 0
+}

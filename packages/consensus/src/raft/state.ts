@@ -61,8 +61,14 @@ export interface RaftState extends DurableRaft {
   readonly heartbeatAtMs: number
   /** The last heartbeat of this term that this node has sent or received; `undefined` if the leader counts none. */
   readonly beat?: number | undefined
-  /** Each new term adds one, and each block halves the number. Timeouts grow with it. */
+  /** Each new term adds one. Blocks and calm heartbeats lower the number. The election timeout grows with it. */
   readonly failedTerms?: number
+  /** How long the recent delays make this node wait for a majority or its disk, if that is more than the usual time. */
+  readonly patienceMs?: number
+  /** The last wait for a majority that this node has given up: its term, its start, and who has answered since. */
+  readonly abandoned?:
+    | { readonly term: number; readonly sinceMs: number; readonly heard: ReadonlySet<number> }
+    | undefined
   /** Members that agreed to the trial or voted for this node. */
   readonly supporters: ReadonlySet<number>
   /** A member has refused its vote to this candidate. */

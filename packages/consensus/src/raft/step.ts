@@ -17,8 +17,9 @@ import {
   requestVotes,
   tryOut,
 } from './election.ts'
-import { beat, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
-import { NO_HASH } from './messages.ts'
+import { beat, beatOnTime, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
+import { hasEntry, NO_HASH } from './messages.ts'
+import { noteAnswer, noteBlock, noteCalm, noteDelay, noteGivingUp } from './patience.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
 import { electionDeadlineMs, isRepeating, majorityTimeoutMs } from './timing.ts'
 
@@ -84,6 +85,7 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
     case 'heartbeat':
       return onHeartbeat(draft, event)
     case 'heartbeatResponse':
+      noteAnswer(draft, event.from, event.message.term)
       return event.message.term > draft.state.term
         ? adoptTerm(draft, event.message.term)
         : onHeartbeatResponse(draft, event.from, event.message)
@@ -107,11 +109,12 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
 function onTimer(draft: RaftDraft): void {
   const { state, nowMs } = draft
   if (nowMs >= state.deadlineMs) {
+    if (isRepeating(state)) noteGivingUp(draft)
     // A leader without answers of a majority cannot commit and must let others try.
     return state.role === 'leader' ? follow(draft, undefined) : tryOut(draft)
   }
   if (nowMs < state.heartbeatAtMs) return
-  if (state.role === 'leader') beat(draft)
+  if (state.role === 'leader') beatOnTime(draft)
   else if (state.role === 'candidate') requestVotes(draft)
 }
 
@@ -138,6 +141,7 @@ function onResumed(draft: RaftDraft, afterMs: number): void {
     deadlineMs: Math.min(state.deadlineMs + afterMs, freshMs),
     leaderAtMs: Math.min(state.leaderAtMs + afterMs, nowMs),
   })
+  noteDelay(draft, afterMs)
 }
 
 function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
@@ -148,6 +152,9 @@ function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
   adoptTerm(draft, message.term)
   const { state, nowMs } = draft
   if (state.role === 'leader') return
+  // A leader that waits for its disk repeats its last heartbeat, which shows no calm.
+  const isNew = message.beat === undefined || message.beat > (state.beat ?? 0)
+  if (isNew && state.entry === undefined && !hasEntry(message)) noteCalm(draft)
   follow(draft, from)
   update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term, beat: message.beat })
   // A new leader names its block, so that a follower that has it from the former one needs no second copy.
@@ -204,8 +211,8 @@ function onHead(draft: RaftDraft, event: Extract<RaftEvent, { readonly type: 'he
     isCommitting: false,
     mismatch: undefined,
     lastConsensusMs: nowMs,
-    failedTerms: (state.failedTerms ?? 0) >> 1,
   })
+  noteBlock(draft)
   // The members have changed: the votes of the former majority do not count, and indices refer to other nodes.
   if (!isSame) return leaveOffice(draft)
   if (draft.state.role === 'leader') beat(draft)

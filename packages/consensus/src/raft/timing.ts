@@ -2,7 +2,8 @@
  * Timeouts of Raft (protocol/raft §1). Deadlines are part of the state.
  *
  * Leaders and candidates repeat their messages four times a second, so the time for which a follower bears silence need
- * not depend on the round trip. It stays short. The time for which a leader or candidate waits for answers grows.
+ * not depend on the round trip. It stays short. The time for which a leader or candidate waits for answers follows
+ * the delays that it has seen (`patience.ts`).
  * @module
  */
 import type { Chance, RaftState } from './state.ts'
@@ -10,11 +11,11 @@ import type { Chance, RaftState } from './state.ts'
 const ELECTION_MIN_MS = 1000
 const ELECTION_MAX_MS = 2000
 const STEPS = 100
-/** Each term without a block makes the timeouts longer by this factor. */
+/** Each term without a block makes the election timeout longer by this factor. */
 const TIMEOUT_FACTOR = 1.5
 /** A longer election timeout would delay the recovery from the next failure of a leader. */
 const ELECTION_STRETCH_MAX = 2
-export const FAILED_TERMS_MAX = 10
+export const FAILED_TERMS_MAX = 4
 const MAJORITY_MS = 3000
 const DISK_WAIT_MS = 5000
 /** A node that has heard its leader within this time votes for no candidate. */
@@ -22,6 +23,7 @@ export const LOYALTY_MS: number = ELECTION_MIN_MS
 export const HEARTBEAT_MS: number = ELECTION_MIN_MS / 4
 
 type Failures = Pick<RaftState, 'failedTerms'>
+type Patience = Pick<RaftState, 'patienceMs'>
 
 /** The first new term is the usual answer to the loss of a leader, and changes nothing. */
 function stretchOf({ failedTerms = 0 }: Failures): number {
@@ -41,13 +43,13 @@ export function vacancyDelayMs(turn: number): number {
 }
 
 /** A leader or candidate without answers of a majority for this time gives up. */
-export function majorityTimeoutMs(state: Failures): number {
-  return MAJORITY_MS * stretchOf(state)
+export function majorityTimeoutMs({ patienceMs = 0 }: Patience): number {
+  return Math.max(MAJORITY_MS, patienceMs)
 }
 
 /** How long a node that waits for its disk shows that it is alive. After that time the others replace it as the leader. */
-export function diskWaitMs(state: Failures): number {
-  return DISK_WAIT_MS * stretchOf(state)
+export function diskWaitMs({ patienceMs = 0 }: Patience): number {
+  return Math.max(DISK_WAIT_MS, patienceMs)
 }
 
 /** Whether this node repeats a heartbeat or a request for votes. */

@@ -1,8 +1,9 @@
 /**
  * What the search of Raft leaves out, so that it is finite. Each omission allows a node more than it can really do.
  *
- * - Times, chance, `failedTerms` and `isRefused` decide only when a timer fires, and whether a loyal node refuses a
- *   request. Here each timer fires at any moment, and no node is loyal by time: such a refusal changes nothing, as if
+ * - Times, chance, `failedTerms`, `patienceMs`, `abandoned` and `isRefused` decide only when a timer fires, and whether
+ *   a loyal node refuses a request.
+ *   Here each timer fires at any moment, and no node is loyal by time: such a refusal changes nothing, as if
  *   the request were lost.
  * - `beat` and `members` decide only when a leader seals, and who gets its block. Here it seals at any moment, and each
  *   heartbeat reaches every member both with the block and without it.
@@ -29,6 +30,8 @@ export function canonicalNode(node: RaftNode): RaftNode {
     heartbeatAtMs: 0,
     lastConsensusMs: 0,
     failedTerms: 0,
+    patienceMs: 0,
+    abandoned: undefined,
     isRefused: false,
     beat: 0,
     members: new Map(),
