@@ -22,11 +22,13 @@ import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { Abstention, pollOf } from './abstention.ts'
 import { encodeForPeers } from './codec.ts'
+import { Handover } from './handover.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { Keepalive } from './keepalive.ts'
 import { KnownSequences } from './known-sequences.ts'
+import { isTurnToSealRaft } from './leading.ts'
 import type { RaftMessage } from './messages.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
 import { RaftSealer } from './sealer.ts'
@@ -59,6 +61,7 @@ export class RaftDriver implements BuiltInEngine {
   readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'network' | 'sync'>
   readonly #sealer: RaftSealer
   readonly #keepalive: Keepalive
+  readonly #handover: Handover
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -98,6 +101,11 @@ export class RaftDriver implements BuiltInEngine {
       logger: this.#logger,
     })
     this.#keepalive = new Keepalive(init.host.timers, (to, message) => this.#send(to, message))
+    this.#handover = new Handover({
+      isConnected: (id) => this.#host.network.isConnected(id),
+      storesVotes: (id) => this.#known.of(id) > 0,
+      cppSealers: () => this.#host.sync.status().mixedRaft?.cppSealers ?? [],
+    })
     this.#loop = new WorkLoop({
       clock: this.#clock,
       timers: init.host.timers,
@@ -252,9 +260,11 @@ export class RaftDriver implements BuiltInEngine {
     if (isCheckDue) {
       await this.#checkLinks()
       await this.#checkLoad()
+      await this.#checkAnnounced()
     }
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
+    await this.#checkHandover(isCheckDue)
     if (this.#state === undefined) return
     const { term } = this.#state
     const { proposal, untilMs } = this.#sealer.trySeal(this.#state)
@@ -286,6 +296,24 @@ export class RaftDriver implements BuiltInEngine {
       await this.#submit({ type: 'overloaded', ...this.#moment() })
   }
 
+  /** A C++ leader may crash after it has announced a block. C++ followers then wait until another node has that block. */
+  async #checkAnnounced(): Promise<void> {
+    const { entry, leader, head } = this.#state ?? {}
+    if (entry === undefined || head === undefined || leader !== undefined) return
+    const hash = this.#host.sync.status().mixedRaft?.nextHash
+    if (hash !== undefined)
+      await this.#submit({ type: 'announced', number: head.number + 1, hash, ...this.#moment() })
+  }
+
+  async #checkHandover(isCheckDue: boolean): Promise<void> {
+    const state = this.#state
+    if (state === undefined) return
+    if (isCheckDue) this.#handover.noteCheck(state)
+    if (!isTurnToSealRaft(state) || !this.#handover.begins(state, this.#clock.nowMs())) return
+    this.#logger.info('This node leaves the lead to the C++ sealer: the third sealer is absent')
+    await this.#submit({ type: 'handover', ...this.#moment() })
+  }
+
   /** A node without votes to persist stores the numbers of the others by themselves, so that a restart keeps them. */
   async #storeSequences(): Promise<void> {
     const state = this.#state
@@ -303,6 +331,7 @@ export class RaftDriver implements BuiltInEngine {
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
     const event = this.#read(state, message.payload, index)
     if (event === undefined || !('message' in event)) return
+    this.#handover.noteMessage(from)
     this.#known.merge(event.message.sequences)
     if (this.#abstention === undefined && this.#known.of(this.#host.self) > this.#sequence)
       this.#onLostVotes(state)

@@ -123,6 +123,10 @@ export type RaftEvent =
   | (Chance & { readonly type: 'resumed'; readonly afterMs: number })
   /** This node can seal no block for now. The event is repeated while that lasts. */
   | (Chance & { readonly type: 'overloaded' })
+  /** This leader lets a C++ sealer take over. */
+  | (Chance & { readonly type: 'handover' })
+  /** A sealer has announced a committed block with this number and hash. */
+  | (Chance & { readonly type: 'announced'; readonly number: number; readonly hash: HashText })
   /** This leader has stopped. Without a leader, the event says that the sealers have changed. */
   | (Chance & { readonly type: 'vacancy'; readonly leader: number | undefined })
   /** This node has sealed a block. */

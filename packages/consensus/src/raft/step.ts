@@ -21,7 +21,7 @@ import { beat, beatOnTime, hearFollowers, onHeartbeatResponse, onSealed } from '
 import { hasEntry, NO_HASH } from './messages.ts'
 import { noteAnswer, noteBlock, noteCalm, noteDelay, noteGivingUp } from './patience.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
-import { electionDeadlineMs, isRepeating, majorityTimeoutMs } from './timing.ts'
+import { electionDeadlineMs, HANDOVER_MS, isRepeating, majorityTimeoutMs } from './timing.ts'
 
 /** What a node knows at its start, from which the first state is made. */
 export interface RaftInit {
@@ -95,6 +95,11 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
       return onResumed(draft, event.afterMs)
     case 'overloaded':
       return follow(draft, draft.state.role === 'follower' ? draft.state.leader : undefined)
+    case 'handover':
+      follow(draft, undefined)
+      return update(draft, { deadlineMs: draft.nowMs + HANDOVER_MS })
+    case 'announced':
+      return takeCommitted(draft, event.number, event.hash)
     case 'vacancy':
       return onVacancy(draft, event.leader)
     case 'sealed':

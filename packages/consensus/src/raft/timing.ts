@@ -18,6 +18,8 @@ const ELECTION_STRETCH_MAX = 2
 export const FAILED_TERMS_MAX = 4
 const MAJORITY_MS = 3000
 const DISK_WAIT_MS = 5000
+/** After a handover, a C++ sealer has this time to win its election. It may need two attempts of up to 2.5 s each. */
+export const HANDOVER_MS = 6000
 /** A node that has heard its leader within this time votes for no candidate. */
 export const LOYALTY_MS: number = ELECTION_MIN_MS
 export const HEARTBEAT_MS: number = ELECTION_MIN_MS / 4

@@ -51,6 +51,11 @@ export class CppMembers {
     return false
   }
 
+  /** Those of these members that count as C++ nodes. */
+  among(ids: readonly NodeId[]): readonly NodeId[] {
+    return this.isAmong(ids) ? ids.filter((id) => this.#has(id)) : []
+  }
+
   /**
    * Whether a member that has sent no status yet may be a C++ node. Not if `sync.cpp_members`
    * decides the question, or if the group has an extension that C++ nodes cannot run.

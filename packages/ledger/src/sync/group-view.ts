@@ -34,6 +34,8 @@ export interface Moment {
   readonly sending?: readonly NodeId[]
   /** Whether consensus is waiting for a write to disk, which may be that of the next block. @default false */
   readonly isConsensusWriting?: boolean
+  /** The sealers of a Raft group that count as C++ nodes. @default none */
+  readonly cppSealers?: readonly NodeId[]
 }
 
 /** Returns a shuffled copy of the values. The same `seed` gives the same order. */

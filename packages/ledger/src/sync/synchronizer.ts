@@ -144,6 +144,8 @@ class GroupSynchronizer implements CompleteSync {
       {
         ...shared,
         send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
+        pushBlocks: (to, range) => this.#server.request(to, range, Infinity),
+        cppSealers: () => (isRaft ? this.#cpp.among(this.#views.view.sealers) : []),
         importBlock: ({ bytes, from }, rules) =>
           importBlock(bytes, components, {
             ...rules,
@@ -428,6 +430,7 @@ class GroupSynchronizer implements CompleteSync {
     const hasTip = range.from <= chain.height() && chain.height() < range.from + range.count
     if (hasTip && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
     this.#server.request(to, range, last)
+    if (this.#isRaft) this.#blocks.submit({ type: 'requested', from: to, range })
   }
 
   #noteStatus(from: NodeId, status: NodeStatus): void {

@@ -9,6 +9,12 @@ export interface SyncStatus {
   readonly isStalled?: boolean
   /** Why a group needs its operators: its chain has forked, or its only sealer waits after a recovery. */
   readonly stopReason?: string
+  /** Only in a Raft group with C++ sealers. */
+  readonly mixedRaft?: {
+    readonly cppSealers: readonly NodeId[]
+    /** The hash that a sealer has announced for the next block, also if that sealer is gone. */
+    readonly nextHash: HashText | undefined
+  }
   readonly knownHighestNumber: number
   readonly knownLatestHash: Uint8Array
   readonly peers: readonly {

@@ -22,6 +22,7 @@ import type { NodeStatus, SyncPacket } from '../packet.ts'
 import type { ForkSearchHost } from '../sole-sealer/fork-search.ts'
 import { SoleSealerGuard, type SoleSealerNotes } from '../sole-sealer/guard.ts'
 import { markStatus } from '../status-mark.ts'
+import type { BlockRange } from './block-ranges.ts'
 import type { ImportRules } from './import-block.ts'
 import { SyncProgress } from './progress.ts'
 import { RaftForkWatch } from './raft-fork.ts'
@@ -64,6 +65,10 @@ export interface BlockSyncHost {
   readonly random: RandomSource
   readonly logger: Logger
   readonly send: (to: readonly NodeId[], packet: SyncPacket) => void
+  /** Queues blocks for a peer, as if it had requested them. */
+  readonly pushBlocks: (to: NodeId, range: BlockRange) => void
+  /** The sealers of a Raft group that count as C++ nodes. */
+  readonly cppSealers: () => readonly NodeId[]
   readonly importBlock: (
     candidate: BlockCandidate,
     rules: Omit<ImportRules, 'onDifference'>,
@@ -209,13 +214,16 @@ export class BlockSyncDriver {
   }
 
   status(): SyncStatus {
-    const { peers, genesisHash } = this.#state
+    const { peers, genesisHash, claims, view } = this.#state
+    const cppSealers = this.#host.cppSealers()
+    const nextHash = [...claims].findLast(([id]) => view.sealers.includes(id))?.[1]
     const known = this.#credibleBlock(this.#host.clock.nowMs())
     const stopReason = this.#guard?.stopReason(this.#state) ?? this.#forks?.stopReason()
     return {
       isSyncing: this.isSyncing(),
       ...(stopReason !== undefined && { stopReason }),
       ...(this.#isStalled() && { isStalled: true }),
+      ...(cppSealers.length > 0 && { mixedRaft: { cppSealers, nextHash } }),
       knownHighestNumber: known.number,
       knownLatestHash: fromHex(known.hash),
       peers: [...peers].map(([nodeId, { latest }]) => ({
@@ -309,6 +317,7 @@ export class BlockSyncDriver {
       needsEvidence,
       sending: this.#awaitedPeers(event).filter((peer) => this.#wait.waitsFor(peer)),
       isConsensusWriting: this.#consensusWrites > 0,
+      cppSealers: this.#host.cppSealers(),
     }
   }
 
@@ -333,6 +342,8 @@ export class BlockSyncDriver {
         const { to, from, count } = effect
         return send([to], { type: 'blocksRequest', from, count })
       }
+      case 'pushBlocks':
+        return this.#host.pushBlocks(effect.to, effect)
       case 'apply':
         this.#importing = inBackground(this.#host.timers, this.#import(effect))
         return undefined

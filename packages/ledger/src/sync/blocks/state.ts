@@ -6,6 +6,8 @@ import { assert } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
+import type { BlockRange } from './block-ranges.ts'
+import { type CppFollowers, startCppFollowers } from './cpp-followers.ts'
 
 /** Maximum number of open block requests (shards) in total. `PEER_SHARDS_MAX` is the limit per peer (protocol/synchronisation §5). */
 export const SHARDS_MAX = 8
@@ -207,6 +209,7 @@ export interface BlockSyncState {
   readonly isHeld: boolean
   /** Since when some peer has had more blocks while this node has added none. */
   readonly behindSinceMs: number | undefined
+  readonly cppFollowers: CppFollowers
   readonly isStatusDue: boolean
   readonly lastStatusMs: number
   readonly lastGossipMs: number
@@ -231,6 +234,8 @@ export type BlockSyncEvent = { readonly moment: Moment } & (
   | { readonly type: 'view'; readonly view: GroupView }
   | { readonly type: 'status'; readonly from: NodeId; readonly status: NodeStatus }
   | { readonly type: 'blocks'; readonly from: NodeId; readonly blocks: readonly BlockCandidate[] }
+  /** A peer has requested these blocks, and the driver serves them. */
+  | { readonly type: 'requested'; readonly from: NodeId; readonly range: BlockRange }
   /** Invalid packet, or a packet with an invalid block. */
   | { readonly type: 'malformed'; readonly from: NodeId; readonly reason: string }
   /** A peer's proof that it committed this block. Not verified yet. */
@@ -259,6 +264,8 @@ export type BlockSyncEffect =
       readonly from: number
       readonly count: number
     }
+  /** Sends blocks that the peer has not requested from this node. */
+  | ({ readonly type: 'pushBlocks'; readonly to: NodeId } & BlockRange)
   /**
    * Checks, executes and commits a downloaded block. The driver answers with an `applied` event.
    * Only one block is applied at a time.
@@ -361,6 +368,7 @@ export function startBlockSync({
     isDownloading: false,
     isHeld: false,
     behindSinceMs: undefined,
+    cppFollowers: startCppFollowers(head),
     isStatusDue: false,
     lastStatusMs: Number.NEGATIVE_INFINITY,
     lastGossipMs: Number.NEGATIVE_INFINITY,

@@ -7,6 +7,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 import { claimsOfStatuses, noteClaim } from './claims.ts'
+import { guideCppFollowers, noteRequest } from './cpp-followers.ts'
 import { expireRequests, receive, request } from './download.ts'
 import { onDiffers, remind, requestOther, resumed } from './halt.ts'
 import { removedMembers, notifyRemoved, withoutNotified } from './removed-members.ts'
@@ -55,7 +56,8 @@ const OUTAGE_REPORT_EVERY = 30
 export function stepBlockSync(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransition {
   const reacted = react(state, event)
   const advanced = advance(reacted.state, event.moment)
-  return { state: advanced.state, effects: [...reacted.effects, ...advanced.effects] }
+  const effects = [...reacted.effects, ...advanced.effects]
+  return guideCppFollowers({ state: advanced.state, effects }, event.moment)
 }
 
 function react(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransition {
@@ -68,6 +70,8 @@ function react(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransitio
       return onStatus(state, event.from, event.status)
     case 'blocks':
       return stay(receive(state, event))
+    case 'requested':
+      return stay(noteRequest(state, event.from, event.range))
     case 'malformed':
       return onMalformed(state, event)
     case 'proof':
