@@ -39,6 +39,7 @@ export class Machine {
   state: BlockSyncState
   nowMs = 1_000_000
   seed = 1
+  cppSealers: readonly NodeId[] = []
 
   constructor(options: Partial<BlockSyncOptions> = {}, view: Partial<GroupView> = {}) {
     this.state = startBlockSync({
@@ -62,7 +63,7 @@ export class Machine {
   }
 
   feed(event: DriverEvent): readonly BlockSyncEffect[] {
-    const moment = { nowMs: this.nowMs, seed: this.seed }
+    const moment = { nowMs: this.nowMs, seed: this.seed, cppSealers: this.cppSealers }
     const { state, effects } = stepBlockSync(this.state, { ...event, moment })
     assertBlockSync(state)
     this.state = state

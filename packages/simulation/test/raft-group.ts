@@ -10,6 +10,7 @@ import { ModelNode } from '../src/model/node.ts'
 import { raftOn } from '../src/model/other-engines.ts'
 import { modelTransaction } from '../src/model/transaction.ts'
 import { bytesOf } from '../src/run/machine.ts'
+import { asCppSealer } from './raft-cpp-sealer.ts'
 
 const suite = createSimulatedSuite()
 
@@ -19,6 +20,8 @@ export interface RaftGroupInit {
   readonly seed?: number
   /** @default fast disks and links */
   readonly site?: Site | undefined
+  /** The machines that behave as C++ sealers. */
+  readonly cpp?: readonly number[]
 }
 
 export class RaftGroup {
@@ -31,7 +34,7 @@ export class RaftGroup {
   readonly #mined = new Set<string>()
   #nonce = 0
 
-  constructor({ size, seed = 1, site }: RaftGroupInit) {
+  constructor({ size, seed = 1, site, cpp = [] }: RaftGroupInit) {
     const identities = identitiesOf(size, suite)
     const sealers = (this.sealers = identities.map(({ nodeId }) => nodeId))
     this.machines = [...sealers.keys()]
@@ -42,15 +45,19 @@ export class RaftGroup {
         disks: site.disks,
         links: { ...site, bytesOf: (message) => bytesOf({ group: 0, message }) },
       }),
-      createNode: (environment) =>
-        new ModelNode({
+      createNode: (own) => {
+        const heightOf = (): number => this.cluster.node(own.index)?.chain.height() ?? 0
+        const { environment, step } = cpp.includes(own.index)
+          ? asCppSealer(own, heightOf)
+          : { environment: own, step: undefined }
+        return new ModelNode({
           environment,
           identities,
           suite,
           membering: () => ({ sealers }),
           companion: 'shipping',
           isRaft: true,
-          createEngine: (host) => raftOn(host, environment.prng, {}),
+          createEngine: (host) => raftOn(host, environment.prng, { step }),
           onCommitted: ({ header: { number }, transactions }, hash) => {
             const first = this.#hashes.get(number) ?? toHex(hash)
             this.#hashes.set(number, first)
@@ -60,7 +67,8 @@ export class RaftGroup {
           onFailure: (error) => {
             if (environment.isAlive()) this.faults.push(error.message)
           },
-        }),
+        })
+      },
     })
     this.cluster.startAll()
   }
@@ -69,14 +77,12 @@ export class RaftGroup {
     return this.cluster.world.pass(ms)
   }
 
-  /** Waits for a node that leads, apart from the machine `except`. */
-  async leader(except?: number): Promise<number> {
+  /** Waits for a node that leads, by its own account. */
+  async leader(): Promise<number> {
     const { world } = this.cluster
     const find = (): number | undefined =>
       this.machines.find(
-        (machine) =>
-          machine !== except &&
-          this.cluster.node(machine)?.engine.status().leader === this.sealers[machine],
+        (machine) => this.cluster.node(machine)?.engine.status().leader === this.sealers[machine],
       )
     await world.runUntil(() => find() !== undefined, world.nowMs() + 600_000)
     const leader = find()

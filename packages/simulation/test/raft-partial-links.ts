@@ -1,10 +1,10 @@
+import { raftQuorum } from '@bcos-ts/consensus'
 /**
  * One seed: a Raft group has many elections, and perhaps a calm time. Then its leader loses links or its disk, and the
  * connected quorum must commit within the usual bound.
  * @module
  */
 import { drawSite, Prng, progressBoundMs } from '@bcos-ts/testing/simulator'
-import { raftQuorum } from '@bcos-ts/consensus'
 import { RaftGroup } from './raft-group.ts'
 
 const BOUND_MS = 10_000
@@ -20,9 +20,9 @@ export async function checkPartialLinks(seed: number): Promise<void> {
   const site = prng.chance(0.3) ? drawSite(size, prng) : undefined
   const group = new RaftGroup({ size, seed, site })
   const { network } = group.cluster
+  const isSilent = prng.chance(0.5)
   const lose = (isLost: IsLost): void =>
     isSilent ? network.drop(({ from, to }) => isLost(from, to)) : network.partition(isLost)
-  const isSilent = prng.chance(0.5)
   const isBusy = prng.chance(0.3)
   const elections = prng.pick([0, 3, 10, 20])
   const cause = prng.pick(['links', 'links', 'disk'])
@@ -44,7 +44,8 @@ export async function checkPartialLinks(seed: number): Promise<void> {
   const old = await group.leader()
   const others = prng.shuffled(group.machines.filter((machine) => machine !== old))
   // With these followers, the leader is one node short of a majority.
-  const bridges = [old, ...others.slice(0, raftQuorum(size) - 2)]
+  const bridges = new Set([old, ...others.slice(0, raftQuorum(size) - 2)])
+  const isBridge = (machine: number): boolean => bridges.has(machine)
   const faults = {
     'few links': () => lose((from, to) => [from, to].includes(old) && ![from, to].every(isBridge)),
     'hears few': () => lose((from, to) => to === old && !isBridge(from)),
@@ -52,7 +53,6 @@ export async function checkPartialLinks(seed: number): Promise<void> {
     'hears nobody': () => lose((_, to) => to === old),
     'stalled disk': () => group.cluster.disk(old).stall(3_600_000),
   }
-  const isBridge = (machine: number): boolean => bridges.includes(machine)
   const [name, begin] = prng.shuffled(Object.entries(faults))[0]!
   begin()
   if (isBusy) group.send(old)

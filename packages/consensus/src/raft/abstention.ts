@@ -1,5 +1,6 @@
 import type { NodeId } from '@bcos-ts/protocol'
 import { common } from './draft.ts'
+import { TERM_STEP_MAX } from './limits.ts'
 import { NO_HASH, type RaftMessage, type VoteRequest } from './messages.ts'
 import type { RaftState } from './state.ts'
 
@@ -11,11 +12,13 @@ export class Abstention {
   readonly #heights = new Map<NodeId, number>()
 
   note(from: NodeId, message: RaftMessage): void {
+    const isInReach = message.term <= this.term + TERM_STEP_MAX
+    this.term = isInReach ? Math.max(this.term, message.term) : this.term + TERM_STEP_MAX
+    if (!isInReach) return
     // A leader may still count a lost vote for its uncommitted block.
     const hasEntry = message.type === 'heartbeat' && (message.entryHash ?? NO_HASH) !== NO_HASH
     const height = message.height + Number(hasEntry)
     this.#heights.set(from, Math.min(height, this.#heights.get(from) ?? height))
-    this.term = Math.max(this.term, message.term)
   }
 
   /** The node votes again after this block at the latest, if enough sealers answer. */

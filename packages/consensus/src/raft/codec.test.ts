@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
+import { encodeBytes, encodeInteger } from '@bcos-ts/protocol'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { wrap } from '../wrapped.ts'
 import { decodeRaftMessage, encodeForPeers, encodeRaftMessage } from './codec.ts'
 import type { RaftMessage } from './messages.ts'
 
@@ -99,4 +101,48 @@ it('puts the number of a heartbeat and the hash of its block behind the items of
   expect(toHex(encodeRaftMessage({ ...answer, beat: 7 }))).toMatch(/a0(22){32}07$/)
   for (const message of [heartbeat, { ...heartbeat, beat: 7, entryHash }, { ...answer, beat: 0 }])
     expect(decodeRaftMessage(encodeRaftMessage(message))).toEqual(message)
+})
+
+describe('a message that no working sealer sends', () => {
+  const heartbeat = {
+    type: 'heartbeat',
+    ...place,
+    leader: 1,
+    block: new Uint8Array(0),
+    blockNumber: 0,
+    beat: 1,
+  } as const
+  const request = {
+    type: 'voteRequest',
+    ...place,
+    candidate: 1,
+    lastLeaderTerm: 9,
+    lastBlockNumber: 10,
+    acceptedTerm: 0,
+    isTrial: false,
+  } as const
+
+  it.each<[string, RaftMessage]>([
+    ['no group reaches term', { ...heartbeat, term: 2 ** 31 }],
+    ['the leader is not the sender', { ...heartbeat, leader: 2 }],
+    ['a sequence number is cut', { ...heartbeat, sequences: new Uint8Array(15) }],
+    ['the candidate is not the sender', { ...request, candidate: 2 }],
+    ['accepted in a later term', { ...request, acceptedTerm: 11 }],
+    ['there is no vote 7', { type: 'voteResponse', ...voter, flag: 7, lastLeaderTerm: 0 }],
+  ])('is refused: %s', (reason, message) => {
+    expect(() => decodeRaftMessage(encodeRaftMessage(message))).toThrow(reason)
+  })
+
+  it.each([0, 1, 2, 5])('is refused when its item %i has more than 32 bits', (at) => {
+    const items = [1, 10, 10, 0, 6, 9].map((value) => encodeInteger(value))
+    const withItem = (value: bigint): Uint8Array => {
+      const record = wrap(
+        ...items.with(3, encodeBytes(fromHex(hash))).with(at, encodeInteger(value)),
+      )
+      return concatBytes(encodeInteger(1), encodeBytes(record))
+    }
+    expect(decodeRaftMessage(withItem(1n)).type).toBe('voteResponse')
+    for (const value of [2n ** 32n, 2n ** 53n - 1n, 2n ** 64n - 1n])
+      expect(() => decodeRaftMessage(withItem(value))).toThrow('Raft message')
+  })
 })

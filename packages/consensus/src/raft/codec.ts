@@ -11,10 +11,14 @@ import {
   type RlpList,
 } from '@bcos-ts/protocol'
 import { InvalidPacketError } from '../errors.ts'
-import { encodeLow32, safeInteger, unwrap, wrap } from '../wrapped.ts'
-import { NO_HASH, type RaftMessage, RaftMessageType } from './messages.ts'
+import { encodeLow32, unwrap, wrap } from '../wrapped.ts'
+import { SEQUENCE_ENTRY_BYTES } from './known-sequences.ts'
+import { TERM_MAX } from './limits.ts'
+import { type Common, NO_HASH, type RaftMessage, RaftMessageType, VoteFlag } from './messages.ts'
 
 const HASH_BYTES = 32
+/** All nodes write only the low 32 bits of a number. */
+const NUMBER_BYTES = 4
 /** This is sent in place of zero, on which a C++ leader commits a block that no follower has (protocol/raft §4). */
 const NOTHING_ACCEPTED: HashText = 'ff'.repeat(HASH_BYTES)
 
@@ -63,51 +67,72 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
   }
 }
 
-/** Throws an `InvalidPacketError` for anything malformed. */
+/** Throws an `InvalidPacketError` for anything malformed, and for values that no working sealer sends. */
 export function decodeRaftMessage(bytes: Uint8Array): RaftMessage {
   try {
     const packet = decodeSequence(bytes)
     const record = unwrap(packet.bytes(1))
     const message = readRecord(packet.number(0, 1), record)
     const at = SEQUENCES_AT[message.type]
-    return record.length > at ? { ...message, sequences: record.bytes(at) } : message
+    const whole = record.length > at ? { ...message, sequences: record.bytes(at) } : message
+    const fault = faultOf(whole)
+    if (fault !== undefined) throw new RangeError(fault)
+    return whole
   } catch (error) {
     throw new InvalidPacketError('Raft message', messageOf(error), error)
   }
 }
 
+/** What makes a message impossible for every receiver. `incoming.ts` has the checks that need the receiver's state. */
+function faultOf(message: RaftMessage): string | undefined {
+  const { index, term, sequences } = message
+  if (term > TERM_MAX) return `no group reaches term ${term}`
+  if ((sequences?.length ?? 0) % SEQUENCE_ENTRY_BYTES !== 0) return 'a sequence number is cut'
+  switch (message.type) {
+    case 'voteRequest':
+      if (message.candidate !== index) return 'the candidate is not the sender'
+      return message.acceptedTerm > term ? 'the block was accepted in a later term' : undefined
+    case 'voteResponse':
+      return message.flag > VoteFlag.granted ? `there is no vote ${message.flag}` : undefined
+    case 'heartbeat':
+      return message.leader === index ? undefined : 'the leader is not the sender'
+    case 'heartbeatResponse':
+      return undefined
+  }
+}
+
 function readRecord(type: number, record: RlpList): RaftMessage {
   const common = {
-    index: safeInteger(record, 0),
-    term: safeInteger(record, 1),
-    height: safeInteger(record, 2),
+    index: numberAt(record, 0),
+    term: numberAt(record, 1),
+    height: numberAt(record, 2),
     blockHash: hashAt(record, 3),
   }
   switch (type) {
     case RaftMessageType.voteRequest:
-      return { type: 'voteRequest', ...common, ...readRequest(record, common.height) }
+      return { type: 'voteRequest', ...common, ...readRequest(record, common) }
     case RaftMessageType.voteResponse:
       return {
         type: 'voteResponse',
         ...common,
-        flag: safeInteger(record, 4),
-        lastLeaderTerm: safeInteger(record, 5),
+        flag: numberAt(record, 4),
+        lastLeaderTerm: numberAt(record, 5),
       }
     case RaftMessageType.heartbeat:
       return {
         type: 'heartbeat',
         ...common,
-        leader: safeInteger(record, 4),
+        leader: numberAt(record, 4),
         block: record.bytes(5),
-        blockNumber: safeInteger(record, 6),
-        ...(record.length > 8 && { beat: safeInteger(record, 7), entryHash: hashAt(record, 8) }),
+        blockNumber: numberAt(record, 6),
+        ...(record.length > 8 && { beat: numberAt(record, 7), entryHash: hashAt(record, 8) }),
       }
     case RaftMessageType.heartbeatResponse:
       return {
         type: 'heartbeatResponse',
         ...common,
         acceptedHash: readAccepted(record),
-        ...(record.length > 5 && { beat: safeInteger(record, 5) }),
+        ...(record.length > 5 && { beat: numberAt(record, 5) }),
       }
     default:
       throw new RangeError(`there is no message of type ${type}`)
@@ -116,25 +141,29 @@ function readRecord(type: number, record: RlpList): RaftMessage {
 
 /**
  * C++ candidates do not say in which term they accepted their block. The latest possible term is that of their last
- * leader.
+ * leader, or that of the request if their term has gone down since.
  */
-function readRequest(record: RlpList, height: number) {
-  const lastLeaderTerm = safeInteger(record, 5)
-  const lastBlockNumber = safeInteger(record, 6)
+function readRequest(record: RlpList, { height, term }: Pick<Common, 'height' | 'term'>) {
+  const lastLeaderTerm = numberAt(record, 5)
+  const lastBlockNumber = numberAt(record, 6)
   const isOurs = record.length > 8
-  const impliedTerm = lastBlockNumber > height ? lastLeaderTerm : 0
+  const impliedTerm = lastBlockNumber > height ? Math.min(lastLeaderTerm, term) : 0
   return {
-    candidate: safeInteger(record, 4),
+    candidate: numberAt(record, 4),
     lastLeaderTerm,
     lastBlockNumber,
-    acceptedTerm: isOurs ? safeInteger(record, 7) : impliedTerm,
-    isTrial: isOurs && safeInteger(record, 8) === 1,
+    acceptedTerm: isOurs ? numberAt(record, 7) : impliedTerm,
+    isTrial: isOurs && numberAt(record, 8) === 1,
   }
 }
 
 function readAccepted(record: RlpList): HashText {
   const hash = hashAt(record, 4)
   return hash === NOTHING_ACCEPTED ? NO_HASH : hash
+}
+
+function numberAt(record: RlpList, index: number): number {
+  return record.number(index, NUMBER_BYTES)
 }
 
 function hashAt(record: RlpList, index: number): HashText {

@@ -9,7 +9,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 
 const KEY_BYTES = 8
 const SEQUENCE_BYTES = 6
-const ENTRY_BYTES = KEY_BYTES + SEQUENCE_BYTES
+export const SEQUENCE_ENTRY_BYTES: number = KEY_BYTES + SEQUENCE_BYTES
 /** A higher number would leave no room for later records. */
 const SEQUENCE_MAX = 2 ** 47
 
@@ -30,22 +30,23 @@ export class KnownSequences {
     this.#raise(keyOf(id), sequence)
   }
 
-  /** Takes the higher numbers from what another node, or this node's record, has. */
-  merge(bytes: Uint8Array = EMPTY_BYTES): void {
+  /** Takes the higher numbers from what another node, or this node's record, has. `sealers` limits whose numbers count. */
+  merge(bytes: Uint8Array = EMPTY_BYTES, sealers?: readonly NodeId[]): void {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-    for (let at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
+    for (let at = 0; at + SEQUENCE_ENTRY_BYTES <= bytes.length; at += SEQUENCE_ENTRY_BYTES) {
       const sequence = view.getUint16(at + KEY_BYTES) * 2 ** 32 + view.getUint32(at + KEY_BYTES + 2)
       const key = toHex(bytes.subarray(at, at + KEY_BYTES))
+      if (sealers?.some((id) => id.endsWith(key)) === false) continue
       if (sequence <= SEQUENCE_MAX && this.#raise(key, sequence)) this.hasNews = true
     }
   }
 
   encode(sealers: readonly NodeId[]): Uint8Array {
     const known = sealers.filter((id) => this.of(id) > 0)
-    const bytes = new Uint8Array(known.length * ENTRY_BYTES)
+    const bytes = new Uint8Array(known.length * SEQUENCE_ENTRY_BYTES)
     const view = new DataView(bytes.buffer)
     for (const [index, id] of known.entries()) {
-      const at = index * ENTRY_BYTES
+      const at = index * SEQUENCE_ENTRY_BYTES
       bytes.set(fromHex(keyOf(id)), at)
       view.setUint16(at + KEY_BYTES, Math.floor(this.of(id) / 2 ** 32))
       view.setUint32(at + KEY_BYTES + 2, this.of(id) % 2 ** 32)

@@ -35,8 +35,19 @@ export function beginLeading(draft: RaftDraft): void {
 
 /** The heartbeat that the timer asks for. */
 export function beatOnTime(draft: RaftDraft): void {
+  forgetSilentAhead(draft)
   if (isTurnToSealRaft(draft.state)) noteCalm(draft)
   beat(draft)
+}
+
+/** A member that has reported more blocks and then fallen silent must not keep the leader from sealing for good. */
+function forgetSilentAhead(draft: RaftDraft): void {
+  const { state, nowMs } = draft
+  const sinceMs = nowMs - majorityTimeoutMs(state)
+  const kept = [...state.members].filter(
+    ([, { height, heardAtMs }]) => height <= state.head.number || heardAtMs > sinceMs,
+  )
+  if (kept.length < state.members.size) update(draft, { members: new Map(kept) })
 }
 
 export function beat(draft: RaftDraft): void {

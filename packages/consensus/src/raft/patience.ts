@@ -19,7 +19,11 @@ const CALM_TERMS = 0.25
 /** Lengthens the timeouts, so that they cover such a delay. */
 export function noteDelay(draft: RaftDraft, delayMs: number): void {
   const { state } = draft
-  const neededMs = Math.min(MARGIN * delayMs, GROWTH_MAX * majorityTimeoutMs(state), PATIENCE_MAX_MS)
+  const neededMs = Math.min(
+    MARGIN * delayMs,
+    GROWTH_MAX * majorityTimeoutMs(state),
+    PATIENCE_MAX_MS,
+  )
   if (neededMs > (state.patienceMs ?? 0)) setPatience(draft, neededMs)
 }
 

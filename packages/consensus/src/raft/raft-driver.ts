@@ -30,7 +30,7 @@ import { Keepalive } from './keepalive.ts'
 import { KnownSequences } from './known-sequences.ts'
 import { isTurnToSealRaft } from './leading.ts'
 import type { RaftMessage } from './messages.ts'
-import { encodeRaftRecord, newestRaftRecord } from './record.ts'
+import { encodeRaftRecord, newestRaftRecord, withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
 import { raftStatusOf, standingOf } from './status.ts'
@@ -133,7 +133,9 @@ export class RaftDriver implements BuiltInEngine {
     this.#known.raise(host.self, this.#sequence)
     this.#known.hasNews = false
     this.#abstention = undefined
-    this.#startFrom(record?.kept)
+    const repaired = record && withoutImpossibleTerm(record.kept)
+    const state = this.#startFrom(repaired ?? record?.kept)
+    if (repaired !== undefined) this.#onLostVotes(state, 'it has dropped an impossible term')
     this.#subscriptions = [
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
@@ -332,18 +334,18 @@ export class RaftDriver implements BuiltInEngine {
     const event = this.#read(state, message.payload, index)
     if (event === undefined || !('message' in event)) return
     this.#handover.noteMessage(from)
-    this.#known.merge(event.message.sequences)
+    this.#known.merge(event.message.sequences, committee.sealers)
     if (this.#abstention === undefined && this.#known.of(this.#host.self) > this.#sequence)
-      this.#onLostVotes(state)
+      this.#onLostVotes(state, 'the others know of votes that it has lost')
     if (this.#abstention === undefined) return this.#submit(event)
     this.#abstention.note(from, event.message)
     this.#isTickDue = true
   }
 
-  /** Another sealer knows of a record that the store of this node lacks. */
-  #onLostVotes(state: RaftState): void {
+  /** The node lacks a record that it has written, so a vote could contradict that record. */
+  #onLostVotes(state: RaftState, reason: string): void {
     if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
-    this.#logger.error('This node does not vote yet: the others know of votes that it has lost', {
+    this.#logger.error(`This node does not vote yet: ${reason}`, {
       height: state.head.number,
       remedy: 'start all other sealers, or see "Lost votes" in docs/operating/data.md',
     })

@@ -3,11 +3,18 @@
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
-import { decodeBlock, decodeList, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
+import {
+  decodeBlock,
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  type RlpList,
+} from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { CHECK_BYTES, newestOf, openRecord, sealRecord } from '../driver/sealed-record.ts'
 import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import { stringOf } from '../wrapped.ts'
+import { STORED_TERM_MAX } from './limits.ts'
 import type { DurableRaft } from './state.ts'
 
 const FORMAT = 1
@@ -51,11 +58,27 @@ export function decodeRaftRecord(bytes: Uint8Array, suite: CryptoSuite): RaftRec
     block.length === 0
       ? undefined
       : {
-          term: list.number(4),
+          term: termAt(list, 4),
           proposal: completeProposal(decodeBlock(block, suite).block, suite),
         }
-  const kept = { term: list.number(2), votedFor: voted === 0 ? undefined : voted - 1, entry }
+  const kept = { term: termAt(list, 2), votedFor: voted === 0 ? undefined : voted - 1, entry }
   return { sequence: list.number(1), kept, ...(list.length > 6 && { sequences: list.bytes(6) }) }
+}
+
+/** Releases up to 0.5.0 stored any term that a message had. */
+function termAt(list: RlpList, index: number): number {
+  return Math.min(Number(list.bigint(index, 32)), Number.MAX_SAFE_INTEGER)
+}
+
+/** What a node keeps of a record with an impossible term: its block. `undefined` for any other record. */
+export function withoutImpossibleTerm({ term, entry }: DurableRaft): DurableRaft | undefined {
+  if (term <= STORED_TERM_MAX) return undefined
+  const acceptedTerm = entry === undefined || entry.term > STORED_TERM_MAX ? 0 : entry.term
+  return {
+    term: acceptedTerm,
+    votedFor: undefined,
+    entry: entry && { ...entry, term: acceptedTerm },
+  }
 }
 
 /** Whether an intact record has an accepted block. The block is not decoded. */

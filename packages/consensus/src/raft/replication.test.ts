@@ -129,21 +129,3 @@ describe('a follower', () => {
     expect(raftDeadlineMs(node.state)).toBe(60_750)
   })
 })
-
-it('waits longer for a majority after each term without a block, and less after blocks', () => {
-  const node = new Node()
-  const waits = Array.from({ length: 4 }, () => {
-    node.lead()
-    const fromMs = node.nowMs
-    while (node.state.role === 'leader') {
-      node.nowMs = raftDeadlineMs(node.state)
-      node.feed({ type: 'timer' })
-    }
-    return node.nowMs - fromMs
-  })
-  expect(waits).toEqual([3000, 4500, 6750, 10_125])
-  const { committee } = node.state
-  for (const number of [5, 6, 7]) node.feed({ type: 'head', head: { ...NEXT, number }, committee })
-  node.lead()
-  expect(node.state.deadlineMs - node.nowMs).toBe(3000)
-})

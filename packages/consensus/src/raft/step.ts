@@ -18,7 +18,8 @@ import {
   tryOut,
 } from './election.ts'
 import { beat, beatOnTime, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
-import { hasEntry, NO_HASH } from './messages.ts'
+import { BEAT_MAX, TERM_STEP_MAX } from './limits.ts'
+import { hasEntry, type HeartbeatResponse, NO_HASH } from './messages.ts'
 import { noteAnswer, noteBlock, noteCalm, noteDelay, noteGivingUp } from './patience.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
 import { electionDeadlineMs, HANDOVER_MS, isRepeating, majorityTimeoutMs } from './timing.ts'
@@ -75,6 +76,12 @@ export function raftStep(state: RaftState, event: RaftEvent): RaftTransition {
 }
 
 function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'head' }>): void {
+  const reach = draft.state.term + TERM_STEP_MAX
+  if ('message' in event && event.message.term > reach) return adoptTerm(draft, reach)
+  return dispatch(draft, event)
+}
+
+function dispatch(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'head' }>): void {
   switch (event.type) {
     case 'timer':
       return onTimer(draft)
@@ -85,10 +92,7 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
     case 'heartbeat':
       return onHeartbeat(draft, event)
     case 'heartbeatResponse':
-      noteAnswer(draft, event.from, event.message.term)
-      return event.message.term > draft.state.term
-        ? adoptTerm(draft, event.message.term)
-        : onHeartbeatResponse(draft, event.from, event.message)
+      return onAnswer(draft, event.from, event.message)
     case 'receiving':
       return onReceiving(draft, event.from)
     case 'resumed':
@@ -111,6 +115,12 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
   }
 }
 
+function onAnswer(draft: RaftDraft, from: number, response: HeartbeatResponse): void {
+  noteAnswer(draft, from, response.term)
+  if (response.term > draft.state.term) adoptTerm(draft, response.term)
+  else onHeartbeatResponse(draft, from, response)
+}
+
 function onTimer(draft: RaftDraft): void {
   const { state, nowMs } = draft
   if (nowMs >= state.deadlineMs) {
@@ -119,6 +129,7 @@ function onTimer(draft: RaftDraft): void {
     return state.role === 'leader' ? follow(draft, undefined) : tryOut(draft)
   }
   if (nowMs < state.heartbeatAtMs) return
+  if ((state.beat ?? 0) >= BEAT_MAX) return follow(draft, undefined)
   if (state.role === 'leader') beatOnTime(draft)
   else if (state.role === 'candidate') requestVotes(draft)
 }

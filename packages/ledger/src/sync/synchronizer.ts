@@ -30,7 +30,7 @@ import {
   type SyncStatus,
 } from '@bcos-ts/protocol/ports'
 import type { BlockRange } from './blocks/block-ranges.ts'
-import { BlockSyncDriver } from './blocks/driver.ts'
+import { BlockSyncDriver, type BlockSyncHost } from './blocks/driver.ts'
 import { HeadProof } from './blocks/head-proof.ts'
 import { importBlock } from './blocks/import-block.ts'
 import { hasOnlyBcosTs } from './blocks/only-bcos-ts.ts'
@@ -138,24 +138,7 @@ class GroupSynchronizer implements CompleteSync {
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
-    this.#blocks = new BlockSyncDriver(
-      network.self,
-      { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
-      {
-        ...shared,
-        send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
-        pushBlocks: (to, range) => this.#server.request(to, range, Infinity),
-        cppSealers: () => (isRaft ? this.#cpp.among(this.#views.view.sealers) : []),
-        importBlock: ({ bytes, from }, rules) =>
-          importBlock(bytes, components, {
-            ...rules,
-            onDifference: (found) => this.#reporter.open(found, from),
-          }),
-        requestProof: (to, hash) => void this.#requestProof(to, hash),
-        needsEvidence: () => init.isWaitExplicit !== true && hasOnlyBcosTs(chain, this.#rules),
-        onResumed: () => this.#reporter.close(),
-      },
-    )
+    this.#blocks = this.#createBlocks(init, shared)
     const { mayServe = () => true, written = new WrittenBlocks() } = components
     const send = (to: NodeId, packet: SyncPacket): void =>
       this.#send([to], encodeSyncPacket(packet))
@@ -192,6 +175,32 @@ class GroupSynchronizer implements CompleteSync {
         isBcosTsPeer: (id) => this.#readsExtensions(id),
         refuse: (hash, hazard) => this.#refuseScreened(hash, hazard),
         mayMeetCpp: () => this.#cpp.isOpenToCpp(),
+      },
+    )
+  }
+
+  #createBlocks(
+    init: SynchronizerInit,
+    shared: CompleteComponents & Steady & Pick<BlockSyncHost, 'wallClock' | 'random' | 'isRaft'>,
+  ): BlockSyncDriver {
+    const components = this.#components
+    const { network, chain } = components
+    return new BlockSyncDriver(
+      network.self,
+      { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
+      {
+        ...shared,
+        send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
+        pushBlocks: (to, range) => this.#server.request(to, range, Infinity),
+        cppSealers: () => (this.#isRaft ? this.#cpp.among(this.#views.view.sealers) : []),
+        importBlock: ({ bytes, from }, rules) =>
+          importBlock(bytes, components, {
+            ...rules,
+            onDifference: (found) => this.#reporter.open(found, from),
+          }),
+        requestProof: (to, hash) => void this.#requestProof(to, hash),
+        needsEvidence: () => init.isWaitExplicit !== true && hasOnlyBcosTs(chain, this.#rules),
+        onResumed: () => this.#reporter.close(),
       },
     )
   }
