@@ -9,6 +9,8 @@
  * `--guomi` makes chains with national cryptography, also in the TLS between nodes; they have no plan `observer`, whose
  * recording is of a standard chain. `--ports P2P,CHANNEL,RPC` chooses the first port of each kind.
  *
+ * `--raft` makes Raft groups, and kills their leaders under load.
+ *
  * `--narrow raft` or `--narrow pbft` lets a leader of each kind commit 2 MB on links of 10 Mbit/s instead.
  *
  * `--version 2.4.0` makes chains of an older `supported_version`, `--rounds N` loses each node N times, `--large` sends
@@ -22,7 +24,7 @@ import { LinkFaults } from './chaos/link-faults.ts'
 import { releaseOf } from './compare/reference-node.ts'
 import { complaintsOf } from './mixed/logs.ts'
 import { type Kind, MixedNetwork } from './mixed/network.ts'
-import { large, narrow, observe, type Outcome, seal } from './mixed/stories.ts'
+import { large, loseLeaders, narrow, observe, type Outcome, seal } from './mixed/stories.ts'
 
 interface Plan {
   /** C++ nodes + nodes of ours. */
@@ -52,6 +54,7 @@ const { values, positionals } = parseArgs({
     guomi: { type: 'boolean', default: false },
     ports: { type: 'string' },
     large: { type: 'boolean', default: false },
+    raft: { type: 'boolean', default: false },
     narrow: { type: 'string' },
     keep: { type: 'boolean', default: false },
   },
@@ -61,7 +64,7 @@ const skippedLabels = values.skip === undefined ? undefined : new RegExp(values.
 const consensus = (['pbft', 'raft'] as const).find((one) => one === values.narrow)
 if (program === undefined || consensus !== values.narrow) {
   write(
-    'usage: mixed-network PROGRAM [--only NAME …] [--version V] [--guomi] [--ports P2P,CHANNEL,RPC] [--rounds N] [--large] [--narrow pbft|raft] [--skip PATTERN] [--keep]',
+    'usage: mixed-network PROGRAM [--only NAME …] [--version V] [--guomi] [--ports P2P,CHANNEL,RPC] [--rounds N] [--large] [--raft] [--narrow pbft|raft] [--skip PATTERN] [--keep]',
   )
   exit(2)
 }
@@ -77,7 +80,7 @@ async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Ou
     isHasty: isObserver,
     supportedVersion: values.version ?? releaseOf(file),
     isGuomi: values.guomi,
-    consensus,
+    consensus: consensus ?? (values.raft ? 'raft' : 'pbft'),
     linkFaults: consensus && links,
     ...(values.ports !== undefined && { ports: parsePorts(values.ports, '--ports') }),
   })
@@ -92,6 +95,7 @@ async function runPlan({ name, kinds }: Plan, file: string): Promise<readonly Ou
     if (isObserver) return await observe(network, skippedLabels, say)
     if (consensus !== undefined) return [await narrow(network, { links, consensus }, say)]
     if (values.large) return [await large(network, say)]
+    if (values.raft) return [await loseLeaders(network, Number(values.rounds), say)]
     return [await seal(network, Number(values.rounds), say)]
   } finally {
     for (const node of network.nodes) {
@@ -110,7 +114,7 @@ let isGood = true
 const lines: string[] = []
 for (const plan of PLANS) {
   if (values.only !== undefined && !values.only.includes(plan.name)) continue
-  if ((values.guomi || consensus !== undefined) && plan.name === 'observer') continue
+  if ((values.guomi || values.raft || consensus !== undefined) && plan.name === 'observer') continue
   for (const outcome of await runPlan(plan, program)) {
     const { what, blocks, transactions, disagreements } = outcome
     const verdict = disagreements.length === 0 ? 'equal on all nodes' : 'DIFFERENT'

@@ -95,6 +95,32 @@ export async function seal(network: MixedNetwork, rounds: number, say: Say): Pro
   return compare(network, { what: 'sealers', from: 0, sent: load.delivered.size })
 }
 
+/** Raft sealers of both kinds under load. The leader is lost and regained four times in a round, then each node. */
+export async function loseLeaders(
+  network: MixedNetwork,
+  rounds: number,
+  say: Say,
+): Promise<Outcome> {
+  await network.start()
+  const load = await Load.start(network)
+  for (let round = 0; round < rounds; round++) {
+    for (let turn = 0; turn < network.nodes.length; turn++) {
+      await blocksCome(network, BLOCKS_UNDER_LOAD)
+      await loseAndRegain(network, await raftLeader(network), (line) => say(`leader ${line}`))
+    }
+    for (const node of network.nodes) {
+      await blocksCome(network, BLOCKS_UNDER_LOAD)
+      await loseAndRegain(network, node, say)
+    }
+  }
+  await blocksCome(network, BLOCKS_UNDER_LOAD)
+  await loseAll(network, say)
+  await load.stop()
+  say(`sealers: ${await sharesOf(network, 1, await network.evenHeight())}`)
+  await expectDelivered(network, load)
+  return compare(network, { what: 'Raft sealers', from: 0, sent: load.delivered.size })
+}
+
 /** The main recording once more, but for what the program is said not to have. */
 async function repeatRecording(
   { journal }: MixedNetwork,
