@@ -18,11 +18,11 @@ import type { BuiltInEngine, Standing } from '../driver/standing.ts'
 import { SyncView } from '../driver/sync-view.ts'
 import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
-import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { Abstention, pollOf } from './abstention.ts'
 import { encodeForPeers } from './codec.ts'
 import { Handover } from './handover.ts'
+import { heartbeatsOf } from './heartbeats.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
@@ -452,23 +452,11 @@ export class RaftDriver implements BuiltInEngine {
     return committee.sealers.filter((id) => id !== this.#host.self)
   }
 
-  #sendHeartbeat(
-    { message, entry, entryTo }: Effect<'sendHeartbeat'>,
-    state: RaftState,
-  ): undefined {
-    const others = this.#others(state)
-    const needy = entryTo?.map((index) => state.committee.sealers[index] ?? '') ?? others
-    const withBlock = entry === undefined ? [] : needy
-    if (entry !== undefined && withBlock.length > 0) {
-      const block = encodeWholeProposal(entry.proposal.block, this.#host.suite)
-      this.#send(withBlock, { ...message, block })
-    }
-    const small = { ...message, blockNumber: 0 }
-    this.#keepalive.note(others, small)
-    this.#send(
-      others.filter((id) => !withBlock.includes(id)),
-      small,
-    )
+  #sendHeartbeat(effect: Effect<'sendHeartbeat'>, state: RaftState): undefined {
+    const { whole, small } = heartbeatsOf(effect, state, this.#host.suite)
+    if (whole !== undefined) this.#send(whole.to, whole.message)
+    this.#keepalive.note(this.#others(state), small.message)
+    this.#send(small.to, small.message)
   }
 
   /** Sends a message, and keeps it as the sign of life if it is one. */

@@ -148,6 +148,14 @@ export type SyncPacket =
   /** A piece of a snapshot, compressed. Empty if the sender no longer has it. */
   | { readonly type: 'piece'; readonly hash: HashText; readonly bytes: Uint8Array }
 
+/** Packet types that are ignored from nodes outside of the group. */
+export type MembersPacket = Exclude<
+  SyncPacket,
+  {
+    readonly type: 'status' | 'blocks' | 'blocksRequest' | 'rows' | 'proofRequest' | 'proof'
+  }
+>
+
 /** Encodes a packet. The hashes in a `transactionsStatus` packet are sorted, as C++ nodes do. */
 export function encodeSyncPacket(
   packet: SyncPacket,

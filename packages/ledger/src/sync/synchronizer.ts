@@ -1,5 +1,4 @@
 import {
-  type Clock,
   every,
   isBcosError,
   type Logger,
@@ -53,7 +52,8 @@ import {
   type SynchronizerComponents,
   type SynchronizerInit,
 } from './init.ts'
-import { decodeSyncPacket, encodeSyncPacket, type NodeStatus, type SyncPacket } from './packet.ts'
+import { decodeSyncPacket, encodeSyncPacket } from './packet.ts'
+import type { MembersPacket, NodeStatus, SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
 import { OlderBlocks } from './snapshot/older-driver.ts'
 import { SnapshotServer } from './snapshot/server.ts'
@@ -81,19 +81,6 @@ export function createSynchronizer(
 ): Synchronizer {
   return new GroupSynchronizer(init, completeComponents(components))
 }
-
-interface Steady {
-  readonly clock: Clock
-  readonly logger: Logger
-}
-
-/** Packet types that are ignored from nodes outside of the group. */
-type MembersPacket = Exclude<
-  SyncPacket,
-  {
-    readonly type: 'status' | 'blocks' | 'blocksRequest' | 'rows' | 'proofRequest' | 'proof'
-  }
->
 
 class GroupSynchronizer implements CompleteSync {
   readonly #components: CompleteComponents
@@ -181,7 +168,7 @@ class GroupSynchronizer implements CompleteSync {
 
   #createBlocks(
     init: SynchronizerInit,
-    shared: CompleteComponents & Steady & Pick<BlockSyncHost, 'wallClock' | 'random' | 'isRaft'>,
+    shared: CompleteComponents & Pick<BlockSyncHost, 'logger' | 'wallClock' | 'random' | 'isRaft'>,
   ): BlockSyncDriver {
     const components = this.#components
     const { network, chain } = components
@@ -205,9 +192,7 @@ class GroupSynchronizer implements CompleteSync {
     )
   }
 
-  #createJoin(
-    shared: Pick<SynchronizerComponents, 'suite' | 'rules' | 'chain' | 'timers'> & Steady,
-  ) {
+  #createJoin(shared: CompleteComponents & Pick<BlockSyncHost, 'logger'>) {
     const { join, chain } = this.#components
     if (join === undefined || chain.height() > 0) return undefined
     return new JoinDriver(join.blocksMin, {

@@ -6,7 +6,14 @@
  */
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Moment } from '../group-view.ts'
-import type { BlockSyncEffect, BlockSyncState, BlockSyncTransition, ChainPoint } from './state.ts'
+import {
+  type BlockSyncEffect,
+  type BlockSyncState,
+  type BlockSyncTransition,
+  type CppFollowers,
+  type Lag,
+  startCppFollowers,
+} from './state.ts'
 
 /** How long the announcement of a block waits for a second bcos-ts sealer that has the block. */
 const SECOND_COPY_MS = 1000
@@ -14,30 +21,6 @@ const SECOND_COPY_MS = 1000
 const STUCK_MS = 600
 /** A C++ node requests at most this many blocks from one peer. */
 const PUSHED_BLOCKS_MAX = 32
-
-/** A C++ sealer that lacks an announced block. */
-interface Lag {
-  readonly height: number
-  readonly sinceMs: number
-  /** The highest block that this node has sent to it, on request or not. */
-  readonly sentUpTo: number
-}
-
-/** What this node has told the C++ sealers of a Raft group, and what they lack. */
-export interface CppFollowers {
-  /** The block that status messages to C++ sealers name. */
-  readonly announced: ChainPoint
-  /** Since when a later block waits for a second copy. */
-  readonly waitsSinceMs: number | undefined
-  /** Sealers that a wait has ended without, each with its height. Nothing waits for them until they have added a block. */
-  readonly late: ReadonlyMap<NodeId, number>
-  readonly lags: ReadonlyMap<NodeId, Lag>
-}
-
-/** The state of a node that withholds nothing. */
-export function startCppFollowers(head: ChainPoint): CppFollowers {
-  return { announced: head, waitsSinceMs: undefined, late: new Map(), lags: new Map() }
-}
 
 /** Adapts the status messages of a step to the C++ sealers, and sends them the blocks that they wait for. */
 export function guideCppFollowers(

@@ -7,7 +7,6 @@ import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 import type { BlockRange } from './block-ranges.ts'
-import { type CppFollowers, startCppFollowers } from './cpp-followers.ts'
 
 /** Maximum number of open block requests (shards) in total. `PEER_SHARDS_MAX` is the limit per peer (protocol/synchronisation §5). */
 export const SHARDS_MAX = 8
@@ -171,6 +170,30 @@ export interface Halt {
    */
   readonly heard: ReadonlySet<NodeId>
   readonly remindAtMs: number
+}
+
+/** A C++ sealer that lacks an announced block. */
+export interface Lag {
+  readonly height: number
+  readonly sinceMs: number
+  /** The highest block that this node has sent to it, on request or not. */
+  readonly sentUpTo: number
+}
+
+/** What this node has told the C++ sealers of a Raft group, and what they lack. */
+export interface CppFollowers {
+  /** The block that status messages to C++ sealers name. */
+  readonly announced: ChainPoint
+  /** Since when a later block waits for a second copy. */
+  readonly waitsSinceMs: number | undefined
+  /** Sealers that a wait has ended without, each with its height. Nothing waits for them until they have added a block. */
+  readonly late: ReadonlyMap<NodeId, number>
+  readonly lags: ReadonlyMap<NodeId, Lag>
+}
+
+/** The state of a node that withholds nothing. */
+export function startCppFollowers(head: ChainPoint): CppFollowers {
+  return { announced: head, waitsSinceMs: undefined, late: new Map(), lags: new Map() }
 }
 
 export interface BlockSyncState {
