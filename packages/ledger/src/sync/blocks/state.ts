@@ -6,6 +6,7 @@ import { assert } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
+import type { BlockRange } from './block-ranges.ts'
 
 /** Maximum number of open block requests (shards) in total. `PEER_SHARDS_MAX` is the limit per peer (protocol/synchronisation §5). */
 export const SHARDS_MAX = 8
@@ -171,6 +172,30 @@ export interface Halt {
   readonly remindAtMs: number
 }
 
+/** A C++ sealer that lacks an announced block. */
+export interface Lag {
+  readonly height: number
+  readonly sinceMs: number
+  /** The highest block that this node has sent to it, on request or not. */
+  readonly sentUpTo: number
+}
+
+/** What this node has told the C++ sealers of a Raft group, and what they lack. */
+export interface CppFollowers {
+  /** The block that status messages to C++ sealers name. */
+  readonly announced: ChainPoint
+  /** Since when a later block waits for a second copy. */
+  readonly waitsSinceMs: number | undefined
+  /** Sealers that a wait has ended without, each with its height. Nothing waits for them until they have added a block. */
+  readonly late: ReadonlyMap<NodeId, number>
+  readonly lags: ReadonlyMap<NodeId, Lag>
+}
+
+/** The state of a node that withholds nothing. */
+export function startCppFollowers(head: ChainPoint): CppFollowers {
+  return { announced: head, waitsSinceMs: undefined, late: new Map(), lags: new Map() }
+}
+
 export interface BlockSyncState {
   readonly options: BlockSyncOptions
   readonly genesisHash: HashText
@@ -207,6 +232,7 @@ export interface BlockSyncState {
   readonly isHeld: boolean
   /** Since when some peer has had more blocks while this node has added none. */
   readonly behindSinceMs: number | undefined
+  readonly cppFollowers: CppFollowers
   readonly isStatusDue: boolean
   readonly lastStatusMs: number
   readonly lastGossipMs: number
@@ -231,6 +257,8 @@ export type BlockSyncEvent = { readonly moment: Moment } & (
   | { readonly type: 'view'; readonly view: GroupView }
   | { readonly type: 'status'; readonly from: NodeId; readonly status: NodeStatus }
   | { readonly type: 'blocks'; readonly from: NodeId; readonly blocks: readonly BlockCandidate[] }
+  /** A peer has requested these blocks, and the driver serves them. */
+  | { readonly type: 'requested'; readonly from: NodeId; readonly range: BlockRange }
   /** Invalid packet, or a packet with an invalid block. */
   | { readonly type: 'malformed'; readonly from: NodeId; readonly reason: string }
   /** A peer's proof that it committed this block. Not verified yet. */
@@ -259,6 +287,8 @@ export type BlockSyncEffect =
       readonly from: number
       readonly count: number
     }
+  /** Sends blocks that the peer has not requested from this node. */
+  | ({ readonly type: 'pushBlocks'; readonly to: NodeId } & BlockRange)
   /**
    * Checks, executes and commits a downloaded block. The driver answers with an `applied` event.
    * Only one block is applied at a time.
@@ -361,6 +391,7 @@ export function startBlockSync({
     isDownloading: false,
     isHeld: false,
     behindSinceMs: undefined,
+    cppFollowers: startCppFollowers(head),
     isStatusDue: false,
     lastStatusMs: Number.NEGATIVE_INFINITY,
     lastGossipMs: Number.NEGATIVE_INFINITY,
