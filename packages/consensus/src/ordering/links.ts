@@ -151,9 +151,8 @@ export class Links {
     }
   }
 
-  /** Passes a packet to the engine. Throws a typed error for malformed bytes. */
+  /** Passes a packet to the engine. */
   dispatch({ type: packetType, payload }: Message, from: NodeId): void {
-    if (!this.#context.protocol.admits(packetType, payload)) return
     this.#handler?.({ protocolId: 0, packetType, payload }, from)
   }
 

@@ -20,10 +20,7 @@ import type { PbftHost } from '../driver/host.ts'
 import { PbftDriver } from '../driver/pbft-driver.ts'
 import type { BuiltInEngine } from '../driver/standing.ts'
 import { decodeVoteRecord } from '../driver/vote-record.ts'
-import { bindingOf } from '../pbft/binding.ts'
-import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
-import { PacketId, PbftPacketType } from '../pbft/messages.ts'
 import type { RaftHost, RaftOptions } from '../raft/host.ts'
 import { RaftDriver } from '../raft/raft-driver.ts'
 import { decodeRaftRecord, hasEntry } from '../raft/record.ts'
@@ -54,8 +51,6 @@ export interface Protocol {
   /** How many of `n` members add or remove one. */
   votesForChange(n: number): number
   createEngine(host: PbftHost & RaftHost, options: RaftOptions): BuiltInEngine
-  /** Whether the engine may see this packet. Throws a typed error for malformed bytes. */
-  admits(packetType: number, payload: Uint8Array): boolean
   isCommitted(commit: Commit, members: readonly NodeId[], keyring: Keyring): boolean
   /** Evidence of a batch that has changed the members. The receipts root of that batch is the digest of the change. */
   proveChange(commit: Commit, self: NodeId, keyring: Keyring): Uint8Array
@@ -83,13 +78,6 @@ const pbft: Protocol = {
   quorum: quorumOf,
   votesForChange: quorumOf,
   createEngine: (host, options) => new PbftDriver({ host, options }),
-  // The engine counts votes without a binding, for C++ nodes. Here one would leave a batch without a proof.
-  admits(packetType, payload) {
-    if (packetType > PbftPacketType.prepareWithHashes) return true
-    const { packetId, data } = decodeEnvelope(payload)
-    const isVote = packetId === PacketId.sign || packetId === PacketId.commit
-    return !isVote || bindingOf(decodeBody(data).timestamp) !== undefined
-  },
   isCommitted({ header, proof }, sealers, { suite }) {
     const committee = committeeOf({ sealers, workingSealers: sealers }, '')
     const place = { height: header.number, hash: toHex(hashHeader(header, suite)) }
@@ -119,7 +107,6 @@ const raft: Protocol = {
   quorum: raftQuorum,
   votesForChange: () => 1,
   createEngine: (host, options) => new RaftDriver({ host, options }),
-  admits: () => true,
   isCommitted: () => true,
   signsChanges: true,
   proveChange: ({ header }, self, keyring) =>
