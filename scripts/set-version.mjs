@@ -24,7 +24,7 @@ rewrite('deploy/helm/bcos-ts-member/Chart.yaml', (text) =>
   text.replace(/^version: .*/m, `version: ${version}`),
 )
 rewrite('CHANGELOG.md', (text) =>
-  text.replace(/^## /m, () => `## ${version}\n\n${entries.join('')}\n## `),
+  text.replace(/^(?:## Unreleased\n\n|(?=## ))/m, () => `## ${version}\n\n${entries.join('')}\n`),
 )
 
 // The guides name archives, whose names contain the version.
