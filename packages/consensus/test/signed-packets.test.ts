@@ -169,7 +169,12 @@ describe.each(['simulated', 'standard', 'guomi'] as const)('with the %s suite', 
 
   function read(packetId: number, data: Uint8Array, state: PbftState): string | undefined {
     const context = {
-      ...{ state, suite, nowMs: 0, txCountLimit: 1000, rules: undefined, deferUpTo: -1 },
+      state,
+      suite,
+      nowMs: 0,
+      txCountLimit: 1000,
+      rules: undefined,
+      deferUpTo: -1,
       faulty: new Set<number>(),
       isPrepareRelayed: false,
       isConnected: () => false,

@@ -12,7 +12,14 @@ import {
 } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
 import { createOrderer } from '../../consensus/src/index.ts'
-import { Group, keyOf, memberOf, seedsOf, typeOf } from '../../consensus/test/orderer/group.ts'
+import {
+  Group,
+  keyOf,
+  memberOf,
+  type Options,
+  seedsOf,
+  typeOf,
+} from '../../consensus/test/orderer/group.ts'
 import type { AdversaryKind } from '../src/adversaries/adversary.ts'
 import { ByzantineNode } from '../src/adversaries/byzantine-node.ts'
 import { Recordings } from '../src/adversaries/recordings.ts'
@@ -52,7 +59,7 @@ class Cheater {
     this.#kind = kind
   }
 
-  readonly create = ((options: Parameters<typeof createOrderer<Uint8Array, unknown>>[0]) => {
+  readonly create = ((options: Options) => {
     let hear = (_message: ModelMessage, _from: number): void => {}
     const network = {
       send: (to: number, frame: ModelMessage) => options.send(keyOf(to), this.#bytesOf(frame)),

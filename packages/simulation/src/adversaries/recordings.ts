@@ -70,7 +70,7 @@ export class Recordings {
   draw(prng: Prng): Uint8Array[] {
     const quorums = prng.chance(0.7)
       ? this.#latest
-      : [...this.#heights.values()].flatMap((ofHeight) => [...ofHeight.values()])
+      : [...this.#heights.values()].flatMap((ofHeight) => Array.from(ofHeight.values()))
     const payloads = [...(quorums[prng.below(quorums.length)]?.values() ?? [])]
     return prng.chance(0.2) ? payloads : this.alter(payloads, prng)
   }
