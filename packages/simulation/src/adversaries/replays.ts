@@ -2,6 +2,7 @@
  * Sealers that record the bytes which others have signed, and send them again later, unchanged or altered.
  * @module
  */
+import { createThrottle } from '@bcos-ts/common/internal'
 import { PacketId, PbftPacketType, quorumOf } from '@bcos-ts/consensus'
 import { P2pModule } from '@bcos-ts/protocol/ports'
 import type { ModelMessage } from '../model/message.ts'
@@ -13,6 +14,8 @@ import { signedPacketOf, type Toolbox } from './toolbox.ts'
 const NONE: readonly never[] = []
 const QUORUMS_IN_A_BURST = 3
 const CUT_MS = 8000
+/** Without a pause, two such sealers would answer each other without end. */
+const SKIP_EVERY_MS = 100
 
 function recordingIn(message: ModelMessage): Recording | undefined {
   const isPacket = message.kind === 'p2p' && envelopeOf(message) !== undefined
@@ -104,21 +107,24 @@ export const oldViews: AdversaryKind = {
   name: 'old-views',
   idea: 'skips the honest leaders with old view changes, and proposes nothing',
   does: 'It records the view changes of idle times and outages. When a sealer asks for the view of an honest leader, it sends the old requests for its own next view, and adds its own request.',
-  behave: (tools) => ({
-    send: (_, message) => (envelopeOf(message) === undefined ? undefined : NONE),
-    hear: (message, from) => {
-      const heard = record(tools, message)
-      if (heard?.author !== from) return true
-      const head = heard.height - 1
-      const leads = (view: number): boolean => (view + head) % tools.size === tools.self
-      const skip = tools.init.recordings.requestsToSkip(heard, leads)
-      if (skip === undefined) return true
-      replay(tools, skip.requests)
-      const hash = signedPacketOf(tools, message)?.body.hash
-      if (hash !== undefined) tools.send(tools.viewChange(head, skip.view, hash), tools.others())
-      return true
-    },
-  }),
+  behave: (tools) => {
+    const isDue = createThrottle(SKIP_EVERY_MS, { clock: tools.init.environment.clock })
+    return {
+      send: (_, message) => (envelopeOf(message) === undefined ? undefined : NONE),
+      hear: (message, from) => {
+        const heard = record(tools, message)
+        if (heard?.author !== from) return true
+        const head = heard.height - 1
+        const leads = (view: number): boolean => (view + head) % tools.size === tools.self
+        const skip = tools.init.recordings.requestsToSkip(heard, leads)
+        if (skip === undefined || !isDue()) return true
+        replay(tools, skip.requests)
+        const hash = signedPacketOf(tools, message)?.body.hash
+        if (hash !== undefined) tools.send(tools.viewChange(head, skip.view, hash), tools.others())
+        return true
+      },
+    }
+  },
 }
 
 export const unboundVotes: AdversaryKind = {
