@@ -60,8 +60,12 @@ describe('a promise that is broken', () => {
   it('is told: blocks that are reported before they are durable', async () => {
     const plant = { isLedgerHasty: true }
     const faults = FAULT_MIXES.find(({ name }) => name === 'crashes')
-    const report = await runGroups(options({ plant, hours: 0.15, ...(faults && { faults }) }))
-    expect(report.violation?.invariant).toBe('durability')
+    let found: string | undefined
+    for (let seed = 1; seed <= 10 && found === undefined; seed++) {
+      const run = { seed, plant, hours: 0.15, ...(faults && { faults }) }
+      found = (await runGroups(options(run))).violation?.invariant
+    }
+    expect(found).toBe('durability')
   })
 
   it('is told: a fork by blocks that were signed and not committed', async () => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { PacedGroup } from './paced-group.ts'
+import { Puppets } from './puppets.ts'
 
 const HANGING = 2
 
@@ -23,4 +24,17 @@ it('a connected leader that hangs costs one timeout, and leads again when it ret
   const authors = group.blocks.slice(before).map(({ block }) => Number(block.header.sealer))
   expect(authors).toContain(HANGING)
   expect(group.faults).toEqual([])
+})
+
+it('a distant leader that has hung gets its turn again, although its messages come too late to count', async () => {
+  const group = new Puppets()
+  await group.start()
+  await group.pass(3100)
+  for (const index of [2, 3]) group.viewChange(index, 3)
+  await group.pass(100)
+  group.viewChange(0, 3)
+  await group.pass(100)
+  for (const index of [2, 3]) group.viewChange(index, 4)
+  await group.pass(1000)
+  expect(group.node().engine.status()).toMatchObject({ view: 4, toView: 4 })
 })

@@ -61,6 +61,8 @@ interface Dropped {
   readonly reason: string
   /** Set for a message that its author has sent itself. It may only have come too late. */
   readonly own?: Activity | undefined
+  /** Whether that author is at most one block behind. */
+  readonly isNear?: boolean
 }
 
 /** A valid lock proof with missing transactions. Its sender has them. */
@@ -77,6 +79,16 @@ interface Early {
 export type Reading = Received | Dropped | Incomplete | Early
 
 const dropped = (reason: string): Dropped => ({ reason })
+
+/** `nearHeight` is the height in such a message of a sealer that is one block behind. */
+function ownPart(
+  own: Activity,
+  body: SignedBody,
+  from: number,
+  nearHeight: number,
+): Pick<Dropped, 'own' | 'isNear'> {
+  return body.index === from ? { own, isNear: body.height >= nearHeight } : {}
+}
 
 /** Never throws for data from a peer: every input gives a result. */
 export function readPacket(context: ReadingContext, payload: Uint8Array, from: number): Reading {
@@ -192,7 +204,7 @@ function readVote(
   const refusal =
     refusesVote(state, kind, body, deferUpTo) ?? refusesOrigin(context, body, { from })
   if (refusal !== undefined)
-    return { reason: refusal, own: body.index === from ? 'vote' : undefined }
+    return { reason: refusal, ...ownPart('vote', body, from, state.head.number) }
   const vote = { ...body, bond: bindingOf(body.timestamp) }
   if (vote.index !== from) {
     // The sender may have changed the kind or the hash, or taken the message from another group. It would then take the
@@ -214,7 +226,7 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   const stale = refusesViewChange(state, index, change)
   const wantsAnswer = index === from && isBehind(state, { from, change }, nowMs)
   if (stale !== undefined && !wantsAnswer)
-    return { reason: stale, own: index === from ? 'viewChange' : undefined }
+    return { reason: stale, ...ownPart('viewChange', body, from, state.head.number - 1) }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
   // Only its hash ties a request to this group, and this node cannot check the hash of a later block.
   if (index !== from && height !== state.head.number) return dropped('forwarded, and too far ahead')

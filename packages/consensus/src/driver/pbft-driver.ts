@@ -391,6 +391,8 @@ export class PbftDriver implements BuiltInEngine {
     if ('reason' in reading) {
       const isNewFault = !wasFaulty && running.faulty.has(index)
       reportDropped(this.#logger, { reason: reading.reason, from, isNewFault })
+      if (reading.isNear === true && running.state.hanging.has(index))
+        await this.#submit(running, { type: 'late', index, nowMs: this.#clock.nowMs() })
       return
     }
     if ('earlyKey' in reading) return void running.earlyVotes.set(reading.earlyKey, incoming)

@@ -211,6 +211,12 @@ export interface PeersEvent extends Timed {
   readonly stopped?: readonly number[]
 }
 
+/** A message of this sealer has come too late to count. It shows that the sealer takes part. */
+interface LateEvent extends Timed {
+  readonly type: 'late'
+  readonly index: number
+}
+
 interface TimerEvent extends Timed {
   readonly type: 'timer'
 }
@@ -226,6 +232,7 @@ export type PbftEvent =
   | ExecutedEvent
   | HeadEvent
   | PeersEvent
+  | LateEvent
   | TimerEvent
 
 /**

@@ -119,6 +119,8 @@ function apply(draft: Draft, event: Exclude<PbftEvent, HeadEvent>): void {
       return onExecuted(draft, event)
     case 'peers':
       return onPeers(draft, event)
+    case 'late':
+      return noteRunning(draft, event.index)
     case 'timer':
       return onTimer(draft)
     default:
@@ -131,15 +133,20 @@ function hear(
   draft: Draft,
   message: { readonly index: number; readonly height: number; readonly view: number },
 ): void {
-  const { peerViews, heardAtMs, hanging } = draft.state
+  const { peerViews, heardAtMs } = draft.state
   const { index, height, view } = message
-  if (hanging.has(index))
-    update(draft, { hanging: new Set([...hanging].filter((one) => one !== index)) })
+  noteRunning(draft, index)
   if (draft.nowMs - (heardAtMs.get(index) ?? -Infinity) >= HEARD_EVERY_MS) {
     update(draft, { heardAtMs: new Map(heardAtMs).set(index, draft.nowMs) })
   }
   if (height !== consensusHeight(draft.state) || peerViews.get(index) === view) return
   update(draft, { peerViews: new Map(peerViews).set(index, view) })
+}
+
+function noteRunning(draft: Draft, index: number): void {
+  const { hanging } = draft.state
+  if (hanging.has(index))
+    update(draft, { hanging: new Set([...hanging].filter((one) => one !== index)) })
 }
 
 function onVote(draft: Draft, event: VoteEvent): void {
