@@ -77,6 +77,7 @@ it('a development node adds the extensions that the chosen ones need', async () 
       'consent',
       'hidden_settlement',
       'asset_creators',
+      'own_mandates',
     ]),
   )
 })

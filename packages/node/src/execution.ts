@@ -138,12 +138,16 @@ export async function openChain(init: ChainInit): Promise<Chain> {
 /** A program may have written the file of an older group again, from today's template. Only the state says which rules it has. */
 function olderForms(genesis: GenesisParameters): readonly GenesisParameters[] {
   const { ethereum, extensions = [], terms } = genesis
-  const recent = { ...genesis, extensions: extensions.filter((name) => name !== 'asset_creators') }
+  const last = { ...genesis, extensions: extensions.filter((name) => name !== 'own_mandates') }
+  const recent = {
+    ...last,
+    extensions: last.extensions.filter((name) => name !== 'asset_creators'),
+  }
   const old = { ...recent, extensions: recent.extensions.filter((name) => name !== 'consent') }
   // Terms are newer than the other rules.
-  if (terms !== undefined) return [recent, old]
+  if (terms !== undefined) return [last, recent, old]
   const older = { ...old, extensions: old.extensions.filter((name) => name !== 'ownership') }
   return ethereum
-    ? [recent, old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
-    : [recent, old, older]
+    ? [last, recent, old, older, { ...older, ethereum: { ...ethereum, hasDirectCalls: false } }]
+    : [last, recent, old, older]
 }

@@ -2,7 +2,7 @@
 import { EMPTY_BYTES, utf8 } from '@bcos-ts/common'
 import { GROUP_MEMBERS_ADDRESS as MEMBERS, ResultCode } from '@bcos-ts/protocol'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
-import { encodeMandate, type Mandate } from '@bcos-ts/protocol/internal/groups'
+import { decodeMandate, encodeMandate, type Mandate } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'
 import {
   type Call,
@@ -16,6 +16,7 @@ import {
 } from './closed-chain.ts'
 
 const ALLIANCE = 'ab'.repeat(32)
+const FOREIGN = 'cd'.repeat(32)
 const NO_CONSENT = /either the recovery key nor the trustee/
 const RECEIPT: Call = [DOCUMENTS_ADDRESS, 'acknowledge(bytes32)', new Uint8Array(32)]
 const replace = (former: Party, next: Party): Call => [
@@ -50,11 +51,16 @@ describe.each([suites.standard, suites.guomi])('a majority, with the suite $name
     return [MEMBERS, 'setMandate(string,bytes,bytes)', text, sign(text, by), sign(text, consenter)]
   }
 
+  function nodes(by: Party, number: number, { nodeId }: Party, alliance = ALLIANCE): Call {
+    const text = `nodes:${alliance}:${by.address}:${number}:${nodeId}`
+    return [MEMBERS, 'setNodes(string,bytes)', text, sign(text, by)]
+  }
+
   async function open(init: Partial<ClosedChainInit> = {}, isPrepared = true) {
     const chain = await ClosedChain.open({
       sealers: [a, b, bank],
       suite,
-      extensions: ['ownership', 'consent'],
+      extensions: ['ownership', 'consent', 'own_mandates'],
       ...init,
     })
     await chain.send(bank, setAccount(till, 'write'))
@@ -94,7 +100,7 @@ describe.each([suites.standard, suites.guomi])('a majority, with the suite $name
     async (by) => {
       const { chain, decide, seat } = await open()
       const terms = { number: 2, former: bank.address }
-      for (const wrong of [{ alliance: 'cd'.repeat(32) }, { number: 1 }, { number: 3 }])
+      for (const wrong of [{ alliance: FOREIGN }, { number: 1 }, { number: 3 }])
         expect(await decide(mandate(next, { ...terms, ...wrong }, by))).toMatch(/does not follow/)
       expect(await chain.sendAll([a, b], mandate(next, terms, by))).toEqual([
         ResultCode.voteCounted,
@@ -154,11 +160,90 @@ describe.each([suites.standard, suites.guomi])('a majority, with the suite $name
     const { chain, decide } = await open({ hasDocuments: true })
     const text = `nodes:${ALLIANCE}:${bank.address}:1:${bank.nodeId}`
     const list = (by: Party) =>
-      chain.send(a, [MEMBERS, 'setNodes(string,bytes)', text, sign(text, by)])
+      chain.send(by, [MEMBERS, 'setNodes(string,bytes)', text, sign(text, by)])
     expect([await list(a), await list(bank)]).toEqual([expect.stringMatching(/No member/), 1])
     await decide(setMember({ ...bank, nodeId: puppet.nodeId }, 'observer'))
     expect(await chain.send({ ...puppet, keys: puppet.nodeKeys }, RECEIPT)).toMatch(
       /has not listed this node/,
     )
+  })
+
+  describe('with a text that a member has signed earlier,', () => {
+    const EARLIER_RULES = { extensions: ['ownership', 'consent'] } as const
+    const present = mandate(bank, { number: 2 })
+    const earlier = {
+      older: mandate(bank, { trustee: a.address }),
+      withdrawn: mandate(bank, { number: 3, trustee: a.address }),
+      foreign: mandate(bank, { alliance: FOREIGN, number: 2, trustee: a.address }),
+    }
+    const kinds = ['older', 'withdrawn', 'foreign'] as const
+
+    it.each(kinds)(
+      'gives no former trustee its office by being faster than the member: %s',
+      async (kind) => {
+        const { chain, decide } = await open({}, false)
+        expect(await chain.send(a, earlier[kind])).toBe(ResultCode.voteCounted)
+        expect(await chain.send(bank, present)).toBe(1)
+        expect(await chain.send(b, earlier[kind])).toMatch(NO_CONSENT)
+        expect(await decide(mandate(puppet, { number: 3, former: bank.address }, a))).toMatch(
+          NO_CONSENT,
+        )
+        expect(chain.read(a, [MEMBERS, 'mandates()'])).toBe(present[2])
+      },
+    )
+
+    it.each(kinds)('keeps its results in a group without own_mandates: %s', async (kind) => {
+      const { chain, decide, seat } = await open(EARLIER_RULES, false)
+      expect(await chain.send(a, earlier[kind])).toBe(1)
+      expect(await chain.send(bank, present)).toMatch(NO_CONSENT)
+      const { alliance, number } = decodeMandate(String(earlier[kind][2]))!
+      const terms = { alliance, number: number + 1, trustee: a.address, former: bank.address }
+      await decide(mandate(puppet, terms, a))
+      await seat(bank, puppet)
+      await decide(replace(bank, puppet))
+      expect(await chain.send(puppet, takeTill(puppet))).toBe(1)
+    })
+
+    it('completes no vote that a sealer has replaced with one for a later mandate', async () => {
+      const { chain } = await open({}, false)
+      await chain.send(b, earlier.older)
+      await chain.send(b, present)
+      expect(await chain.send(a, earlier.older)).toBe(ResultCode.voteCounted)
+      expect(await chain.send(a, present)).toBe(1)
+    })
+
+    it('copies the texts of a silent member, also where decisions need all sealers', async () => {
+      const { decide } = await open({ approvals: 'all' }, false)
+      expect([await decide(present), await decide(nodes(bank, 1, bank))]).toEqual([1, 1])
+    })
+
+    it('does not become the trustee with a mandate of the trustee from another alliance', async () => {
+      const { decide } = await open()
+      const abroad = { alliance: FOREIGN, trustee: a.address }
+      expect(await decide(mandate(trustee, abroad))).toBe(1)
+      const office = { ...abroad, number: 2, former: trustee.address }
+      expect(await decide(mandate(puppet, office, a))).toBe(1)
+      const terms = { number: 2, former: bank.address }
+      expect(await decide(mandate(next, terms, puppet))).toMatch(/replaced in another alliance/)
+      expect(await decide(mandate(next, terms, file))).toBe(1)
+    })
+
+    it('leaves the office of the trustee to a key that has replaced it in this alliance', async () => {
+      const { decide } = await open()
+      await decide(mandate(trustee, { trustee: undefined }))
+      await decide(
+        mandate(puppet, { number: 2, trustee: undefined, former: trustee.address }, file),
+      )
+      expect(await decide(mandate(next, { number: 2, former: bank.address }, puppet))).toBe(1)
+    })
+
+    it('does not keep the nodes of a member out with a list of another alliance', async () => {
+      const { chain, decide } = await open({}, false)
+      const [foreign, own] = [nodes(bank, 9, puppet, FOREIGN), nodes(bank, 1, bank)]
+      expect(await chain.sendAll([a, b], foreign)).toEqual([ResultCode.voteCounted, 1])
+      expect([await chain.send(bank, present), await chain.send(bank, own)]).toEqual([1, 1])
+      expect(await decide(foreign)).toMatch(/for another alliance/)
+      expect(chain.read(a, [MEMBERS, 'nodeLists()'])).toBe(own[2])
+    })
   })
 })

@@ -46,9 +46,9 @@ interface IGroupMembers {
     function replaceMember(address former, address member) external returns (int256);
     function ownerOf(address account) external view returns (address owner, bool isRetired, address successor);
     function replacedMembers() external view returns (string memory);
-    // For: the own account of a member; for a later mandate, those of the sealers, by vote.
+    // For: the own account of its member; for a later or another one, those of the sealers, by vote.
     function setMandate(string memory mandate, bytes memory signature, bytes memory consent) external returns (int256);
-    // For: the own account of a member.
+    // For: the own account of its member; otherwise those of the sealers, by vote.
     function setNodes(string memory list, bytes memory signature) external returns (int256);
     function mandates() external view returns (string memory);
     function nodeLists() external view returns (string memory);

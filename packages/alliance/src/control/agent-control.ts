@@ -461,6 +461,7 @@ export class AgentControl implements AllianceControl {
       await this.keepMandate({ isUrgent: true })
       await this.#mandate.bringTo(init.group)
     }
+    await this.#mandate.assertCurrentIn(init.group)
     return { owner: this.#agent.self }
   }
 

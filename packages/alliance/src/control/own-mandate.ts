@@ -18,9 +18,9 @@ import { rulesOf } from '../agent/ports.ts'
 import { RefusedError } from '../errors.ts'
 import type { TrusteeAnswers } from '../inbox/trustee-items.ts'
 import { consentSteps } from '../log/consent-steps.ts'
-import { consentOf, isProtectedMember, mandateRule } from '../log/consent.ts'
+import { consentOf, isProtectedMember, mandateRule, staleGuardianOf } from '../log/consent.ts'
 import type { Content } from '../log/content.ts'
-import { additionalNodes, REVISION, SINCE } from '../log/notes.ts'
+import { additionalNodes, nameOf, REVISION, SINCE } from '../log/notes.ts'
 import { obstacleIn } from '../log/revision.ts'
 import type { AllianceState, Member } from '../log/state.ts'
 import {
@@ -172,16 +172,27 @@ export class OwnMandate implements TrusteeAnswers {
     const { state, self, host } = this.#agent
     const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
     if (actual?.mandates === undefined) return
-    const [onChain, inLog] = [decodeMandates(actual.mandates), consentOf(state).mandates].map(
-      (all) => all.get(self),
-    )
-    if (onChain && inLog && encodeMandate(onChain) !== encodeMandate(inLog)) {
-      throw new RefusedError(
-        `group ${group} lacks the present recovery key or trustee of this organisation; repeat this when the agents of its sealers have voted`,
-      )
-    }
     for (const step of consentSteps(state.consent, actual, self))
       if (step.member === self && !step.isVote) await rulesOf(host).send(group, step)
+  }
+
+  /**
+   * Throws `ALLIANCE_REFUSED` while a former recovery key or trustee counts in a group, or could come to count there: one
+   * of this organisation, or one of its trustee.
+   */
+  async assertCurrentIn(group: number): Promise<void> {
+    const { state, self, host } = this.#agent
+    const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
+    if (actual?.mandates === undefined) return
+    const stale = staleGuardianOf(consentOf(state), decodeMandates(actual.mandates), self)
+    if (stale === undefined) return
+    const whose =
+      stale === self
+        ? 'this organisation'
+        : `${nameOf(state, stale)}, on which this organisation relies as a trustee`
+    throw new RefusedError(
+      `group ${group} lacks the present recovery key or trustee of ${whose}; repeat this when the agents of its sealers have voted`,
+    )
   }
 
   #isAdopted(): boolean {

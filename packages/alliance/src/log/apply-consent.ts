@@ -52,7 +52,9 @@ function applyMandate(
   if (trustee !== undefined && trustee !== before?.trustee && !state.members.has(trustee))
     return 'a new trustee must be a member'
   if (!isPrepared(before)) return withAccepted(state, signed)
-  return propose(state, signed)
+  const consent = consentOf(state)
+  const changed = new Set(consent.changed).add(by)
+  return propose({ ...state, consent: { ...consent, changed } }, signed)
 }
 
 /**

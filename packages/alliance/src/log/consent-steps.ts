@@ -10,6 +10,7 @@ import {
   nodeListOf,
   withMandate,
 } from '@bcos-ts/protocol/internal/groups'
+import { guardiansOf } from './consent.ts'
 import type { SignedText } from './content.ts'
 import type { ActualRoles } from './plan.ts'
 import type { ConsentState, SignedMandate } from './state.ts'
@@ -20,9 +21,15 @@ export interface ConsentStep extends SignedText {
   readonly member: string
   /** The signature of a recovery key or a trustee. */
   readonly consent?: string | undefined
-  /** Whether a majority of the sealers must send the transaction. Otherwise any one member sends it for all. */
+  /**
+   * Whether only a vote of the sealers brings the text to the chain. Otherwise its member sends it, and the sealers
+   * send it only if that member is slow.
+   */
   readonly isVote: boolean
 }
+
+/** For each member of a group: whether it may write, and so can send its own texts. */
+type Members = ReadonlyMap<string, boolean>
 
 /**
  * The transactions that `self` should send to bring a chain's mandates and node lists up to date. A sealer sends all of
@@ -37,7 +44,7 @@ export function consentSteps(
   if (state === undefined || closed === undefined || mandates === undefined) return []
   const own = closed.members.find(({ member }) => member === self)
   if (own === undefined || !mayWrite(own)) return []
-  const members = new Set(closed.members.map(({ member }) => member))
+  const members = new Map(closed.members.map((one) => [one.member, mayWrite(one)]))
   return [...mandateSteps(state, mandates, members), ...nodeSteps(state, actual, members)].filter(
     ({ member, isVote }) => own.role === 'sealer' || (member === self && !isVote),
   )
@@ -45,25 +52,32 @@ export function consentSteps(
 
 /**
  * The next mandates to send to a chain. It first gets the latest mandate of each key that it does not know, and then
- * later changes in log order. It also gets those of replaced keys outside the group, because they may be trustees.
+ * later changes in log order. It also gets those of replaced keys outside the group, because they may be trustees,
+ * and those of trustees outside the group that have changed theirs, so that no older one can take that place.
  */
 function mandateSteps(
-  { accepted, mandates }: ConsentState,
+  { accepted, mandates, changed }: ConsentState,
   row: string,
-  members: ReadonlySet<string>,
+  members: Members,
 ): readonly ConsentStep[] {
   const onChain = decodeMandates(row)
   const latest = new Map(accepted.map((one) => [one.mandate.member, one]))
-  const first = [...latest]
-    .filter(([id, { mandate }]) => isPrepared(mandate) && !onChain.has(id))
+  const missing = [...latest].filter(([id, { mandate }]) => isPrepared(mandate) && !onChain.has(id))
+  const first = missing
     .filter(([id]) => members.has(id) || mandates.get(id)?.next !== undefined)
-    .map(([id, signed]) => stepOf(signed, !members.has(id)))
+    .map(([id, signed]) => stepOf(signed, members.get(id) !== true))
   if (first.length > 0) return first
+  const guardians = new Set([...members.keys()].flatMap((id) => guardiansOf(mandates, id)))
+  // Agents of revision 9 cast no such vote, so later changes do not wait for it.
+  const ofTrustees = missing
+    .filter(([id]) => guardians.has(id) && changed.has(id))
+    .map(([, signed]) => stepOf(signed, true))
   const next = accepted.find(
     ({ mandate, consent }) =>
       consent && typeof withMandate(onChain, mandate, consent.by) !== 'string',
   )
-  return next === undefined ? [] : [{ ...stepOf(next, true), consent: next.consent?.signature }]
+  if (next === undefined) return ofTrustees
+  return [...ofTrustees, { ...stepOf(next, true), consent: next.consent?.signature }]
 }
 
 function stepOf({ text, signature, mandate }: SignedMandate, isVote: boolean): ConsentStep {
@@ -73,19 +87,19 @@ function stepOf({ text, signature, mandate }: SignedMandate, isVote: boolean): C
 function nodeSteps(
   { nodeLists }: ConsentState,
   { nodeLists: row }: ActualRoles,
-  members: ReadonlySet<string>,
+  members: Members,
 ): readonly ConsentStep[] {
   if (row === undefined) return []
   return [...nodeLists.values()]
-    .filter(
-      ({ member, number }) =>
-        members.has(member) && number > (nodeListOf(row, member)?.number ?? 0),
-    )
+    .filter(({ alliance, member, number }) => {
+      const stored = nodeListOf(row, member)
+      return members.has(member) && (stored?.alliance !== alliance || number > stored.number)
+    })
     .map(({ member, text, signature }) => ({
       kind: 'nodes',
       member,
       text,
       signature,
-      isVote: false,
+      isVote: members.get(member) !== true,
     }))
 }

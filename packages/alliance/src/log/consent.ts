@@ -7,8 +7,10 @@ import { fromHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
   decodeMandate,
+  encodeMandate,
   isPrepared,
   type Mandate,
+  type Mandates,
   needsConsent,
   signerOfText,
   trusteeOf,
@@ -30,6 +32,7 @@ const NO_CONSENT: ConsentState = {
   mandates: new Map(),
   accepted: [],
   waiting: new Map(),
+  changed: new Set(),
   nodeLists: new Map(),
 }
 
@@ -40,6 +43,37 @@ export function consentOf({ consent = NO_CONSENT }: AllianceState): ConsentState
 /** Whether replacing this member's root key needs the consent of its recovery key or trustee, and not just a vote. */
 export function isProtectedMember({ consent, approvals }: AllianceState, id: string): boolean {
   return consent !== undefined && needsConsent(consent.mandates, id, approvals)
+}
+
+/**
+ * The root keys whose mandates decide who can consent for a member: its own, that of its trustee, that of the trustee's
+ * trustee and so on, each with the keys that have replaced it.
+ */
+export function guardiansOf(mandates: Mandates, member: string): readonly string[] {
+  const keys = new Set([member])
+  // The loop also visits the keys that it adds.
+  for (const key of keys) {
+    const { trustee, next } = mandates.get(key) ?? {}
+    for (const one of [trustee, next]) if (one !== undefined) keys.add(one)
+  }
+  return [...keys]
+}
+
+/**
+ * The first of a member's guardians for which a chain has another mandate than the log, or could still get an older or a
+ * withdrawn one. With it, the sealers could give the member's property away.
+ */
+export function staleGuardianOf(
+  { mandates, changed }: ConsentState,
+  onChain: Mandates,
+  member: string,
+): string | undefined {
+  return guardiansOf(mandates, member).find((key) => {
+    const [stored, agreed] = [onChain.get(key), mandates.get(key)]
+    if (stored === undefined) return changed.has(key) || agreed?.next !== undefined
+    if (agreed === undefined) return true
+    return encodeMandate(stored) !== encodeMandate(agreed) || stored.next !== agreed.next
+  })
 }
 
 /** Whether another root key has taken the place of this one. */

@@ -84,6 +84,8 @@ export interface ConsentState {
   readonly accepted: readonly SignedMandate[]
   /** The pending mandates, by member id. */
   readonly waiting: ReadonlyMap<string, WaitingMandate>
+  /** The root keys that have proposed a change of their mandate. Others hold an older or a withdrawn one of these keys. */
+  readonly changed: ReadonlySet<string>
   /** The latest signed list of the nodes that may receive a member's documents, by member id. */
   readonly nodeLists: ReadonlyMap<string, NodeList & SignedText>
 }

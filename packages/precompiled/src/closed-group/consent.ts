@@ -1,5 +1,8 @@
 /**
  * The functions that the extension `consent` adds to GroupMembers, and what it forbids to a vote (protocol/consent).
+ *
+ * A signed text does not show whether it is the latest one. With the extension `own_mandates`, a chain therefore takes it
+ * only from its signer, whose transaction is recent and names the group, or by vote.
  * @module
  */
 import { type Address, EXTENSION_KEYS, type GroupMember, ResultCode } from '@bcos-ts/protocol'
@@ -31,6 +34,10 @@ import { DECIDED, groupOfSealer, requireDirectCall, vote } from './votes.ts'
 
 function hasConsent(tables: StateTables): boolean {
   return committedConfig(tables, EXTENSION_KEYS.consent) !== undefined
+}
+
+function hasOwnMandates(tables: StateTables): boolean {
+  return committedConfig(tables, EXTENSION_KEYS.own_mandates) !== undefined
 }
 
 function readMandates(tables: StateTables): Mandates {
@@ -73,7 +80,28 @@ function isInForce(mandates: Mandates, mandate: Mandate, isConsented: boolean): 
   return present !== undefined && encodeMandate(present) === encodeMandate(mandate)
 }
 
-/** The first mandate of a member needs no vote. Every other one does, so that a thief cannot bypass the log of the alliance. */
+/** Whether a mandate of another alliance has passed the office of a member's trustee to another key. */
+function hasForeignTrustee(mandates: Mandates, { alliance, trustee = '' }: Mandate): boolean {
+  for (let one = mandates.get(trustee); one?.next !== undefined; one = mandates.get(one.next))
+    if (one.alliance !== alliance) return true
+  return false
+}
+
+/**
+ * Counts the vote for a text of another member, and returns the result code of the call while the text is not accepted.
+ * A sealer has one vote on each kind of text of a member, so its vote for a later text ends that for an earlier one.
+ */
+function voteForText(
+  call: NativeFrame,
+  kind: 'mandate' | 'nodes',
+  { member, text }: { readonly member: Address; readonly text: string },
+): number | undefined {
+  if (call.origin === member) return undefined
+  const ballot = { subject: `${kind} of ${member}`, proposal: text, voters: [call.origin] }
+  return vote(call, groupOfSealer(call), { ...ballot, concerned: member })
+}
+
+/** A member hands in its first mandate without a vote. Every later one needs a vote, so that a thief cannot bypass the log of the alliance. */
 function setMandate(
   call: NativeFrame,
   text: string,
@@ -94,7 +122,17 @@ function setMandate(
     : undefined
   const next = withMandate(mandates, mandate, consenter)
   if (typeof next === 'string') refuse(`The mandate is refused: ${next}.`)
-  if (isConsented || entryOf(tables, mandate.member) === undefined) {
+  const [before, isStrict] = [
+    mandates.get(mandate.former ?? mandate.member),
+    hasOwnMandates(tables),
+  ]
+  const isByTrustee = isConsented && consenter !== before?.recoveryKey
+  if (isStrict && isByTrustee && before && hasForeignTrustee(mandates, before))
+    refuse('The mandate is refused: its trustee was replaced in another alliance.')
+  if (isStrict && !isConsented) {
+    const code = voteForText(call, 'mandate', { member: mandate.member, text })
+    if (code !== undefined) return code
+  } else if (isConsented || entryOf(tables, mandate.member) === undefined) {
     const ballot = { subject: text, proposal: String(isConsented), voters: [origin] }
     const code = vote(call, groupOfSealer(call), ballot)
     if (code !== undefined) return code
@@ -106,11 +144,19 @@ function setMandate(
 function setNodes(call: NativeFrame, text: string, signature: Uint8Array): number {
   requireMember(call)
   const { tables, suite } = call
-  const { member, number } = decodeNodeList(text) ?? refuse('This is not a list of nodes.')
+  const { alliance, member, number } =
+    decodeNodeList(text) ?? refuse('This is not a list of nodes.')
   if (signerOfText(text, signature, suite) !== member || entryOf(tables, member) === undefined)
     refuse('No member of this group has signed this list for itself.')
   const row = readValue(tables, NODE_LISTS_KEY)
-  if (number <= (nodeListOf(row, member)?.number ?? 0)) return ResultCode.unchangedValue
+  const [stored, isStrict] = [nodeListOf(row, member), hasOwnMandates(tables)]
+  const ownAlliance = isStrict ? readMandates(tables).get(member)?.alliance : undefined
+  if (ownAlliance !== undefined && alliance !== ownAlliance)
+    refuse('This list is for another alliance than the mandate of its member.')
+  const isStoredForeign = ownAlliance !== undefined && stored?.alliance !== ownAlliance
+  if (!isStoredForeign && number <= (stored?.number ?? 0)) return ResultCode.unchangedValue
+  const code = isStrict ? voteForText(call, 'nodes', { member, text }) : undefined
+  if (code !== undefined) return code
   const others = row.split(',').filter((one) => one !== '' && !nodeListOf(one, member))
   writeValue(tables, NODE_LISTS_KEY, [...others, text].join())
   return DECIDED
@@ -123,12 +169,13 @@ function withConsent(one: NativeFunction): NativeFunction {
 export const consentFunctions: readonly NativeFunction[] = [
   builtIn('setMandate(string mandate, bytes signature, bytes consent) returns (int256)', {
     administers: BY_OWN_RULES,
-    permission: 'the own account of a member; for a later mandate, those of the sealers, by vote',
+    permission:
+      'the own account of its member; for a later or another one, those of the sealers, by vote',
     run: setMandate,
   }),
   builtIn('setNodes(string list, bytes signature) returns (int256)', {
     administers: BY_OWN_RULES,
-    permission: 'the own account of a member',
+    permission: 'the own account of its member; otherwise those of the sealers, by vote',
     run: setNodes,
   }),
   builtIn('mandates() view returns (string)', {

@@ -32,6 +32,7 @@ export type ExtensionName =
   | 'ownership'
   | 'consent'
   | 'asset_creators'
+  | 'own_mandates'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -147,6 +148,13 @@ export const EXTENSIONS: Readonly<Table> = {
     needs: 'hidden_settlement',
     includedIn: ['hidden_settlement'],
     allianceRevision: 9,
+  },
+  own_mandates: {
+    key: 'own_mandates',
+    value: '1',
+    needs: 'consent',
+    includedIn: ['consent'],
+    allianceRevision: 10,
   },
 }
 

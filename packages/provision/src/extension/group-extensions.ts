@@ -19,6 +19,7 @@ const IN_TEMPLATE: readonly ExtensionName[] = [
   'ownership',
   'consent',
   'asset_creators',
+  'own_mandates',
 ]
 
 /**
