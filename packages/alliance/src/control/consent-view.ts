@@ -9,7 +9,7 @@ import {
   trusteeOf,
 } from '@bcos-ts/protocol/internal/groups'
 import { agreedGroups } from '../log/agreed-group.ts'
-import { consentOf, isProtectedMember, staleGuardianOf } from '../log/consent.ts'
+import { consentOf, isProtectedMember, staleKeyOf } from '../log/consent.ts'
 import { nameOf, SINCE } from '../log/notes.ts'
 import type { ActualRoles } from '../log/plan.ts'
 import { obstacleIn } from '../log/revision.ts'
@@ -151,6 +151,6 @@ function isBehind({ state, self }: OwnState, actual: ActualRoles): boolean {
   const lacksNodes = actual.nodeLists?.includes(nodeLists.get(self)?.text ?? `:${self}:`) === false
   const onChain = decodeMandates(actual.mandates)
   const isStale =
-    isProtectedMember(state, self) && staleGuardianOf(consentOf(state), onChain, self) !== undefined
+    isProtectedMember(state, self) && staleKeyOf(consentOf(state), onChain, self) !== undefined
   return lacksNodes || isStale || keysIn(onChain) !== keysIn(mandates)
 }

@@ -18,7 +18,7 @@ import { rulesOf } from '../agent/ports.ts'
 import { RefusedError } from '../errors.ts'
 import type { TrusteeAnswers } from '../inbox/trustee-items.ts'
 import { consentSteps } from '../log/consent-steps.ts'
-import { consentOf, isProtectedMember, mandateRule, staleGuardianOf } from '../log/consent.ts'
+import { consentOf, isProtectedMember, mandateRule, staleKeyOf } from '../log/consent.ts'
 import type { Content } from '../log/content.ts'
 import { additionalNodes, nameOf, REVISION, SINCE } from '../log/notes.ts'
 import { obstacleIn } from '../log/revision.ts'
@@ -184,7 +184,7 @@ export class OwnMandate implements TrusteeAnswers {
     const { state, self, host } = this.#agent
     const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
     if (actual?.mandates === undefined) return
-    const stale = staleGuardianOf(consentOf(state), decodeMandates(actual.mandates), self)
+    const stale = staleKeyOf(consentOf(state), decodeMandates(actual.mandates), self)
     if (stale === undefined) return
     const whose =
       stale === self

@@ -10,7 +10,7 @@ import {
   nodeListOf,
   withMandate,
 } from '@bcos-ts/protocol/internal/groups'
-import { guardiansOf } from './consent.ts'
+import { trusteeLineOf } from './consent.ts'
 import type { SignedText } from './content.ts'
 import type { ActualRoles } from './plan.ts'
 import type { ConsentState, SignedMandate } from './state.ts'
@@ -67,10 +67,10 @@ function mandateSteps(
     .filter(([id]) => members.has(id) || mandates.get(id)?.next !== undefined)
     .map(([id, signed]) => stepOf(signed, members.get(id) !== true))
   if (first.length > 0) return first
-  const guardians = new Set([...members.keys()].flatMap((id) => guardiansOf(mandates, id)))
+  const trustees = new Set([...members.keys()].flatMap((id) => trusteeLineOf(mandates, id)))
   // Agents of revision 9 cast no such vote, so later changes do not wait for it.
   const ofTrustees = missing
-    .filter(([id]) => guardians.has(id) && changed.has(id))
+    .filter(([id]) => trustees.has(id) && changed.has(id))
     .map(([, signed]) => stepOf(signed, true))
   const next = accepted.find(
     ({ mandate, consent }) =>

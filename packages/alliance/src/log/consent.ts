@@ -49,7 +49,7 @@ export function isProtectedMember({ consent, approvals }: AllianceState, id: str
  * The root keys whose mandates decide who can consent for a member: its own, that of its trustee, that of the trustee's
  * trustee and so on, each with the keys that have replaced it.
  */
-export function guardiansOf(mandates: Mandates, member: string): readonly string[] {
+export function trusteeLineOf(mandates: Mandates, member: string): readonly string[] {
   const keys = new Set([member])
   // The loop also visits the keys that it adds.
   for (const key of keys) {
@@ -60,15 +60,15 @@ export function guardiansOf(mandates: Mandates, member: string): readonly string
 }
 
 /**
- * The first of a member's guardians for which a chain has another mandate than the log, or could still get an older or a
+ * The first key in a member's line of trustees for which a chain has another mandate than the log, or could still get an older or a
  * withdrawn one. With it, the sealers could give the member's property away.
  */
-export function staleGuardianOf(
+export function staleKeyOf(
   { mandates, changed }: ConsentState,
   onChain: Mandates,
   member: string,
 ): string | undefined {
-  return guardiansOf(mandates, member).find((key) => {
+  return trusteeLineOf(mandates, member).find((key) => {
     const [stored, agreed] = [onChain.get(key), mandates.get(key)]
     if (stored === undefined) return changed.has(key) || agreed?.next !== undefined
     if (agreed === undefined) return true
