@@ -18,17 +18,19 @@ import type { BuiltInEngine, Standing } from '../driver/standing.ts'
 import { SyncView } from '../driver/sync-view.ts'
 import { WorkLoop } from '../driver/work-loop.ts'
 import { HostFailedError } from '../errors.ts'
-import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { Abstention, pollOf } from './abstention.ts'
 import { encodeForPeers } from './codec.ts'
+import { Handover } from './handover.ts'
+import { heartbeatsOf } from './heartbeats.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
 import { readRaftPacket } from './incoming.ts'
 import { assertRaftStep } from './invariants.ts'
 import { Keepalive } from './keepalive.ts'
 import { KnownSequences } from './known-sequences.ts'
+import { isTurnToSealRaft } from './leading.ts'
 import type { RaftMessage } from './messages.ts'
-import { encodeRaftRecord, newestRaftRecord } from './record.ts'
+import { encodeRaftRecord, newestRaftRecord, withoutImpossibleTerm } from './record.ts'
 import { RaftSealer } from './sealer.ts'
 import type { Chance, DurableRaft, RaftEffect, RaftEvent, RaftState } from './state.ts'
 import { raftStatusOf, standingOf } from './status.ts'
@@ -59,6 +61,7 @@ export class RaftDriver implements BuiltInEngine {
   readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'network' | 'sync'>
   readonly #sealer: RaftSealer
   readonly #keepalive: Keepalive
+  readonly #handover: Handover
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -98,6 +101,11 @@ export class RaftDriver implements BuiltInEngine {
       logger: this.#logger,
     })
     this.#keepalive = new Keepalive(init.host.timers, (to, message) => this.#send(to, message))
+    this.#handover = new Handover({
+      isConnected: (id) => this.#host.network.isConnected(id),
+      storesVotes: (id) => this.#known.of(id) > 0,
+      cppSealers: () => this.#host.sync.status().mixedRaft?.cppSealers ?? [],
+    })
     this.#loop = new WorkLoop({
       clock: this.#clock,
       timers: init.host.timers,
@@ -125,7 +133,9 @@ export class RaftDriver implements BuiltInEngine {
     this.#known.raise(host.self, this.#sequence)
     this.#known.hasNews = false
     this.#abstention = undefined
-    this.#startFrom(record?.kept)
+    const repaired = record && withoutImpossibleTerm(record.kept)
+    const state = this.#startFrom(repaired ?? record?.kept)
+    if (repaired !== undefined) this.#onLostVotes(state, 'it has dropped an impossible term')
     this.#subscriptions = [
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
@@ -252,9 +262,11 @@ export class RaftDriver implements BuiltInEngine {
     if (isCheckDue) {
       await this.#checkLinks()
       await this.#checkLoad()
+      await this.#checkAnnounced()
     }
     if (this.#state !== undefined && this.#clock.nowMs() >= raftDeadlineMs(this.#state))
       await this.#submit({ type: 'timer', ...this.#moment() })
+    await this.#checkHandover(isCheckDue)
     if (this.#state === undefined) return
     const { term } = this.#state
     const { proposal, untilMs } = this.#sealer.trySeal(this.#state)
@@ -286,6 +298,24 @@ export class RaftDriver implements BuiltInEngine {
       await this.#submit({ type: 'overloaded', ...this.#moment() })
   }
 
+  /** A C++ leader may crash after it has announced a block. C++ followers then wait until another node has that block. */
+  async #checkAnnounced(): Promise<void> {
+    const { entry, leader, head } = this.#state ?? {}
+    if (entry === undefined || head === undefined || leader !== undefined) return
+    const hash = this.#host.sync.status().mixedRaft?.nextHash
+    if (hash !== undefined)
+      await this.#submit({ type: 'announced', number: head.number + 1, hash, ...this.#moment() })
+  }
+
+  async #checkHandover(isCheckDue: boolean): Promise<void> {
+    const state = this.#state
+    if (state === undefined) return
+    if (isCheckDue) this.#handover.noteCheck(state)
+    if (!isTurnToSealRaft(state) || !this.#handover.begins(state, this.#clock.nowMs())) return
+    this.#logger.info('This node leaves the lead to the C++ sealer: the third sealer is absent')
+    await this.#submit({ type: 'handover', ...this.#moment() })
+  }
+
   /** A node without votes to persist stores the numbers of the others by themselves, so that a restart keeps them. */
   async #storeSequences(): Promise<void> {
     const state = this.#state
@@ -303,18 +333,19 @@ export class RaftDriver implements BuiltInEngine {
     if (message.packetType !== PACKET_TYPE || index < 0 || index === committee.self) return
     const event = this.#read(state, message.payload, index)
     if (event === undefined || !('message' in event)) return
-    this.#known.merge(event.message.sequences)
+    this.#handover.noteMessage(from)
+    this.#known.merge(event.message.sequences, committee.sealers)
     if (this.#abstention === undefined && this.#known.of(this.#host.self) > this.#sequence)
-      this.#onLostVotes(state)
+      this.#onLostVotes(state, 'the others know of votes that it has lost')
     if (this.#abstention === undefined) return this.#submit(event)
     this.#abstention.note(from, event.message)
     this.#isTickDue = true
   }
 
-  /** Another sealer knows of a record that the store of this node lacks. */
-  #onLostVotes(state: RaftState): void {
+  /** The node lacks a record that it has written, so a vote could contradict that record. */
+  #onLostVotes(state: RaftState, reason: string): void {
     if (this.#host.abandonsLostVotes === true) return this.#skipLostRecords()
-    this.#logger.error('This node does not vote yet: the others know of votes that it has lost', {
+    this.#logger.error(`This node does not vote yet: ${reason}`, {
       height: state.head.number,
       remedy: 'start all other sealers, or see "Lost votes" in docs/operating/data.md',
     })
@@ -421,23 +452,11 @@ export class RaftDriver implements BuiltInEngine {
     return committee.sealers.filter((id) => id !== this.#host.self)
   }
 
-  #sendHeartbeat(
-    { message, entry, entryTo }: Effect<'sendHeartbeat'>,
-    state: RaftState,
-  ): undefined {
-    const others = this.#others(state)
-    const needy = entryTo?.map((index) => state.committee.sealers[index] ?? '') ?? others
-    const withBlock = entry === undefined ? [] : needy
-    if (entry !== undefined && withBlock.length > 0) {
-      const block = encodeWholeProposal(entry.proposal.block, this.#host.suite)
-      this.#send(withBlock, { ...message, block })
-    }
-    const small = { ...message, blockNumber: 0 }
-    this.#keepalive.note(others, small)
-    this.#send(
-      others.filter((id) => !withBlock.includes(id)),
-      small,
-    )
+  #sendHeartbeat(effect: Effect<'sendHeartbeat'>, state: RaftState): undefined {
+    const { whole, small } = heartbeatsOf(effect, state, this.#host.suite)
+    if (whole !== undefined) this.#send(whole.to, whole.message)
+    this.#keepalive.note(this.#others(state), small.message)
+    this.#send(small.to, small.message)
   }
 
   /** Sends a message, and keeps it as the sign of life if it is one. */

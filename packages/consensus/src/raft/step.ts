@@ -17,10 +17,12 @@ import {
   requestVotes,
   tryOut,
 } from './election.ts'
-import { beat, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
-import { NO_HASH } from './messages.ts'
+import { beat, beatOnTime, hearFollowers, onHeartbeatResponse, onSealed } from './leading.ts'
+import { BEAT_MAX, TERM_STEP_MAX } from './limits.ts'
+import { hasEntry, type HeartbeatResponse, NO_HASH } from './messages.ts'
+import { noteAnswer, noteBlock, noteCalm, noteDelay, noteGivingUp } from './patience.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
-import { electionDeadlineMs, isRepeating, majorityTimeoutMs } from './timing.ts'
+import { electionDeadlineMs, HANDOVER_MS, isRepeating, majorityTimeoutMs } from './timing.ts'
 
 /** What a node knows at its start, from which the first state is made. */
 export interface RaftInit {
@@ -74,6 +76,12 @@ export function raftStep(state: RaftState, event: RaftEvent): RaftTransition {
 }
 
 function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'head' }>): void {
+  const reach = draft.state.term + TERM_STEP_MAX
+  if ('message' in event && event.message.term > reach) return adoptTerm(draft, reach)
+  return dispatch(draft, event)
+}
+
+function dispatch(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'head' }>): void {
   switch (event.type) {
     case 'timer':
       return onTimer(draft)
@@ -84,15 +92,18 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
     case 'heartbeat':
       return onHeartbeat(draft, event)
     case 'heartbeatResponse':
-      return event.message.term > draft.state.term
-        ? adoptTerm(draft, event.message.term)
-        : onHeartbeatResponse(draft, event.from, event.message)
+      return onAnswer(draft, event.from, event.message)
     case 'receiving':
       return onReceiving(draft, event.from)
     case 'resumed':
       return onResumed(draft, event.afterMs)
     case 'overloaded':
       return follow(draft, draft.state.role === 'follower' ? draft.state.leader : undefined)
+    case 'handover':
+      follow(draft, undefined)
+      return update(draft, { deadlineMs: draft.nowMs + HANDOVER_MS })
+    case 'announced':
+      return takeCommitted(draft, event.number, event.hash)
     case 'vacancy':
       return onVacancy(draft, event.leader)
     case 'sealed':
@@ -104,14 +115,22 @@ function apply(draft: RaftDraft, event: Exclude<RaftEvent, { readonly type: 'hea
   }
 }
 
+function onAnswer(draft: RaftDraft, from: number, response: HeartbeatResponse): void {
+  noteAnswer(draft, from, response.term)
+  if (response.term > draft.state.term) adoptTerm(draft, response.term)
+  else onHeartbeatResponse(draft, from, response)
+}
+
 function onTimer(draft: RaftDraft): void {
   const { state, nowMs } = draft
   if (nowMs >= state.deadlineMs) {
+    if (isRepeating(state)) noteGivingUp(draft)
     // A leader without answers of a majority cannot commit and must let others try.
     return state.role === 'leader' ? follow(draft, undefined) : tryOut(draft)
   }
   if (nowMs < state.heartbeatAtMs) return
-  if (state.role === 'leader') beat(draft)
+  if ((state.beat ?? 0) >= BEAT_MAX) return follow(draft, undefined)
+  if (state.role === 'leader') beatOnTime(draft)
   else if (state.role === 'candidate') requestVotes(draft)
 }
 
@@ -138,6 +157,7 @@ function onResumed(draft: RaftDraft, afterMs: number): void {
     deadlineMs: Math.min(state.deadlineMs + afterMs, freshMs),
     leaderAtMs: Math.min(state.leaderAtMs + afterMs, nowMs),
   })
+  noteDelay(draft, afterMs)
 }
 
 function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
@@ -148,6 +168,9 @@ function onHeartbeat(draft: RaftDraft, event: HeartbeatEvent): void {
   adoptTerm(draft, message.term)
   const { state, nowMs } = draft
   if (state.role === 'leader') return
+  // A leader that waits for its disk repeats its last heartbeat, which shows no calm.
+  const isNew = message.beat === undefined || message.beat > (state.beat ?? 0)
+  if (isNew && state.entry === undefined && !hasEntry(message)) noteCalm(draft)
   follow(draft, from)
   update(draft, { leaderAtMs: nowMs, lastLeaderTerm: message.term, beat: message.beat })
   // A new leader names its block, so that a follower that has it from the former one needs no second copy.
@@ -204,8 +227,8 @@ function onHead(draft: RaftDraft, event: Extract<RaftEvent, { readonly type: 'he
     isCommitting: false,
     mismatch: undefined,
     lastConsensusMs: nowMs,
-    failedTerms: (state.failedTerms ?? 0) >> 1,
   })
+  noteBlock(draft)
   // The members have changed: the votes of the former majority do not count, and indices refer to other nodes.
   if (!isSame) return leaveOffice(draft)
   if (draft.state.role === 'leader') beat(draft)

@@ -1,5 +1,4 @@
 import {
-  type Clock,
   every,
   isBcosError,
   type Logger,
@@ -31,7 +30,7 @@ import {
   type SyncStatus,
 } from '@bcos-ts/protocol/ports'
 import type { BlockRange } from './blocks/block-ranges.ts'
-import { BlockSyncDriver } from './blocks/driver.ts'
+import { BlockSyncDriver, type BlockSyncHost } from './blocks/driver.ts'
 import { HeadProof } from './blocks/head-proof.ts'
 import { importBlock } from './blocks/import-block.ts'
 import { BlockServer } from './blocks/server.ts'
@@ -53,7 +52,8 @@ import {
   type SynchronizerComponents,
   type SynchronizerInit,
 } from './init.ts'
-import { decodeSyncPacket, encodeSyncPacket, type NodeStatus, type SyncPacket } from './packet.ts'
+import { decodeSyncPacket, encodeSyncPacket } from './packet.ts'
+import type { MembersPacket, NodeStatus, SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
 import { OlderBlocks } from './snapshot/older-driver.ts'
 import { SnapshotServer } from './snapshot/server.ts'
@@ -81,19 +81,6 @@ export function createSynchronizer(
 ): Synchronizer {
   return new GroupSynchronizer(init, completeComponents(components))
 }
-
-interface Steady {
-  readonly clock: Clock
-  readonly logger: Logger
-}
-
-/** Packet types that are ignored from nodes outside of the group. */
-type MembersPacket = Exclude<
-  SyncPacket,
-  {
-    readonly type: 'status' | 'blocks' | 'blocksRequest' | 'rows' | 'proofRequest' | 'proof'
-  }
->
 
 class GroupSynchronizer implements CompleteSync {
   readonly #components: CompleteComponents
@@ -138,22 +125,7 @@ class GroupSynchronizer implements CompleteSync {
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, wallClock: components.clock, random, logger, isRaft }
     this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
-    this.#blocks = new BlockSyncDriver(
-      network.self,
-      { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
-      {
-        ...shared,
-        send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
-        importBlock: ({ bytes, from }, rules) =>
-          importBlock(bytes, components, {
-            ...rules,
-            onDifference: (found) => this.#reporter.open(found, from),
-          }),
-        requestProof: (to, hash) => void this.#requestProof(to, hash),
-        needsEvidence: () => init.isWaitExplicit !== true && hasOnlyBcosTs(chain, this.#rules),
-        onResumed: () => this.#reporter.close(),
-      },
-    )
+    this.#blocks = this.#createBlocks(init, shared)
     const { mayServe = () => true, written = new WrittenBlocks() } = components
     const send = (to: NodeId, packet: SyncPacket): void =>
       this.#send([to], encodeSyncPacket(packet))
@@ -194,9 +166,33 @@ class GroupSynchronizer implements CompleteSync {
     )
   }
 
-  #createJoin(
-    shared: Pick<SynchronizerComponents, 'suite' | 'rules' | 'chain' | 'timers'> & Steady,
-  ) {
+  #createBlocks(
+    init: SynchronizerInit,
+    shared: CompleteComponents & Pick<BlockSyncHost, 'logger' | 'wallClock' | 'random' | 'isRaft'>,
+  ): BlockSyncDriver {
+    const components = this.#components
+    const { network, chain } = components
+    return new BlockSyncDriver(
+      network.self,
+      { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
+      {
+        ...shared,
+        send: (to, packet) => this.#send(to, encodeSyncPacket(packet, this.#rules)),
+        pushBlocks: (to, range) => this.#server.request(to, range, Infinity),
+        cppSealers: () => (this.#isRaft ? this.#cpp.among(this.#views.view.sealers) : []),
+        importBlock: ({ bytes, from }, rules) =>
+          importBlock(bytes, components, {
+            ...rules,
+            onDifference: (found) => this.#reporter.open(found, from),
+          }),
+        requestProof: (to, hash) => void this.#requestProof(to, hash),
+        needsEvidence: () => init.isWaitExplicit !== true && hasOnlyBcosTs(chain, this.#rules),
+        onResumed: () => this.#reporter.close(),
+      },
+    )
+  }
+
+  #createJoin(shared: CompleteComponents & Pick<BlockSyncHost, 'logger'>) {
     const { join, chain } = this.#components
     if (join === undefined || chain.height() > 0) return undefined
     return new JoinDriver(join.blocksMin, {
@@ -428,6 +424,7 @@ class GroupSynchronizer implements CompleteSync {
     const hasTip = range.from <= chain.height() && chain.height() < range.from + range.count
     if (hasTip && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
     this.#server.request(to, range, last)
+    if (this.#isRaft) this.#blocks.submit({ type: 'requested', from: to, range })
   }
 
   #noteStatus(from: NodeId, status: NodeStatus): void {
