@@ -14,11 +14,13 @@ export function controlOf(
   {
     host = {},
     inbox,
+    isAdditionalNode = false,
     statuses = new Map(),
   }: {
     readonly statuses?: AllianceAgent['statuses']
     readonly host?: Partial<NodeHost>
     readonly inbox?: InboxParts
+    readonly isAdditionalNode?: boolean
   } = {},
 ): AgentControl {
   const agent = {
@@ -49,6 +51,7 @@ export function controlOf(
     random: systemRandom,
     trusteeChoice: { load: () => one.trustee, save: (choice) => void (one.trustee = choice) },
     ...(inbox && { inbox }),
+    ...(isAdditionalNode && { handIn: agent.declare }),
   })
 }
 

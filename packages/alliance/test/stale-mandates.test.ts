@@ -32,7 +32,7 @@ const mandateStepsOf = (all: Alliance, actual: ActualRoles) =>
   )
 
 /** Asks the agent of `c` whether a new account may accept it as the owner. */
-function acceptAccount(all: Alliance, actual: ActualRoles) {
+function acceptAccount(all: Alliance, actual: ActualRoles, isAdditionalNode = false) {
   const registrars = [all.c.id]
   const rules: Partial<GroupRules> = {
     ownerOf: async () => ({ owner: undefined, successor: undefined, isRetired: false, registrars }),
@@ -41,7 +41,10 @@ function acceptAccount(all: Alliance, actual: ActualRoles) {
   }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the control uses only these members
   const host = { rolesOf: async () => actual, rules: rules as GroupRules }
-  return controlOf(all.log, all.c, { host }).ownerToAccept({ account: ACCOUNT, group: 1 })
+  return controlOf(all.log, all.c, { host, isAdditionalNode }).ownerToAccept({
+    account: ACCOUNT,
+    group: 1,
+  })
 }
 
 /** The regulator, which is the trustee of `c`, has a recovery file, and proposes to replace it. */
@@ -95,6 +98,13 @@ it('takes no property where its own mandate is another one, or its root key coun
   const own = textOf(all, all.c)
   for (const row of [own.replace(file.id, nextFile.id), `${own}>${all.a.id}`])
     await expect(acceptAccount(all, groupOfBanks(all, row))).rejects.toThrow(LACKS_OWN)
+})
+
+it('takes no property through an additional node before the chain has its mandate', async () => {
+  const all = await started()
+  await expect(acceptAccount(all, groupOfBanks(all, ''), true)).rejects.toThrow(LACKS_OWN)
+  const current = groupOfBanks(all, rowOfBanks(all))
+  expect(await acceptAccount(all, current, true)).toEqual({ owner: all.c.id })
 })
 
 it('votes at once for the texts of a member that may not write, and replaces a foreign list', async () => {

@@ -457,11 +457,12 @@ export class AgentControl implements AllianceControl {
   async ownerToAccept(init: { account: string; group: number }): Promise<{ owner?: string }> {
     if (!(await lacksOwner(this.#agent, init))) return {}
     // Publish the mandate first, unless this is an additional node, which has no root key to sign it.
-    if (this.#init.handIn === undefined) {
+    const isAdditionalNode = this.#init.handIn !== undefined
+    if (!isAdditionalNode) {
       await this.keepMandate({ isUrgent: true })
       await this.#mandate.bringTo(init.group)
     }
-    await this.#mandate.assertCurrentIn(init.group)
+    await this.#mandate.assertCurrentIn(init.group, isAdditionalNode)
     return { owner: this.#agent.self }
   }
 

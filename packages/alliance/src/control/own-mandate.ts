@@ -178,13 +178,17 @@ export class OwnMandate implements TrusteeAnswers {
 
   /**
    * Throws `ALLIANCE_REFUSED` while a former recovery key or trustee counts in a group, or could come to count there: one
-   * of this organisation, or one of its trustee.
+   * of this organisation, or one of its trustee. An additional node cannot call {@link bringTo}, so with
+   * `isAdditionalNode` it also throws while the chain lacks the organisation's first mandate.
    */
-  async assertCurrentIn(group: number): Promise<void> {
+  async assertCurrentIn(group: number, isAdditionalNode: boolean): Promise<void> {
     const { state, self, host } = this.#agent
     const actual = isProtectedMember(state, self) ? await host.rolesOf(group) : undefined
     if (actual?.mandates === undefined) return
-    const stale = staleKeyOf(consentOf(state), decodeMandates(actual.mandates), self)
+    const [consent, onChain] = [consentOf(state), decodeMandates(actual.mandates)]
+    const lacksOwn =
+      isAdditionalNode && isPrepared(consent.mandates.get(self)) && !onChain.has(self)
+    const stale = lacksOwn ? self : staleKeyOf(consent, onChain, self)
     if (stale === undefined) return
     const whose =
       stale === self
