@@ -105,6 +105,10 @@ export class Episodes {
     this.#copies.takeExcess(Infinity)
     const sizes = this.#drawSizes()
     await this.#commitInTime(sizes, 'large values were sent')
+    // A sealer downloads a block at once if a peer connects that has it, so the absent ones return after the last votes.
+    const running = honest.filter((one) => cluster.isUp(one))
+    const height = checker.height()
+    await this.#until(() => running.every((one) => this.#heightOf(one) >= height), CATCH_UP_MS)
     await this.#catchUp(sizes)
     // When the working sealers of rPBFT change during a transfer, the old and the new tree both bring the value.
     const excess = this.#copies.takeExcess(COPIES_MAX + Number(engine === 'rpbft'))
