@@ -18,6 +18,7 @@ import { COMMAND } from './chain-kit.ts'
 const RELEASES = [
   ['0.2.0', '4781da2c'],
   ['0.3.0', '74a6cb36'],
+  ['0.5.0', '3318e06a'],
 ] as const
 const PID_FILES = ['node0/node.pid', 'agent/agent.pid', 'web/web.pid']
 const note = hasEarlierRelease ? '' : ' (skipped: run git fetch --unshallow)'
@@ -162,6 +163,10 @@ async function found(
   return members
 }
 
+async function refusesListTooEarly(member: Member): Promise<void> {
+  await expect(member.payListTooEarly()).rejects.toThrow('restart the member with this release')
+}
+
 /** The invoice has the amount of the list, which leaves it open in 0.3.0. */
 async function confirmListedInvoice([first, second]: readonly Member[]): Promise<void> {
   writeFileSync(join(second!.machine.folder, 'invoice.txt'), 'Goods')
@@ -170,15 +175,15 @@ async function confirmListedInvoice([first, second]: readonly Member[]): Promise
   await eventually(() => first!.machine.do('invoice', 'confirm', '1', '5', 'cny'))
 }
 
-/** The first step of "After all members have upgraded". */
-async function adoptAssetCreators([first, second]: readonly Member[]): Promise<void> {
-  const proposal = 'extension propose asset_creators -g business --folder alliance'
+/** The step of the upgrade page that follows when all members have upgraded. */
+async function adopt([first, second]: readonly Member[], extension: string): Promise<void> {
+  const proposal = `extension propose ${extension} -g business --folder alliance`
   await eventually(() => first!.machine.do(...proposal.split(' ')))
   await until('the group has the extension', async () => {
     const { items }: Inbox = JSON.parse(await second!.machine.do('approve', '--json'))
     for (const { id, kind } of items)
       if (kind === 'extension') await second!.machine.run('approve', id)
-    return !(await first!.machine.run('doctor', 'alliance')).out.includes('asset_creators')
+    return !(await first!.machine.run('doctor', 'alliance')).out.includes(extension)
   })
 }
 
@@ -198,11 +203,10 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
     const alliance = await TestAlliance.open()
     onTestFinished(() => alliance.dispose().then(() => receiver.stop()))
     const members = await found(alliance, commit, `http://127.0.0.1:${receiver.port}`)
-    await expect(members[0]!.payListTooEarly()).rejects.toThrow(
-      'restart the member with this release',
-    )
-    // Invoices of 0.2.0 have no amount.
-    const hasInvoice = release !== '0.2.0'
+    const isRecent = release === '0.5.0'
+    if (!isRecent) await refusesListTooEarly(members[0]!)
+    // Invoices of 0.2.0 have no amount, and 0.5.0 stops a list that may repay one.
+    const hasInvoice = release === '0.3.0'
     if (hasInvoice) await confirmListedInvoice(members)
     await members[0]!.payList('bank-b')
     const expected: string[] = []
@@ -229,7 +233,7 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
         }
       }
       await members[0]!.payList('bank-b')
-      await adoptAssetCreators(members)
+      await adopt(members, isRecent ? 'own_mandates' : 'asset_creators')
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])
     await until('every message has arrived', () => expected.every((one) => arrived.has(one)))
