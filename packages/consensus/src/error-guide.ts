@@ -50,7 +50,7 @@ const GUIDE = {
     evidence:
       '`call` rejects. No call with this key takes effect from now on, but an earlier one may have.',
     remedy:
-      'Read the state. Only if it lacks the effect, call again with a new key. If the key is new, check the clock of its client, and that the deadline is in milliseconds since 1970.',
+      'Read the state. Only if it lacks the effect, call again with a new key. If the key is new, check the clock of its client, and that the deadline is in milliseconds since 1970. If the clocks of the voters have been far ahead, use keys without a deadline until that time.',
   },
   CONSENSUS_RESULT_LOST: {
     cause:
