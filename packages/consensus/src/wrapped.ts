@@ -3,7 +3,9 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { decodeList, decodeSequence, encodeInteger, type RlpList } from '@bcos-ts/protocol'
+import { encodeInteger } from '@bcos-ts/protocol'
+
+export { safeInteger, unwrap } from '@bcos-ts/protocol/internal/quorum'
 
 /** C++ nodes write 64-bit numbers through a 32-bit overload (protocol/encodings §4, item 2). */
 export function encodeLow32(value: number): Uint8Array {
@@ -46,19 +48,4 @@ function headerOf(offset: number, pieces: Pieces): Uint8Array {
   const digits: number[] = []
   for (let rest = length; rest > 0; rest = Math.floor(rest / 256)) digits.unshift(rest % 256)
   return Uint8Array.of(offset + SHORT_MAX + digits.length, ...digits)
-}
-
-/** With `itemsMax`, further items are refused, and so is anything beside the byte string. */
-export function unwrap(bytes: Uint8Array, itemsMax?: number): RlpList {
-  return decodeSequence(decodeList(bytes, itemsMax && 1).bytes(0), itemsMax)
-}
-
-/**
- * Up to 8 bytes in the encoding, but not more than a double represents exactly. Throws RangeError for larger numbers
- * and for other input.
- */
-export function safeInteger(list: RlpList, index: number): number {
-  const value = list.bigint(index, 8)
-  if (value > BigInt(Number.MAX_SAFE_INTEGER)) throw new RangeError('a number above 2^53')
-  return Number(value)
 }

@@ -1,64 +1,27 @@
 /**
- * Binds the parts of a vote to each other.
- *
- * In the wire format of 2.x, one signature covers the block hash and the other covers height, view, index and
- * timestamp. Neither covers the message kind, and nothing connects the two (protocol/pbft §13, W8), so parts of different
- * votes can be combined. The timestamp is a 256-bit number that no receiver reads. This implementation writes
- * milliseconds into its low 64 bits and a digest of the vote's meaning into the high 192 bits, so the second signature
- * covers everything. C++ nodes accept such timestamps. Their own are below 2^64 and are used unchanged.
+ * The bindings of the messages of PBFT. `votes/binding.ts` of the package `protocol` explains them, and has those of votes.
  * @module
  */
-import { bytesToBigInt, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
+import { bindingFor, type VoteBinding } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import type { VoteKind } from './messages.ts'
 
-const BINDING_BYTES = 24
-const CLOCK_BITS = 64n
-
-/** 48 hex digits. Two votes with equal bindings have the same meaning. */
-export type VoteBinding = string
+export {
+  bindingOf,
+  boundTimestamp,
+  type VoteBinding,
+  voteBinding,
+} from '@bcos-ts/protocol/internal/quorum'
 
 /** @deprecated Use {@link VoteBinding}. */
 export type Bond = string
 
-function binding(
-  meaning: string,
-  hashes: readonly HashText[],
-  suite: Pick<CryptoSuite, 'hash'>,
-): VoteBinding {
-  const digest = suite.hash(concatBytes(utf8(`bcos-ts/pbft/${meaning}`), ...hashes.map(fromHex)))
-  return toHex(digest.subarray(0, BINDING_BYTES))
-}
-
-/** The binding of a vote of this kind for this proposal, with the hash after its execution. */
-export function voteBinding(
-  kind: VoteKind,
-  hashes: { readonly proposal: HashText; readonly executed: HashText },
-  suite: Pick<CryptoSuite, 'hash'>,
-): VoteBinding {
-  return binding(kind, [hashes.proposal, hashes.executed], suite)
-}
-
 /** The binding of a prepare for this proposal. */
 export function prepareBinding(proposal: HashText, suite: CryptoSuite): VoteBinding {
-  return binding('prepare', [proposal], suite)
+  return bindingFor('prepare', [proposal], suite)
 }
 
 /** The binding of a view change on top of this block. */
 export function viewChangeBinding(headHash: HashText, suite: CryptoSuite): VoteBinding {
-  return binding('view-change', [headHash], suite)
-}
-
-/** The timestamp to sign. Without a binding it is the plain clock, as in C++ nodes. */
-export function boundTimestamp(nowMs: number, bondOrNone: VoteBinding | undefined): bigint {
-  const clock = BigInt(Math.floor(nowMs))
-  if (bondOrNone === undefined) return clock
-  return (bytesToBigInt(fromHex(bondOrNone)) << CLOCK_BITS) | clock
-}
-
-/** The binding in a timestamp; `undefined` for a plain one. */
-export function bindingOf(timestamp: bigint): VoteBinding | undefined {
-  const high = timestamp >> CLOCK_BITS
-  return high === 0n ? undefined : high.toString(16).padStart(2 * BINDING_BYTES, '0')
+  return bindingFor('view-change', [headHash], suite)
 }

@@ -18,7 +18,13 @@ import {
   type RlpList,
   splitTransactionList,
 } from '@bcos-ts/protocol'
-import type { CryptoSuite } from '@bcos-ts/protocol/ports'
+import {
+  BODY_ITEMS,
+  encodeSignedFields,
+  readBody,
+  SEALERS_MAX,
+  VIEW_BYTES,
+} from '@bcos-ts/protocol/internal/quorum'
 import { InvalidPacketError } from '../errors.ts'
 import { type Pieces, safeInteger, stringOf, unwrap, wrap, wrapped } from '../wrapped.ts'
 import type {
@@ -31,15 +37,12 @@ import type {
   TransactionsRequest,
 } from './messages.ts'
 
+export { encodeSignedFields, verifiesBody } from '@bcos-ts/protocol/internal/quorum'
+
 const EMPTY_BLOCK_FLAG = 0x80
 const TTL_MASK = 0x7f
 const HASH_BYTES = 32
 const NODE_ID_BYTES = 64
-/** C++ nodes sign only 32 bits of a view. An idle group would need 136 years to use them up. */
-const VIEW_BYTES = 4
-const BODY_ITEMS = 7
-/** The longest list of sealers, or of their votes, in a message. */
-export const SEALERS_MAX = 10_000
 
 /** Runs `read` and converts its errors to `CONSENSUS_INVALID_PACKET`. */
 export function reading<T>(part: string, read: () => T): T {
@@ -81,29 +84,6 @@ function nodeIds(list: RlpList): NodeId[] {
   return list.items.map((_, i) => toHex(list.fixed(i, NODE_ID_BYTES)))
 }
 
-/** The bytes that the second signature covers, without a list header (protocol/pbft §3). */
-export function encodeSignedFields(
-  body: Pick<SignedBody, 'height' | 'view' | 'index' | 'timestamp'>,
-): Uint8Array {
-  return concatBytes(
-    encodeInteger(body.height),
-    encodeInteger(body.view),
-    encodeInteger(body.index),
-    encodeInteger(body.timestamp),
-  )
-}
-
-/** Whether both signatures are those of this sealer. */
-export function verifiesBody(
-  body: SignedBody,
-  signer: NodeId,
-  suite: Pick<CryptoSuite, 'hash' | 'verify'>,
-): boolean {
-  const key = fromHex(signer)
-  if (!suite.verify(body.signature, fromHex(body.hash), key)) return false
-  return suite.verify(body.signature2, suite.hash(encodeSignedFields(body)), key)
-}
-
 function bodyItems(body: SignedBody): Uint8Array[] {
   return [
     encodeSignedFields(body),
@@ -121,18 +101,6 @@ export function encodeBody(body: SignedBody): Uint8Array {
 /** The signed fields followed by the block: the `data` of an envelope. */
 export function encodePrepare(body: PrepareBody): Uint8Array {
   return wrap(...bodyItems(body), ...stringOf(bytesArgument(body.block, 'block')))
-}
-
-function readBody(list: RlpList, view = list.number(1, VIEW_BYTES)): SignedBody {
-  return {
-    height: safeInteger(list, 0),
-    view,
-    index: safeInteger(list, 2),
-    timestamp: list.bigint(3),
-    hash: toHex(list.fixed(4, HASH_BYTES)),
-    signature: list.bytes(5),
-    signature2: list.bytes(6),
-  }
 }
 
 /** Reads the signed fields of a vote or view change. It verifies no signature. */

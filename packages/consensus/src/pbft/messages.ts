@@ -1,4 +1,7 @@
 import type { Block, BlockHeader, HashText, NodeId } from '@bcos-ts/protocol'
+import type { SignedBody } from '@bcos-ts/protocol/internal/quorum'
+
+export type { SignedBody }
 
 /** P2P packet types of the PBFT module (protocol/p2p §8). Types 4 to 6 belong to rPBFT. */
 export const PbftPacketType = {
@@ -39,23 +42,6 @@ export interface Envelope {
   readonly data: Uint8Array
   /** Sealers that the sender cannot reach; `undefined` in the plain form. */
   readonly forward: readonly NodeId[] | undefined
-}
-
-/** The signed part of all four message kinds (protocol/pbft §3). */
-export interface SignedBody {
-  /** Prepare and votes: the height in progress. View change: the committed height. */
-  readonly height: number
-  readonly view: number
-  /** Position of the signer in the list of sealers. */
-  readonly index: number
-  /** Milliseconds, or a bound timestamp. See `binding.ts`. */
-  readonly timestamp: bigint
-  /** Prepare: proposal hash. Votes: hash of the executed header. View change: hash of the committed block. */
-  readonly hash: HashText
-  /** Signature over {@link hash}. */
-  readonly signature: Uint8Array
-  /** Signature over height, view, index and timestamp. */
-  readonly signature2: Uint8Array
 }
 
 /** A leader's signed proposal, with its block still encoded. */
