@@ -58,3 +58,16 @@ it('is never accepted without evidence in a group with an extension, unless the 
   const options = { isWaitExplicit: true }
   expect(await heightOfLate({ ...WITH_EXTENSION, options }, false)).toBe(1)
 })
+
+it('gets a proof for a client, which its node fetches from a peer', async () => {
+  const world = new World(7)
+  const group = new SimGroup(new SimHub(world), testNodes(4))
+  const prover = await group.start(0, { deciding: deciding({ hasProof: true }) })
+  const asked = await group.start(1, { deciding: deciding({}) })
+  await group.mine([prover, asked])
+  await world.pass(1000)
+  const hash = asked.chain.store.headHash()
+  expect(asked.sync.commitProof?.(toHex(hash))).toBeUndefined()
+  await world.pass(1000)
+  expect(asked.sync.commitProof?.(toHex(hash))).toEqual(hash)
+})

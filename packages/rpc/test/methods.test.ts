@@ -23,6 +23,7 @@ describe('the table of methods', () => {
       ...Object.values(INDEX_METHODS),
       'callAtBlock',
       'getBlockLanes',
+      'getCommitProof',
       'getConsensusProgress',
       'getExecutionDifference',
       'getExtensions',

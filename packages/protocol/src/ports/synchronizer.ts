@@ -46,6 +46,11 @@ export interface Synchronizer extends Startable {
    */
   difference?(): ExecutionDifference | undefined
   /**
+   * The proof that the group has committed the newest block, which has this hash. A node that lacks the proof asks its
+   * peers, so a later call may return it.
+   */
+  commitProof?(hash: HashText): Uint8Array | undefined
+  /**
    * Moves received transactions whose signatures are not checked yet into the pool first, and sends those of clients
    * that gossip still collects.
    */

@@ -108,7 +108,7 @@ it('lets readers call only what is about the chain', () => {
       .toSorted()
       .join(' '),
   ).toBe(
-    'call callAtBlock getAddressInfo getBalance getClientVersion getCode getDocumentCopies getExtensions getIndexStatus getSystemConfigByKey getTableRows getTables getTotalTransactionCount rpc_modules',
+    'call callAtBlock getAddressInfo getBalance getClientVersion getCode getCommitProof getDocumentCopies getExtensions getIndexStatus getSystemConfigByKey getTableRows getTables getTotalTransactionCount rpc_modules',
   )
 })
 

@@ -4,6 +4,7 @@
  */
 import type { Declaration, RoutedMethod } from '../method.ts'
 import * as chain from './chain.ts'
+import { getCommitProof } from './commit-proof.ts'
 import * as documents from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
@@ -60,6 +61,7 @@ const TABLE: Readonly<Record<string, BuiltInMethod>> = {
   getBlockNumber: { access: 'read', target: 'group', method: chain.getBlockNumber },
   getClientVersion: { access: 'read', target: 'node', method: node.getClientVersion },
   getCode: { access: 'read', target: 'group', method: chain.getCode },
+  getCommitProof: { access: 'read', target: 'group', method: getCommitProof },
   getConsensusProgress: { access: 'node', target: 'group', method: status.getConsensusProgress },
   getConsensusStatus: { access: 'node', target: 'group', method: status.getConsensusStatus },
   getDocumentCopies: { access: 'read', target: 'group', method: documents.getDocumentCopies },

@@ -14,7 +14,7 @@ interface HeadProofHost {
 type Request = (hash: HashText) => readonly NodeId[]
 
 /**
- * Fetches a proof that this node's latest block was committed, when a peer asks for one. This node
+ * Fetches a proof that this node's latest block was committed, when a peer or a client asks for one. This node
  * has no proof of its own if it accepted the block because enough sealers announced its hash. A
  * peer that is connected to fewer sealers cannot do the same, and without the proof would wait for
  * ever on an idle chain.
