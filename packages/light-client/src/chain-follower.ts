@@ -5,6 +5,8 @@
 import { equalBytes, LruMap } from '@bcos-ts/common'
 import { copyOfArgument, integerArgument } from '@bcos-ts/common/internal'
 import { type BlockHeader, type BlockSignature, hashHeader } from '@bcos-ts/protocol'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
+import { provesCommit } from './commit-proof.ts'
 import { NotFinalError, NotLinkedError, type LightClientError } from './errors.ts'
 import { type LightClientConfig, type LightClientState, step } from './step.ts'
 import type { TrustedBlock } from './trusted-block.ts'
@@ -20,6 +22,11 @@ export interface HeaderSource {
   /** Number of the newest block. */
   height(): Promise<number>
   header(number: number): Promise<SignedHeader>
+  /**
+   * The commit votes for the newest block, which has this hash; `undefined` if the source has none. Without them, only
+   * the next block proves the commit of a block.
+   */
+  commitProof?(hash: Uint8Array): Promise<Uint8Array | undefined>
 }
 
 /** The block from which a follower starts, and the untrusted source of later headers. */
@@ -28,13 +35,19 @@ export interface ChainFollowerInit extends LightClientConfig {
   readonly source: HeaderSource
 }
 
-/** How much proof {@link ChainFollower.header} requires. By default, the signatures of a quorum are enough. */
+/** How much proof {@link ChainFollower.header} requires for the newest block. */
 export interface HeaderWish {
   /**
-   * Also requires the next block, which proves that the group has committed this one.
-   * @default false
+   * By default, the newest block needs a commit proof, unless it has fewer than four sealers, which tolerate no fault.
+   * `true` always requires the next block. `false` is unsafe: it accepts the signatures of a quorum, which one dishonest
+   * sealer can collect for a block that the group then abandons.
    */
-  readonly isFinal?: boolean
+  readonly isFinal?: boolean | undefined
+}
+
+interface HashedHeader {
+  readonly header: BlockHeader
+  readonly hash: Uint8Array
 }
 
 /** Headers that are verified together. */
@@ -48,7 +61,9 @@ export class ChainFollower {
   readonly #hashes = new LruMap<number, Uint8Array>(HASHES_MAX)
   #state: LightClientState
   /** The newest header with enough signatures. */
-  #signed: { readonly header: BlockHeader; readonly hash: Uint8Array } | undefined
+  #signed: HashedHeader | undefined
+  /** The hash of the last block whose commit proof was verified. */
+  #proven: Uint8Array | undefined
   #turn: Promise<unknown> = Promise.resolve()
 
   constructor({ trusted, source, ...config }: ChainFollowerInit) {
@@ -68,17 +83,34 @@ export class ChainFollower {
    * The verified header of a block. Throws the errors of the source, `LIGHT_NOT_FINAL`, and the reason why a header is
    * refused.
    */
-  header(number: number, { isFinal = false }: HeaderWish = {}): Promise<BlockHeader> {
+  header(number: number, { isFinal }: HeaderWish = {}): Promise<BlockHeader> {
     const answer = this.#turn.then(() => this.#find(integerArgument(number, 'number'), isFinal))
     this.#turn = answer.catch(() => {})
     return answer
   }
 
-  async #find(number: number, isFinal: boolean): Promise<BlockHeader> {
+  async #find(number: number, isFinal: boolean | undefined): Promise<BlockHeader> {
     if (number > this.trusted.number) await this.#advance(number)
     if (number <= this.trusted.number) return this.#findOlder(number)
-    if (isFinal || this.#signed?.header.number !== number) throw new NotFinalError(number)
-    return this.#signed.header
+    const signed = this.#signed
+    if (isFinal === true || signed?.header.number !== number) throw new NotFinalError(number)
+    if (isFinal === false || (await this.#isCommitted(signed))) return signed.header
+    // A node keeps only the proof of its newest block, and the next block may have arrived since the first request.
+    if ((await this.#source.height()) > number) return this.#find(number, true)
+    throw new NotFinalError(number, { lacksProof: true })
+  }
+
+  async #isCommitted({ header, hash }: HashedHeader): Promise<boolean> {
+    if (maxFaulty(header.sealerList.length) === 0) return true
+    if (this.#proven !== undefined && equalBytes(this.#proven, hash)) return true
+    const proof = await this.#source.commitProof?.(hash.slice())
+    if (proof === undefined || !provesCommit(proof, header, hash, this.#state.config.suite)) {
+      // The group may commit another block of this height, so the header is requested again.
+      this.#signed = undefined
+      return false
+    }
+    this.#proven = hash
+    return true
   }
 
   /** Verifies the successor of a block, or the block itself when it is the newest. */

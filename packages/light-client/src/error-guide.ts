@@ -43,9 +43,11 @@ const GUIDE = {
   },
   LIGHT_NOT_FINAL: {
     cause:
-      'The block is the newest one. Only the next block proves that the group has committed it.',
-    evidence: 'Thrown when a final block is required.',
-    remedy: 'Try again after the next block. In an idle group, send any transaction.',
+      'The block is the newest one, and nothing proves yet that the group has committed it. C++ nodes and nodes of 0.5.0 give no commit proof, and the votes of C++ sealers form none. With `isFinal: true`, only the next block counts.',
+    evidence:
+      'Thrown by `ChainFollower`. A client with `verify` has it as the cause of `SDK_UNVERIFIED`, and reports no receipt yet.',
+    remedy:
+      'Ask another node, or try again after the next block. In an idle group, send any transaction.',
   },
 }
 

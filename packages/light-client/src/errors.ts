@@ -84,13 +84,16 @@ export class InvalidTrustError extends LightClientError<
   }
 }
 
-/** Finality was required of a block that has no successor yet. Ask again after the next block. */
+/** Nothing proves yet that the group has committed the newest block. Ask again after the next block. */
 export class NotFinalError extends LightClientError<
   'LIGHT_NOT_FINAL',
   { readonly number: number }
 > {
-  constructor(number: number) {
-    super('LIGHT_NOT_FINAL', `block ${number} is not final before the next block exists`, {
+  constructor(number: number, { lacksProof = false }: { readonly lacksProof?: boolean } = {}) {
+    const help = lacksProof
+      ? ', because the node gives no valid proof of its commit; ask another node, or send any transaction'
+      : ''
+    super('LIGHT_NOT_FINAL', `block ${number} is not final before the next block exists${help}`, {
       details: { number },
     })
   }

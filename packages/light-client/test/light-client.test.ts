@@ -234,15 +234,14 @@ describe('ChainFollower', () => {
     const source = sourceOf(blocks)
     const follower = new ChainFollower({ suite: standardSuite, trusted, source })
     const [last, third, second] = await Promise.all([
-      follower.header(14),
+      follower.header(14, { isFinal: false }),
       follower.header(13, { isFinal: true }),
       follower.header(12),
     ])
     expect([last.number, third.number, second.number]).toEqual([14, 13, 12])
     expect(toHex(follower.trusted.hash)).toBe(toHex(hashHeader(third, standardSuite)))
-    await expect(follower.header(14, { isFinal: true })).rejects.toMatchObject({
-      code: 'LIGHT_NOT_FINAL',
-    })
+    for (const wish of [{}, { isFinal: true }])
+      await expect(follower.header(14, wish)).rejects.toMatchObject({ code: 'LIGHT_NOT_FINAL' })
   })
 
   it('finds older blocks by their hashes, and refuses changed ones', async () => {

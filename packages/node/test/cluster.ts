@@ -136,6 +136,7 @@ export interface ClusterInit {
   readonly groups: Readonly<Record<number, readonly number[]>>
   readonly size: number
   readonly suite?: CryptoSuite
+  readonly secretKeys?: MemoryNodesInit['secretKeys']
   /** How many times faster than real time the timeouts of the nodes pass. */
   readonly speed?: number
   /** Changes what the groups have alike. */

@@ -68,7 +68,8 @@ it.each([
     transport: transportOf(blocks, version),
     suite: suiteName === 'guomi' ? guomiSuite : standardSuite,
     chainId: 1,
-    verify: { trusted: { number: first, hash: blocks[first]?.hash ?? '' } },
+    // C++ nodes have no commit proof for the last block of a recording.
+    verify: { trusted: { number: first, hash: blocks[first]?.hash ?? '' }, isFinal: false },
   })
   for (const { number, hash, transactions } of blocks) {
     expect((await client.getBlockHeaderByNumber(number)).hash).toBe(hash)

@@ -28,7 +28,7 @@ const GUIDE = {
   },
   SDK_UNVERIFIED: {
     cause:
-      'The client verifies answers, and the signatures of the sealers or the proofs do not confirm this one. The node is wrong or dishonest, or the trusted block belongs to another group.',
+      'The client verifies answers, and the signatures of the sealers or the proofs do not confirm this one. The node is wrong or dishonest, or the trusted block belongs to another group. With the cause `LIGHT_NOT_FINAL`, the block only lacks a proof of its commit so far.',
     evidence: 'Thrown by a client with `verify`, with the method and the reason.',
     remedy:
       'Check the number and hash of the trusted block. If they are right, do not use the answer, and ask a node of another organisation.',
@@ -63,7 +63,7 @@ const GUIDE = {
   },
   SDK_RECEIPT_TIMEOUT: {
     cause:
-      'The transaction was sent, but the client has no receipt. The group is slow or produces no blocks, or the connection was lost. It may be committed, now or later.',
+      'The transaction was sent, but the client has no receipt. The group is slow or produces no blocks, or the connection was lost. A client with `verify` also waits while the block of the transaction is not final. The transaction may be committed, now or later.',
     evidence: 'Thrown by the client, with the hash of the transaction.',
     remedy:
       'Ask for the receipt of that hash again, or send the same signed bytes with `client.resend` or `resendTransaction` of the console. Sign it again only with `client.replace` or `replaceTransaction`. If there is no receipt, check with `bcos-ts doctor` whether the group produces blocks.',

@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import { BcosError, isBcosError, type ErrorDetails } from '@bcos-ts/common'
 import { detailsOfText } from '@bcos-ts/common/internal'
 import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
 import type { ContractError } from '@bcos-ts/protocol/internal/abi'
@@ -92,10 +92,15 @@ export class ReceiptTimeoutError extends SdkError<
   { readonly hash: string; readonly waitedMs: number }
 > {
   constructor(hash: string, waitedMs: number, cause?: unknown) {
-    super('SDK_RECEIPT_TIMEOUT', `no receipt of transaction ${hash} after ${waitedMs} ms`, {
-      details: { hash, waitedMs },
-      cause,
-    })
+    const reason = isBcosError(cause, 'LIGHT_NOT_FINAL') ? `: ${cause.message}` : ''
+    super(
+      'SDK_RECEIPT_TIMEOUT',
+      `no receipt of transaction ${hash} after ${waitedMs} ms${reason}`,
+      {
+        details: { hash, waitedMs },
+        cause,
+      },
+    )
   }
 }
 

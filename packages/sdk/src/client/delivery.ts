@@ -11,6 +11,7 @@ import { Backoff } from '@bcos-ts/common/internal'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
 import type { SubmitMethod } from '../transport.ts'
+import { whyHeldBack } from '../verify/held-back.ts'
 import type { GroupQueries } from './group-queries.ts'
 import { isNeverCommitted, neverCommitted } from './never-committed.ts'
 import type { NonceSearch } from './nonce-search.ts'
@@ -186,7 +187,16 @@ export class Delivery<T> {
     const isUndelivered = !this.#isPolling && isBcosError(failure, 'SDK_NO_CONNECTION')
     if (failure !== undefined && !isUndelivered) return failure
     const { hash } = this.#init.transaction
-    return new ReceiptTimeoutError(hash, this.#parts.receiptTimeoutMs, failure)
+    return new ReceiptTimeoutError(
+      hash,
+      this.#parts.receiptTimeoutMs,
+      failure ?? this.#whyHeldBack(),
+    )
+  }
+
+  /** Present while a verifying client waits for the block of the transaction to become final. */
+  #whyHeldBack(): Error | undefined {
+    return whyHeldBack(this.#parts.queries.transport, this.#hash)
   }
 
   #unknown(error: unknown): Error {
@@ -282,6 +292,7 @@ export class Delivery<T> {
       this.#mayBeKnown = true
       const result = await this.#request()
       if (result !== undefined || (isWorthSearch && (await this.#isCommitted()))) return result
+      if (this.#whyHeldBack() !== undefined) return undefined
       if (wasInDoubt && !isPermanent(status)) {
         // Another node, or this one with a full pool, may have the earlier copy.
         this.#mustSend = true

@@ -2,7 +2,15 @@
  * Verifies answers of a node with the headers of the chain (protocol/light-client).
  * @module
  */
-import { bareHex, equalBytes, fromHex, messageOf, recordOf, toHex } from '@bcos-ts/common'
+import {
+  bareHex,
+  equalBytes,
+  fromHex,
+  isBcosError,
+  messageOf,
+  recordOf,
+  toHex,
+} from '@bcos-ts/common'
 import { ChainFollower, isIncluded, trustedBlock } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
@@ -16,6 +24,7 @@ import {
 import type { ChainInfo } from '../client/chain-info.ts'
 import { quantity } from '../client/hex.ts'
 import { inflateText } from '../client/inflate.ts'
+import { isTemporary } from '../client/refusal.ts'
 import { SdkError, UnverifiedAnswerError } from '../errors.ts'
 import { type BlockHeaderView, readBlock, readFullBlock, readHeader } from '../json/block.ts'
 import { readProvenReceipt, readProvenTransaction, receiptHash } from '../json/proof.ts'
@@ -120,6 +129,7 @@ export class AnswerVerifier {
     const source = {
       height: async () => readNumber('getBlockNumber', await this.#ask('getBlockNumber', [])),
       header: (number: number) => this.#signedHeader(number),
+      commitProof: (hash: Uint8Array) => this.#commitProof(hash),
     }
     const { header } = await source.header(verify.trusted.number)
     const trusted = trustedBlock(header, suite)
@@ -138,9 +148,21 @@ export class AnswerVerifier {
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
+  /** C++ nodes and nodes of 0.5.0 refuse the method, and so have no proof. */
+  async #commitProof(hash: Uint8Array): Promise<Uint8Array | undefined> {
+    const method = 'getCommitProof'
+    try {
+      const answer = (await this.#ask(method, [`0x${toHex(hash)}`])) ?? undefined
+      return answer === undefined ? undefined : fromHex(readText(method, answer))
+    } catch (error) {
+      if (isBcosError(error, 'SDK_RPC_ERROR') && !isTemporary(error)) return undefined
+      throw error
+    }
+  }
+
   async #header(number: number): Promise<Chain & { readonly header: BlockHeader }> {
     const chain = await this.#open()
-    const { isFinal = false } = this.#init.verify
+    const { isFinal } = this.#init.verify
     return { ...chain, header: await chain.follower.header(number, { isFinal }) }
   }
 

@@ -2,6 +2,7 @@ import { isBcosError } from '@bcos-ts/common'
 import { pushedRefusal } from '../client/refusal.ts'
 import type { PushTransport, Transport } from '../transport.ts'
 import { AnswerVerifier, type AnswerVerifierInit } from './answer-verifier.ts'
+import { noteHeldBack } from './held-back.ts'
 
 /** Methods that return `null` for a transaction that is not in a block yet. */
 const OF_A_TRANSACTION = /^getTransaction(?:Receipt)?(?:ByHash)?(?:WithProof)?$/
@@ -10,24 +11,26 @@ const OF_A_TRANSACTION = /^getTransaction(?:Receipt)?(?:ByHash)?(?:WithProof)?$/
 export function verifiedTransport(init: AnswerVerifierInit): Transport {
   const { transport } = init
   const verifier = new AnswerVerifier(init)
-  return {
+  const verified: Transport = {
     request: async (method, params) => {
+      if (!OF_A_TRANSACTION.test(method)) return verifier.request(method, params)
+      let reason: Error | undefined
       try {
         return await verifier.request(method, params)
       } catch (error) {
+        const cause = isBcosError(error, 'SDK_UNVERIFIED') ? error.cause : undefined
+        if (!isBcosError(cause, 'LIGHT_NOT_FINAL')) throw error
         // A transaction whose block is not final yet is not in the chain yet.
-        const isEarly = isBcosError(error, 'SDK_UNVERIFIED') && isNotFinal(error.cause)
-        if (isEarly && OF_A_TRANSACTION.test(method)) return null
-        throw error
+        reason = cause
+        return null
+      } finally {
+        noteHeldBack(verified, String(params[1]), reason)
       }
     },
     close: () => transport.close(),
     ...(transport.push !== undefined && { push: verifiedPush(transport.push) }),
   }
-}
-
-function isNotFinal(error: unknown): boolean {
-  return isBcosError(error, 'LIGHT_NOT_FINAL')
+  return verified
 }
 
 /** A pushed receipt only tells the client to request it with its proof. */

@@ -10,10 +10,10 @@ export interface TrustedPoint {
 export interface VerifyInit {
   readonly trusted: TrustedPoint
   /**
-   * Returns receipts, transactions and headers only when the next block exists, which proves that the group has committed
-   * theirs. Otherwise the signatures of a quorum are sufficient. A dishonest sealer can collect these for a block that
-   * the group replaces later.
-   * @default false
+   * What the newest block needs before the client returns its receipts, transactions and header. By default, it needs a
+   * commit proof from the node or the next block, unless it has fewer than four sealers, which tolerate no fault. `true`
+   * always requires the next block. `false` is unsafe: it accepts the signatures of a quorum, which one dishonest sealer
+   * can collect for a block that the group then abandons.
    */
   readonly isFinal?: boolean
   /**
