@@ -282,9 +282,8 @@ class GroupSynchronizer implements CompleteSync {
     return this.#reporter.current
   }
 
-  commitProof(hash: HashText): Uint8Array | undefined {
-    return this.#components.consensus.commitProof(hash) ?? this.#headProof.find(hash)
-  }
+  readonly commitProof = (hash: HashText): Uint8Array | undefined =>
+    this.#components.consensus.commitProof(hash) ?? this.#headProof.find(hash)
 
   prioritize(transactions: readonly HashText[]): void {
     this.#gossip.prioritize(transactions)

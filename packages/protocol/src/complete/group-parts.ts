@@ -59,19 +59,12 @@ export function dropsForWork(pool: Pick<CompletePool, 'dropForWork'>): boolean {
   return pool.dropForWork !== dropsNothing
 }
 
-const SYNC = [
-  'hasCppMembers',
-  'difference',
-  'commitProof',
-  'prioritize',
-  'whenHeld',
-  'yieldTo',
-] as const
+const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld', 'yieldTo'] as const
 
 /** A synchroniser inside the node. */
 export type CompleteSync = Complete<Synchronizer, (typeof SYNC)[number]>
 
-/** An older synchroniser reports no difference of execution and no commit proof, and never confirms that peers hold a transaction. */
+/** An older synchroniser reports no difference of execution, and never confirms that peers hold a transaction. */
 export const completeSync: Completer<
   Pick<Synchronizer, 'hasten'>,
   CompleteSync,
@@ -79,7 +72,6 @@ export const completeSync: Completer<
 > = /* @__PURE__ */ completer(SYNC, (sync: Pick<Synchronizer, 'hasten'>) => ({
   hasCppMembers: () => false,
   difference: () => undefined,
-  commitProof: () => undefined,
   prioritize: (transactions: readonly string[]) => sync.hasten(transactions),
   whenHeld: async () => false,
   yieldTo: (write: Promise<void>) => write,
