@@ -282,6 +282,9 @@ class GroupSynchronizer implements CompleteSync {
     return this.#reporter.current
   }
 
+  readonly commitProof = (hash: HashText): Uint8Array | undefined =>
+    this.#components.consensus.commitProof(hash) ?? this.#headProof.find(hash)
+
   prioritize(transactions: readonly HashText[]): void {
     this.#gossip.prioritize(transactions)
   }
