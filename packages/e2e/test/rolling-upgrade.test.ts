@@ -176,10 +176,16 @@ async function confirmListedInvoice([first, second]: readonly Member[]): Promise
 }
 
 /** The step of the upgrade page that follows when all members have upgraded. */
-async function adopt([first, second]: readonly Member[], extension: string): Promise<void> {
-  const proposal = `extension propose ${extension} -g business --folder alliance`
-  await eventually(() => first!.machine.do(...proposal.split(' ')))
-  await until('the group has the extension', async () => {
+async function adopt(
+  [first, second]: readonly Member[],
+  extension: string,
+  groups: readonly string[],
+): Promise<void> {
+  for (const group of groups) {
+    const proposal = `extension propose ${extension} -g ${group} --folder alliance`
+    await eventually(() => first!.machine.do(...proposal.split(' ')))
+  }
+  await until('each group has the extension', async () => {
     const { items }: Inbox = JSON.parse(await second!.machine.do('approve', '--json'))
     for (const { id, kind } of items)
       if (kind === 'extension') await second!.machine.run('approve', id)
@@ -233,7 +239,8 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
         }
       }
       await members[0]!.payList('bank-b')
-      await adopt(members, isRecent ? 'own_mandates' : 'asset_creators')
+      if (isRecent) await adopt(members, 'own_mandates', ['business', '1'])
+      else await adopt(members, 'asset_creators', ['business'])
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])
     await until('every message has arrived', () => expected.every((one) => arrived.has(one)))
