@@ -24,9 +24,13 @@ const KNOWN: readonly RegExp[] = [
   / NationalLinkInit\.credentials\.(?:certificates\.0: is gone|(?:encryption|signing): can be undefined)$/,
 ]
 
+/** Only `startPbft` and `step` make a state of PBFT, so a further member breaks no program that follows the docs. */
+const MADE_BY_THE_PACKAGE = / PbftState\.\w+: is required$/
+
 /** What programs of a release lose with the entries of `now`. */
 export function unexplainedLosses(release: string, now: Entries): readonly string[] {
   const names = releaseNames()
-  const known = names.indexOf(release) <= names.indexOf(LAST_WITH_LOSSES) ? KNOWN : []
+  const isEarly = names.indexOf(release) <= names.indexOf(LAST_WITH_LOSSES)
+  const known = [MADE_BY_THE_PACKAGE, ...(isEarly ? KNOWN : [])]
   return typeLosses(entriesOf(release), now).filter((loss) => !known.some((one) => one.test(loss)))
 }

@@ -2,7 +2,6 @@ import { toHex } from '@bcos-ts/common'
 import { PacketId, PbftPacketType, type VoteKind } from '@bcos-ts/consensus'
 import { type CryptoSuite, P2pModule } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/test-core/internal'
-import { Recordings } from './adversaries/recordings.ts'
 import { asPacket, type SignedPacket, signedPacketOf, Toolbox } from './adversaries/toolbox.ts'
 import type { ModelMessage } from './model/message.ts'
 import type { ModelIdentity, ModelNode } from './model/node.ts'
@@ -38,7 +37,7 @@ export class Adversary {
 
   constructor(init: AdversaryInit) {
     this.#init = init
-    this.#tools = new Toolbox({ ...init, groupId: 1, recordings: new Recordings() })
+    this.#tools = new Toolbox({ ...init, groupId: 1 })
     const { environment } = init
     this.environment = {
       ...environment,

@@ -39,7 +39,7 @@ import { readPacket } from './incoming.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
 import { cppSealerReporter, reportAccepted, reportCommit, reportDropped } from './report.ts'
-import { assembleParts, type Running } from './running.ts'
+import { assembleParts, beginHeight, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
 import type { BuiltInEngine, Standing } from './standing.ts'
 import { noteActivity, statusOf } from './status.ts'
@@ -457,7 +457,11 @@ export class PbftDriver implements BuiltInEngine {
     assertStep(running.state, transition)
     reportAccepted(this.#logger, event, { before: running.state, after: transition.state })
     this.#reportCppSealers(transition.state)
-    if (event.type === 'head') this.#onNewHeight(running)
+    if (event.type === 'head') {
+      beginHeight(running, viewChain(this.#host))
+      // A new committee has other connections.
+      this.#arePeersDue = true
+    }
     if (event.type === 'executed' || event.type === 'head') this.#readEarlyVotes(running)
     running.state = transition.state
     return transition
@@ -486,19 +490,6 @@ export class PbftDriver implements BuiltInEngine {
   #readEarlyVotes({ earlyVotes }: Running): void {
     for (const incoming of earlyVotes.values()) this.#inbox.push(incoming)
     earlyVotes.clear()
-  }
-
-  #onNewHeight(running: Running): void {
-    const { txCountLimit, head } = viewChain(this.#host)
-    running.txCountLimit = txCountLimit
-    running.viewRequests.dropBelow(head.number)
-    running.sealer.onHeight(head.number, txCountLimit)
-    running.executions.clear()
-    running.check.clear()
-    running.transactions.clear()
-    running.faulty.clear()
-    // A new committee has other connections.
-    this.#arePeersDue = true
   }
 
   #deadlineMs(): number {

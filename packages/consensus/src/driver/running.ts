@@ -3,6 +3,7 @@
  * @module
  */
 import type { PbftState } from '../pbft/state.ts'
+import type { ChainView } from './chain-view.ts'
 import { Effects } from './effects.ts'
 import { Executions } from './executions.ts'
 import type { Incoming } from './inbox.ts'
@@ -55,4 +56,15 @@ export function assembleParts({ txCountLimit, ...init }: PartsInit): Parts {
     viewRequests: new ViewRequests(),
   }
   return { ...parts, effects: new Effects({ ...init, ...parts, signer }) }
+}
+
+/** Makes the parts forget the committed height. */
+export function beginHeight(running: Running, { head, txCountLimit }: ChainView): void {
+  running.txCountLimit = txCountLimit
+  running.viewRequests.dropBelow(head.number)
+  running.sealer.onHeight(head.number, txCountLimit)
+  running.executions.clear()
+  running.check.clear()
+  running.transactions.clear()
+  running.faulty.clear()
 }

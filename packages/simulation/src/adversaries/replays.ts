@@ -25,7 +25,7 @@ function recordingIn(message: ModelMessage): Recording | undefined {
 /** Notes the packet in a message, and returns it. */
 function record(tools: Toolbox, message: ModelMessage): Recording | undefined {
   const recording = recordingIn(message)
-  if (recording !== undefined) tools.init.recordings.note(recording)
+  if (recording !== undefined) tools.recordings.note(recording)
   return recording
 }
 
@@ -42,8 +42,7 @@ export const alteredReplays: AdversaryKind = {
     hear: (message) => (record(tools, message), true),
     send: (_, message) => void record(tools, message),
     act: () => {
-      for (let i = 0; i < QUORUMS_IN_A_BURST; i++)
-        replay(tools, tools.init.recordings.draw(tools.prng))
+      for (let i = 0; i < QUORUMS_IN_A_BURST; i++) replay(tools, tools.recordings.draw(tools.prng))
     },
   }),
 }
@@ -95,7 +94,7 @@ export const hoardedLock: AdversaryKind = {
           committers.add(heard.author)
         if (committers.size === quorumOf(tools.size)) {
           revealedAtMs = clock.nowMs()
-          replay(tools, tools.init.recordings.alter([lock.payload], tools.prng))
+          replay(tools, tools.recordings.alter([lock.payload], tools.prng))
         }
         return !isLockProof(heard)
       },
@@ -116,7 +115,7 @@ export const oldViews: AdversaryKind = {
         if (heard?.author !== from) return true
         const head = heard.height - 1
         const leads = (view: number): boolean => (view + head) % tools.size === tools.self
-        const skip = tools.init.recordings.requestsToSkip(heard, leads)
+        const skip = tools.recordings.requestsToSkip(heard, leads)
         if (skip === undefined || !isDue()) return true
         replay(tools, skip.requests)
         const hash = signedPacketOf(tools, message)?.body.hash

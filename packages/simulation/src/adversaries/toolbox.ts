@@ -31,7 +31,7 @@ import { executeModel } from '../model/chain.ts'
 import type { ModelMessage } from '../model/message.ts'
 import type { ModelIdentity, ModelNode } from '../model/node.ts'
 import { envelopeOf } from '../model/trace.ts'
-import { type Recordings } from './recordings.ts'
+import { Recordings } from './recordings.ts'
 
 const TX_COUNT_LIMIT = 1000
 const BOUND: VoteForm = { isBound: true }
@@ -42,8 +42,8 @@ export interface ToolboxInit {
   readonly identities: readonly ModelIdentity[]
   readonly suite: CryptoSuite
   readonly groupId: number
-  /** They outlast the restarts of this node. */
-  readonly recordings: Recordings
+  /** Recordings that outlast the restarts of this node. @default empty ones */
+  readonly recordings?: Recordings
 }
 
 /** Means of an adversary: one key, one network connection, and an honest node to observe. It cannot sign for others. */
@@ -51,6 +51,7 @@ export class Toolbox {
   readonly init: ToolboxInit
   readonly suite: CryptoSuite
   readonly prng: Prng
+  readonly recordings: Recordings
   readonly self: number
   /** Sealers of the group. */
   readonly size: number
@@ -66,6 +67,7 @@ export class Toolbox {
     if (identity === undefined) throw new RangeError('an adversary without identity')
     this.suite = suite
     this.prng = environment.prng
+    this.recordings = init.recordings ?? new Recordings()
     this.size = new Set(identities.map(({ nodeId }) => nodeId)).size
     this.self = identities.findIndex(({ nodeId }) => nodeId === identity.nodeId)
     const { clock } = environment
