@@ -29,7 +29,7 @@ const VARIANTS: ReadonlySet<string> = new Set(['ofChain', 'ofEthereum'])
 
 /** In these files the name is that of an optional callback in the options of a function, and not of a port. */
 const CALLBACKS =
-  /^(?:ledger\/src\/tx-pool\/.* (?:hasCppMembers|standingOf)|precompiled\/.* noteCppCrash|secure-link\/.* onRefused)$/
+  /^(?:ledger\/src\/tx-pool\/.* (?:hasCppMembers|standingOf)|light-client\/.* commitProof|precompiled\/.* noteCppCrash|secure-link\/.* onRefused)$/
 
 const NOT_OF_THE_NODE = /^(?:protocol\/src\/complete|sdk|simulation|test-core|testing|web)\//
 

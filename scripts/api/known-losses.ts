@@ -24,8 +24,8 @@ const KNOWN: readonly RegExp[] = [
   / NationalLinkInit\.credentials\.(?:certificates\.0: is gone|(?:encryption|signing): can be undefined)$/,
 ]
 
-/** Only `startPbft` and `step` make a state of PBFT, so a further member breaks no program that follows the docs. */
-const MADE_BY_THE_PACKAGE = / PbftState\.\w+: is required$/
+/** Only their packages make these states, so a further member breaks no program that follows the docs. */
+const MADE_BY_THE_PACKAGE = / (?:PbftState|AllianceState\.consent)\.\w+: is required$/
 
 /** What programs of a release lose with the entries of `now`. */
 export function unexplainedLosses(release: string, now: Entries): readonly string[] {

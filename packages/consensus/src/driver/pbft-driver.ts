@@ -39,7 +39,7 @@ import { readPacket } from './incoming.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
 import { cppSealerReporter, reportAccepted, reportCommit, reportDropped } from './report.ts'
-import { assembleParts, beginHeight, type Running } from './running.ts'
+import { assembleParts, beginHeight, releaseEarlyVotes, type Running } from './running.ts'
 import type { Sealing } from './sealing.ts'
 import type { BuiltInEngine, Standing } from './standing.ts'
 import { noteActivity, statusOf } from './status.ts'
@@ -462,7 +462,7 @@ export class PbftDriver implements BuiltInEngine {
       // A new committee has other connections.
       this.#arePeersDue = true
     }
-    if (event.type === 'executed' || event.type === 'head') this.#readEarlyVotes(running)
+    if (event.type === 'executed' || event.type === 'head') releaseEarlyVotes(running, this.#inbox)
     running.state = transition.state
     return transition
   }
@@ -484,12 +484,6 @@ export class PbftDriver implements BuiltInEngine {
     }
     // Any event may give this node the right to seal, or end it.
     this.#isTickDue = true
-  }
-
-  /** Each is then counted, dropped or kept again. */
-  #readEarlyVotes({ earlyVotes }: Running): void {
-    for (const incoming of earlyVotes.values()) this.#inbox.push(incoming)
-    earlyVotes.clear()
   }
 
   #deadlineMs(): number {

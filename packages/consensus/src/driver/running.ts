@@ -6,7 +6,7 @@ import type { PbftState } from '../pbft/state.ts'
 import type { ChainView } from './chain-view.ts'
 import { Effects } from './effects.ts'
 import { Executions } from './executions.ts'
-import type { Incoming } from './inbox.ts'
+import type { Inbox, Incoming } from './inbox.ts'
 import { MissingTransactions } from './missing-transactions.ts'
 import { ProposalCheck } from './proposal-check.ts'
 import { Sealer } from './sealing.ts'
@@ -67,4 +67,10 @@ export function beginHeight(running: Running, { head, txCountLimit }: ChainView)
   running.check.clear()
   running.transactions.clear()
   running.faulty.clear()
+}
+
+/** Each vote is then counted, dropped or kept again. */
+export function releaseEarlyVotes({ earlyVotes }: Running, inbox: Inbox): void {
+  for (const incoming of earlyVotes.values()) inbox.push(incoming)
+  earlyVotes.clear()
 }

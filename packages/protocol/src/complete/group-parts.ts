@@ -59,7 +59,14 @@ export function dropsForWork(pool: Pick<CompletePool, 'dropForWork'>): boolean {
   return pool.dropForWork !== dropsNothing
 }
 
-const SYNC = ['hasCppMembers', 'difference', 'prioritize', 'whenHeld', 'yieldTo'] as const
+const SYNC = [
+  'hasCppMembers',
+  'difference',
+  'prioritize',
+  'whenHeld',
+  'yieldTo',
+  'commitProof',
+] as const
 
 /** A synchroniser inside the node. */
 export type CompleteSync = Complete<Synchronizer, (typeof SYNC)[number]>
@@ -74,6 +81,7 @@ export const completeSync: Completer<
   difference: () => undefined,
   prioritize: (transactions: readonly string[]) => sync.hasten(transactions),
   whenHeld: async () => false,
+  commitProof: () => undefined,
   yieldTo: (write: Promise<void>) => write,
 }))
 
