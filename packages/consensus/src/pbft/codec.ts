@@ -45,7 +45,7 @@ const HASH_BYTES = 32
 const NODE_ID_BYTES = 64
 
 /** Runs `read` and converts its errors to `CONSENSUS_INVALID_PACKET`. */
-export function reading<T>(part: string, read: () => T): T {
+function reading<T>(part: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
