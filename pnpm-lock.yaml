@@ -1222,9 +1222,6 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
-      '@bcos-ts/test-core':
-        specifier: workspace:^
-        version: link:../test-core
     devDependencies:
       '@bcos-ts/testing':
         specifier: workspace:^
@@ -1772,9 +1769,9 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
-      '@bcos-ts/test-core':
+      '@bcos-ts/testing':
         specifier: workspace:^
-        version: link:../test-core
+        version: link:../testing
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1788,9 +1785,6 @@ importers:
       '@bcos-ts/rpc':
         specifier: workspace:^
         version: link:../rpc
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
@@ -1861,12 +1855,6 @@ importers:
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1877,9 +1865,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      '@types/pg':
-        specifier: 'catalog:'
-        version: 8.23.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1921,31 +1906,37 @@ importers:
 
   packages/storage-sql:
     dependencies:
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-    devDependencies:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.26.6(@types/node@20.19.25)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -1969,22 +1960,6 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
-  packages/test-core:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.25
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
-
   packages/testing:
     dependencies:
       '@bcos-ts/common':
@@ -1996,9 +1971,6 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/test-core':
-        specifier: workspace:^
-        version: link:../test-core
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

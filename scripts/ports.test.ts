@@ -31,7 +31,7 @@ const VARIANTS: ReadonlySet<string> = new Set(['ofChain', 'ofEthereum'])
 const CALLBACKS =
   /^(?:ledger\/src\/tx-pool\/.* (?:hasCppMembers|standingOf)|light-client\/.* commitProof|precompiled\/.* noteCppCrash|secure-link\/.* onRefused)$/
 
-const NOT_OF_THE_NODE = /^(?:protocol\/src\/complete|sdk|simulation|test-core|testing|web)\//
+const NOT_OF_THE_NODE = /^(?:protocol\/src\/complete|sdk|simulation|testing|web)\//
 
 it('only adapters call an optional method of a port, apart from a few abilities', () => {
   const ports = readdirSync(PORTS).map((file) => readFileSync(join(PORTS, file), 'utf8'))

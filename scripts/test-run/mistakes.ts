@@ -38,7 +38,7 @@ export const MISTAKES: readonly Mistake[] = [
   },
   {
     name: 'storage: a replaced process still writes to a database server',
-    file: 'packages/storage-crud/src/sql/lease.ts',
+    file: 'packages/storage-sql/src/lease.ts',
     correct: 'if (Number(token) !== this.#token) {',
     wrong: 'if (Number.isNaN(Number(token))) {',
     foundBy: 'packages/storage-sql/test/outage.test.ts',

@@ -13,7 +13,7 @@ import { createBlockTables } from '@bcos-ts/storage-crud'
 import { createSqlStorage, type SqlStorage, sqlReports } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
 import { ROWS, TRANSACTIONS } from '../../indexer/src/reports/tables.ts'
-import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
+import { loadDialect } from '../../storage-sql/src/load-dialect.ts'
 
 const SERVERS = [
   { name: 'postgres', system: 'postgres', release: undefined },

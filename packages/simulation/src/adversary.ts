@@ -1,7 +1,7 @@
 import { toHex } from '@bcos-ts/common'
 import { PacketId, PbftPacketType, type VoteKind } from '@bcos-ts/consensus'
 import { type CryptoSuite, P2pModule } from '@bcos-ts/protocol/ports'
-import type { NodeEnvironment } from '@bcos-ts/test-core/internal'
+import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
 import { asPacket, type SignedPacket, signedPacketOf, Toolbox } from './adversaries/toolbox.ts'
 import type { ModelMessage } from './model/message.ts'
 import type { ModelIdentity, ModelNode } from './model/node.ts'

@@ -6,7 +6,7 @@ import {
   raftQuorum,
 } from '@bcos-ts/consensus'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
-import type { Prng } from '@bcos-ts/test-core/internal'
+import type { Prng } from '@bcos-ts/testing/simulator'
 import type { ModelEpoch } from './model/chain.ts'
 import { raftOn, rpbftOn } from './model/other-engines.ts'
 

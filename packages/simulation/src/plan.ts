@@ -17,7 +17,7 @@ import {
   MIXED_FAULTS,
   type Prng,
   type Skew,
-} from '@bcos-ts/test-core/internal'
+} from '@bcos-ts/testing/simulator'
 import type { AdversaryKind } from './adversaries/adversary.ts'
 import type { ModelEpoch } from './model/chain.ts'
 import type { CompanionKind } from './model/companion.ts'

@@ -9,7 +9,7 @@ import {
   type NodeEnvironment,
   Prng,
   SimulatedCluster,
-} from '@bcos-ts/test-core/internal'
+} from '@bcos-ts/testing/simulator'
 import { ByzantineNode } from './adversaries/byzantine-node.ts'
 import { Recordings } from './adversaries/recordings.ts'
 import { Adversary } from './adversary.ts'

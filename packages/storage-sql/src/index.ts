@@ -3,4 +3,16 @@
  * when a database is opened.
  * @module
  */
-export * from '@bcos-ts/storage-crud/internal/sql'
+export type { DatabaseAddress, DatabaseState, DatabaseTls } from '@bcos-ts/storage-crud/server'
+export type { DatabaseSystem } from './dialect.ts'
+export { inspectDatabase } from './inspect.ts'
+export {
+  createSqlStorage,
+  createSqlView,
+  sqlKind,
+  type SqlStorage,
+  type SqlStorageInit,
+  type SqlView,
+  type SqlViewInit,
+} from './sql-storage.ts'
+export { sqlReports } from './report-database.ts'

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { expect, it, onTestFinished } from 'vitest'
-import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
-import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
+import { mysqlDialect } from '../src/mysql-dialect.ts'
+import { postgresDialect } from '../src/postgres-dialect.ts'
 import { type TestDatabases, withEachDatabase } from './databases.ts'
 
 const commit = (storage: SqlStorage, blockNumber: number): Promise<void> => {

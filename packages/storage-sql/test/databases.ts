@@ -13,15 +13,12 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, inject } from 'vitest'
-import type { ResultRows } from '../../storage-crud/src/sql/dialect.ts'
-import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
+import type { ResultRows } from '../src/dialect.ts'
+import { loadDialect } from '../src/load-dialect.ts'
 import type { ServerAddress } from './shared-servers.ts'
 
 /** The thread runs the built package. */
-export const THREAD_FILE: URL = new URL(
-  '../../storage-crud/dist/sql/database-thread.js',
-  import.meta.url,
-)
+export const THREAD_FILE: URL = new URL('../dist/database-thread.js', import.meta.url)
 
 /** Address of a running server that replaces those of this machine. */
 const GIVEN: readonly string[] = [process.env['BCOS_TS_TEST_SERVER'] ?? []].flat()

@@ -15,9 +15,9 @@ import {
   startDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterEach, expect, it } from 'vitest'
-import type { SqlConnection } from '../../storage-crud/src/sql/dialect.ts'
-import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
-import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
+import type { SqlConnection } from '../src/dialect.ts'
+import { mysqlDialect } from '../src/mysql-dialect.ts'
+import { postgresDialect } from '../src/postgres-dialect.ts'
 import { describeEachDatabase, openDatabase } from './databases.ts'
 
 const PATIENCE_MS = 240_000

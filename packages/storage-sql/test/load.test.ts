@@ -3,9 +3,9 @@
 import { SYSTEM_TABLES } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
-import { KnownTables } from '../../storage-crud/src/sql/known-tables.ts'
-import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
-import { Scanner, type ScanPosition } from '../../storage-crud/src/sql/scan.ts'
+import { KnownTables } from '../src/known-tables.ts'
+import { loadDialect } from '../src/load-dialect.ts'
+import { Scanner, type ScanPosition } from '../src/scan.ts'
 import { withEachDatabase } from './databases.ts'
 
 type Fields = Readonly<Record<string, string>>

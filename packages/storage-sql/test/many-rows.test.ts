@@ -1,7 +1,7 @@
 import { eventually } from '@bcos-ts/common/internal/testing'
 // @module-tag system
 import { expect, it, onTestFinished } from 'vitest'
-import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
+import { loadDialect } from '../src/load-dialect.ts'
 import { runSql, sqlOfGuide, type TestDatabases, withEachDatabase } from './databases.ts'
 import {
   BYTE_TEXTS,

@@ -3,8 +3,8 @@
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { afterEach, expect, it } from 'vitest'
-import { Lease } from '../../storage-crud/src/sql/lease.ts'
-import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
+import { Lease } from '../src/lease.ts'
+import { loadDialect } from '../src/load-dialect.ts'
 import { withEachDatabase } from './databases.ts'
 
 const row = (value: string, blockNumber: number): StoredRow => ({
@@ -164,8 +164,8 @@ async function takeAway(
   { system, server, nameOf }: ReturnType<Parameters<Parameters<typeof withEachDatabase>[1]>[0]>,
   database: number,
 ): Promise<void> {
-  const { mysqlDialect } = await import('../../storage-crud/src/sql/mysql-dialect.ts')
-  const { postgresDialect } = await import('../../storage-crud/src/sql/postgres-dialect.ts')
+  const { mysqlDialect } = await import('../src/mysql-dialect.ts')
+  const { postgresDialect } = await import('../src/postgres-dialect.ts')
   const dialect = system === 'mysql' ? mysqlDialect : postgresDialect
   const connection = await dialect.connect({ ...server, database: nameOf(database) })
   await connection.run("UPDATE _bcos_ts_state_ SET holder = '', beat = 0")

@@ -5,7 +5,7 @@ import type { RowsOfKey, StateTables, TableStorage } from '@bcos-ts/protocol/por
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { inspectDatabase, type SqlStorage, type SqlStorageInit } from '@bcos-ts/storage-sql'
 import { expect, onTestFinished } from 'vitest'
-import type { ResultRows } from '../../storage-crud/src/sql/dialect.ts'
+import type { ResultRows } from '../src/dialect.ts'
 import { runSql, type TestDatabases } from './databases.ts'
 
 type Values = Readonly<Record<string, string>>

@@ -7,7 +7,7 @@ import { createMysqlView, type SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { createPostgresView } from '@bcos-ts/storage-sql/postgres'
 import type { DatabaseServer, DatabaseSystem } from '@bcos-ts/testing/servers'
 import { expect, it } from 'vitest'
-import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
+import { postgresDialect } from '../src/postgres-dialect.ts'
 import { THREAD_FILE, withEachDatabase } from './databases.ts'
 
 const READER = { user: 'reader', password: 'secret' }

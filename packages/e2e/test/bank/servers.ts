@@ -3,7 +3,7 @@ import {
   type DatabaseSystem,
   startDatabaseServer,
 } from '@bcos-ts/testing/servers'
-import { loadDialect } from '../../../storage-crud/src/sql/load-dialect.ts'
+import { loadDialect } from '../../../storage-sql/src/load-dialect.ts'
 
 /** Database servers that start when a plan first needs them. */
 export class Servers {

@@ -28,7 +28,7 @@ const SMALL_THREADS = [
   'crypto/dist/node/batches/batch-worker.js',
   'service/dist/lists/reading/list-thread.js',
   'storage-mongodb/dist/mongo-thread.js',
-  'storage-crud/dist/sql/database-thread.js',
+  'storage-sql/dist/database-thread.js',
 ].map((file) => join(PACKAGES, file))
 const LARGE_THREADS = [
   'evm-ethereumjs/dist/evm-thread.js',

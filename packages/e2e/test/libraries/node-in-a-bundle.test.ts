@@ -50,7 +50,7 @@ it('a chain runs from one file in CommonJS, and what needs a thread names the re
 
 const STORES = `
 import { openRecordStore } from '@bcos-ts/storage-crud/level'
-import { createPostgresStorage } from '@bcos-ts/storage-crud/postgres'
+import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
 
 const report = (error) => console.log(error.code, error.message)
 openRecordStore('records')

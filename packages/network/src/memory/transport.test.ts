@@ -1,4 +1,4 @@
-import { describeTransport } from '../compliance.ts'
+import { describeTransport } from '@bcos-ts/testing/compliance'
 import { createMemoryHub, memoryTransport } from './index.ts'
 
 const hub = createMemoryHub()

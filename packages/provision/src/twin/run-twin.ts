@@ -5,7 +5,7 @@
  *
  * Invariants:
  * - At most one twin signs, because a node stores each vote before it sends it, and only the holder of the lease of a
- *   database can store anything (storage-crud/src/sql/lease.ts).
+ *   database can store anything (storage-sql/src/lease.ts).
  * - A twin never starts on an empty database for a group that the other twin runs. It would not know the votes of that twin.
  * @module
  */

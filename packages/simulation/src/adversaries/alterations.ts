@@ -12,7 +12,7 @@ import {
   encodeList,
   type RlpList,
 } from '@bcos-ts/protocol'
-import { Prng } from '@bcos-ts/test-core/internal'
+import { Prng } from '@bcos-ts/testing/simulator'
 
 /** A decoder that cuts or rounds a number loses one of these. */
 const STEPS = [1n, 2n ** 8n, 2n ** 16n, 2n ** 32n, 2n ** 32n, 2n ** 53n] as const

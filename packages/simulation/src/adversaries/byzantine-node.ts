@@ -1,5 +1,5 @@
 import type { PbftHost } from '@bcos-ts/consensus'
-import type { NodeEnvironment } from '@bcos-ts/test-core/internal'
+import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
 import type { ModelMessage } from '../model/message.ts'
 import type { ModelNode } from '../model/node.ts'
 import type { AdversaryKind, Behaviour } from './adversary.ts'

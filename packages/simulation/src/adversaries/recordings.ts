@@ -6,7 +6,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import { decodeEnvelope, PacketId } from '@bcos-ts/consensus'
 import { decodeList, decodeSequence } from '@bcos-ts/protocol'
-import type { Prng } from '@bcos-ts/test-core/internal'
+import type { Prng } from '@bcos-ts/testing/simulator'
 import { isLockProof } from '../model/trace.ts'
 import { altered } from './alterations.ts'
 

@@ -26,7 +26,7 @@ import {
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
 import { type BlockHeader, encodeHeader, type HashText } from '@bcos-ts/protocol'
 import { type CryptoSuite, P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
-import type { NodeEnvironment, Prng } from '@bcos-ts/test-core/internal'
+import type { NodeEnvironment, Prng } from '@bcos-ts/testing/simulator'
 import { executeModel } from '../model/chain.ts'
 import type { ModelMessage } from '../model/message.ts'
 import type { ModelIdentity, ModelNode } from '../model/node.ts'

@@ -27,7 +27,7 @@ import {
   type SystemConfigValue,
   type TransactionCount,
 } from '@bcos-ts/protocol/ports'
-import type { NodeDisk } from '@bcos-ts/test-core/internal'
+import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 
 /** Members for the block after this height. */

@@ -1,7 +1,7 @@
 import { Emitter, every } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
-import type { NodeEnvironment } from '@bcos-ts/test-core/internal'
+import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
 import type { ModelMessage } from './message.ts'
 
 /** Delay until a node notices a lost or restored session. */

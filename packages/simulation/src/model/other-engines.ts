@@ -8,7 +8,7 @@ import {
   type step,
 } from '@bcos-ts/consensus'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
-import type { Prng } from '@bcos-ts/test-core/internal'
+import type { Prng } from '@bcos-ts/testing/simulator'
 
 /** Source of randomness in a simulated world. */
 const randomOf = (prng: Prng) => ({ bytes: (count: number) => prng.bytes(count) })

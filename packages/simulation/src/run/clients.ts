@@ -1,6 +1,6 @@
 import { type HashText, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import type { Prng, SimulatedCluster } from '@bcos-ts/test-core/internal'
+import type { Prng, SimulatedCluster } from '@bcos-ts/testing/simulator'
 import type { Checker } from '../checker.ts'
 import type { CompanionKind } from '../model/companion.ts'
 import type { ModelNode } from '../model/node.ts'

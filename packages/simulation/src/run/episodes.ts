@@ -13,7 +13,7 @@ import {
   type SimulatedCluster,
   type Site,
   transferMs,
-} from '@bcos-ts/test-core/internal'
+} from '@bcos-ts/testing/simulator'
 import type { Checker } from '../checker.ts'
 import { hasBlocks } from '../model/trace.ts'
 import type { Clients } from './clients.ts'

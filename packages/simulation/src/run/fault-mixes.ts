@@ -1,4 +1,4 @@
-import { type FaultProfile, MIXED_FAULTS } from '@bcos-ts/test-core/internal'
+import { type FaultProfile, MIXED_FAULTS } from '@bcos-ts/testing/simulator'
 
 /** Faults of a run, and the probability of lost votes. */
 export interface FaultMix {

@@ -1,4 +1,4 @@
-import type { NodeEnvironment, SimulatedNode } from '@bcos-ts/test-core/internal'
+import type { NodeEnvironment, SimulatedNode } from '@bcos-ts/testing/simulator'
 import type { ModelMessage } from '../model/message.ts'
 import type { ModelNode } from '../model/node.ts'
 

@@ -8,7 +8,7 @@ import {
 } from '@bcos-ts/protocol'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createSimulatedSuite } from '../simulator.ts'
+import { createSimulatedSuite } from '../simulator/index.ts'
 import { anyBlock, anyReceipt, anyTransaction } from './index.ts'
 
 const suite = createSimulatedSuite()

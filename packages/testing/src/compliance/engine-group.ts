@@ -1,7 +1,7 @@
 import { compareBytes, EMPTY_BYTES, every, toHex } from '@bcos-ts/common'
 import { type HashText, type NodeId, signTransaction, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair, SyncedBlockEvidence } from '@bcos-ts/protocol/ports'
-import { createSimulatedSuite, World } from '@bcos-ts/test-core/internal'
+import { createSimulatedSuite, World } from '../simulator/index.ts'
 import { type CreateTestedEngine, type EngineGroup, EngineNode } from './engine-node.ts'
 
 export const SEALERS = 4

@@ -38,7 +38,7 @@ import {
   type Synchronizer,
   type TxPool,
 } from '@bcos-ts/protocol/ports'
-import { Prng, type World } from '@bcos-ts/test-core/internal'
+import { Prng, type World } from '../simulator/index.ts'
 
 const LINK_MS = 5
 const DISK_MS = 2

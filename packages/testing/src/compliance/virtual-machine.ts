@@ -9,8 +9,8 @@ import {
   type VmMessage,
   type VmStatus,
 } from '@bcos-ts/protocol/ports'
-import { simulatedHash } from '@bcos-ts/test-core/internal'
 import { describe, expect, it } from 'vitest'
+import { simulatedHash } from '../simulator/index.ts'
 
 /** What the suite gives a machine. It is an `InterpreterInit` of `@bcos-ts/evm-adapter`. */
 export interface VirtualMachineTestInit {

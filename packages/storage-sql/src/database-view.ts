@@ -1,14 +1,14 @@
 import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError } from '../index.ts'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
 import {
   databaseNameOf,
   persistently,
   type ScanPage,
   type ServerDatabaseView,
   type ThreadData,
-} from '../server/index.ts'
+} from '@bcos-ts/storage-crud/server'
 import { connect } from './connect.ts'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'

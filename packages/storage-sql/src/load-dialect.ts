@@ -1,5 +1,5 @@
-import { StorageOpenError } from '../index.ts'
-import { type DatabaseAddress, databaseNameOf } from '../server/index.ts'
+import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { type DatabaseAddress, databaseNameOf } from '@bcos-ts/storage-crud/server'
 import type { DatabaseSystem, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'
 

@@ -3,14 +3,14 @@
  * @module
  */
 import { createSecureContext } from 'node:tls'
-import { StorageOpenError } from '../index.ts'
+import { StorageOpenError } from '@bcos-ts/storage-crud'
 import {
   type Credentials,
   type DatabaseAddress,
   databaseNameOf,
   readCredentials,
   reasonOf,
-} from '../server/index.ts'
+} from '@bcos-ts/storage-crud/server'
 import type { DatabaseSystem, Failure, SqlConnection, SqlDialect } from './dialect.ts'
 
 const REMEDIES: Partial<Record<Failure, string>> = {

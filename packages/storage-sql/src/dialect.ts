@@ -4,7 +4,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import type { VersionRules } from '@bcos-ts/protocol'
-import type { DatabaseAddress } from '../server/index.ts'
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A value of a result as bytes; `null` for a missing one. */
 export type Cell = ByteText | null

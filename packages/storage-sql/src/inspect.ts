@@ -1,12 +1,12 @@
 import { textToUtf8 } from '@bcos-ts/common'
-import { DatabaseUnavailableError, StorageOpenError } from '../index.ts'
+import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
 import {
   type DatabaseAddress,
   databaseNameOf,
   type DatabaseState,
   reasonOf,
   TERM_MS,
-} from '../server/index.ts'
+} from '@bcos-ts/storage-crud/server'
 import { explained } from './connect.ts'
 import type { DatabaseSystem, SqlConnection, SqlDialect } from './dialect.ts'
 import { listOddTables } from './known-tables.ts'

@@ -1,7 +1,11 @@
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
 import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError, StorageNotOpenError, StorageOpenError } from '../index.ts'
+import {
+  DatabaseUnavailableError,
+  StorageNotOpenError,
+  StorageOpenError,
+} from '@bcos-ts/storage-crud'
 import {
   DatabaseBehindError,
   type DatabaseEvents,
@@ -10,7 +14,7 @@ import {
   type ScanPage,
   type ServerDatabase,
   type ThreadData,
-} from '../server/index.ts'
+} from '@bcos-ts/storage-crud/server'
 import { listBacklog, readBacklog } from './backlog.ts'
 import { connect } from './connect.ts'
 import type { ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'

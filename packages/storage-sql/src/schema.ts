@@ -6,7 +6,7 @@
 import { createThrottle } from '@bcos-ts/common/internal'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import type { DatabaseEvents } from '../server/index.ts'
+import type { DatabaseEvents } from '@bcos-ts/storage-crud/server'
 import type { ServerTraits } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'
 import type { Link } from './link.ts'

@@ -5,7 +5,13 @@
  */
 import { bytesToText, concatBytes, textToBytes } from '@bcos-ts/common'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { decodeRows, placeOf, RowEncoder, splitPlace, withDelta } from '../driver.ts'
+import {
+  decodeRows,
+  placeOf,
+  RowEncoder,
+  splitPlace,
+  withDelta,
+} from '@bcos-ts/storage-crud/driver'
 import { recordOfKey } from './names.ts'
 import type { DataRecord } from './records.ts'
 import type { PlannedWrite } from './statements.ts'

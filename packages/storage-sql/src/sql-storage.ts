@@ -1,5 +1,5 @@
 import { findProgram } from '@bcos-ts/common/internal/files'
-import { StorageOpenError } from '../errors.ts'
+import { StorageOpenError } from '@bcos-ts/storage-crud'
 import {
   createServerStorage,
   createServerView,
@@ -8,7 +8,7 @@ import {
   type ServerStorageInit,
   type ServerView,
   type ServerViewInit,
-} from '../server/index.ts'
+} from '@bcos-ts/storage-crud/server'
 import type { DatabaseSystem } from './dialect.ts'
 
 /** A database for one group of one node. */

@@ -3,8 +3,8 @@
  * @module
  */
 import { bytesToText, type ByteText, fromHex, messageOf, utf8ToText } from '@bcos-ts/common'
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import { Client } from 'pg'
-import type { DatabaseAddress } from '../server/index.ts'
 import { credentialsOf } from './connect.ts'
 import type { Cell, Failure, ResultRows, SqlConnection } from './dialect.ts'
 import { codeOf, CONNECT_MS, isTlsRefusal, QUERY_MS } from './driver-help.ts'
