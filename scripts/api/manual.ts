@@ -1,0 +1,21 @@
+/**
+ * The manual: the pages that users read, and the examples.
+ * @module
+ */
+
+/** The text of each file, by its path from the root of the repository. */
+export type Manual = ReadonlyMap<string, string>
+
+const PAGE = /^(?:docs\/(?!adr\/).*|README|SECURITY|packages\/[^/]+\/README|examples\/.*)\.md$/
+const EXAMPLE = /^examples\/.*\.(?:[cm]?[jt]s|tsx)$/
+const CODE = /```[^]*?```|`[^`\n]+`/g
+
+export const isInManual = (path: string): boolean => PAGE.test(path) || EXAMPLE.test(path)
+
+/** The words in the code of the pages, and in the examples. */
+export function shownWords(manual: Manual): ReadonlySet<string> {
+  const code = [...manual].flatMap(([path, text]) =>
+    PAGE.test(path) ? (text.match(CODE) ?? []) : text,
+  )
+  return new Set(code.join('\n').match(/[A-Za-z_$][\w$]*/g))
+}
