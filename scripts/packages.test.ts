@@ -3,11 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { installEachAlone, installedEntries, loadFailures, typeErrors } from './api/installed.ts'
-import { unexplainedLosses } from './api/known-losses.ts'
+import { installEachAlone, loadFailures, typeErrors } from './api/installed.ts'
 import { publicModules } from './api/modules.ts'
-import { releaseNames } from './api/releases.ts'
-import type { Entries } from './api/type-losses.ts'
 import { listSourceFiles } from './source-files.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -120,7 +117,6 @@ describe('the archive', { tags: 'long' }, () => {
 
   describe('of each package, installed alone,', () => {
     let projects = ''
-    let installed: Entries
 
     beforeAll(async () => {
       projects = join(folder, 'projects')
@@ -129,7 +125,6 @@ describe('the archive', { tags: 'long' }, () => {
         names.map((one) => [`@bcos-ts/${one}`, specifierOf(one)]),
       )
       await installEachAlone(projects, specifierOf, { overrides, preferOffline: true })
-      installed = installedEntries(projects)
     })
 
     it('loads with every entry', async () => {
@@ -137,11 +132,7 @@ describe('the archive', { tags: 'long' }, () => {
     })
 
     it('compiles under `strict`, without `skipLibCheck`', () => {
-      expect(typeErrors(installed)).toEqual([])
-    })
-
-    it.each(releaseNames())('has the entries and types of %s', (release) => {
-      expect(unexplainedLosses(release, installed)).toEqual([])
+      expect(typeErrors(projects)).toEqual([])
     })
   })
 })

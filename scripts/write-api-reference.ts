@@ -2,13 +2,11 @@
 import { join } from 'node:path'
 import { Application } from 'typedoc'
 import { publicModules } from './api/modules.ts'
+import { isInternal } from './api/shown-names.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const [folder = join(ROOT, 'site', 'dist', 'api')] = process.argv.slice(2)
-// Entries that only have a declaration file are deprecated names of others. Internal ones are for sibling packages.
-const modules = publicModules(ROOT).filter(
-  ({ name, source }) => !source.endsWith('.d.ts') && !name.includes('/internal'),
-)
+const modules = publicModules(ROOT).filter(({ name }) => !isInternal(name))
 
 const app = await Application.bootstrap({
   name: 'bcos-ts',

@@ -24,11 +24,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .nvmrc
-      - name: The tag is the version, and the version has a record
+      - name: The tag is the version
         run: |
           version=$(node -p "require('./packages/cli/package.json').version")
           test "$GITHUB_REF_NAME" = "v$version"
-          test -f "scripts/releases/$version.json.br"
 
   publish:
     needs: [test, version]

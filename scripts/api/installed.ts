@@ -9,7 +9,6 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import ts from 'typescript'
 import { publicModules } from './modules.ts'
-import type { Entries } from './type-losses.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 const modules = publicModules(ROOT)
@@ -76,9 +75,9 @@ export function loadFailures(folder: string): Promise<string> {
 }
 
 /** The installed declarations, as a strict program sees them. */
-export function installedEntries(folder: string): Entries {
+function installedProgram(folder: string): ts.Program {
   const options = { ...STRICT, typeRoots: [join(folder, 'node_modules', '@types')] }
-  const files = modules.map(({ name, packageName }): [string, string] => {
+  const files = modules.map(({ name, packageName }) => {
     const from = programOf(folder, packageName)
     const { resolvedModule } = ts.resolveModuleName(
       name,
@@ -90,15 +89,14 @@ export function installedEntries(folder: string): Entries {
       ts.ModuleKind.ESNext,
     )
     if (resolvedModule?.extension !== ts.Extension.Dts) throw new Error(`${name} has no types`)
-    return [name, resolvedModule.resolvedFileName]
+    return resolvedModule.resolvedFileName
   })
-  const roots = files.map(([, file]) => file)
-  return { program: ts.createProgram(roots, options), files: new Map(files) }
+  return ts.createProgram(files, options)
 }
 
 /** The errors of the compiler, also in the declarations of dependencies. */
-export function typeErrors({ program }: Entries): readonly string[] {
-  return ts.getPreEmitDiagnostics(program).map(({ file, messageText }) => {
+export function typeErrors(folder: string): readonly string[] {
+  return ts.getPreEmitDiagnostics(installedProgram(folder)).map(({ file, messageText }) => {
     const path = file?.fileName.split('/node_modules/').at(-1)
     return `${path}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`
   })

@@ -1,6 +1,6 @@
 /**
- * What is kept about the public surface is an outline: each line stands below a line that is indented less. Nothing
- * in it may disappear, anything may be added.
+ * What a release has promised is kept as an outline: each line stands below a line that is indented less. Anything may
+ * be added, and what disappears needs a line in the changelog.
  * @module
  */
 
@@ -45,4 +45,20 @@ export function missingLines(before: string, now: string): readonly string[] {
   const missing = pathsOf(before).filter((path) => !isKept(path))
   const gone = new Set(missing)
   return missing.filter((path) => !gone.has(path.slice(0, Math.max(0, path.lastIndexOf(' › ')))))
+}
+
+const NAME = /[\w@./-]+/g
+
+/** The missing lines whose last part the changelog does not name in code. A flag counts by its long form, and a command by its last word. */
+export function unannounced(missing: readonly string[], changelog: string): readonly string[] {
+  const named = new Set((changelog.match(/`[^`\n]+`/g) ?? []).join(' ').match(NAME))
+  return missing.filter((line) => {
+    const [name = ''] =
+      line
+        .split(' › ')
+        .at(-1)!
+        .replace(/^-\w, |^bcos-ts (?:\S+ )*/, '')
+        .match(NAME) ?? []
+    return !named.has(name)
+  })
 }

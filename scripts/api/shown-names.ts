@@ -43,12 +43,16 @@ export function namedBy(program: ts.Program, { declarations = [] }: ts.Symbol): 
     if (symbol !== undefined) named.push(declared(checker, symbol))
     ts.forEachChild(node, visit)
   }
-  for (const one of declarations) if (!program.isSourceFileDefaultLibrary(one.getSourceFile())) visit(one)
+  for (const one of declarations)
+    if (!program.isSourceFileDefaultLibrary(one.getSourceFile())) visit(one)
   return named
 }
 
 /** The public exports that no shown name leads to. */
-export function unshownExports(sources: PublicSources, words: ReadonlySet<string>): readonly Export[] {
+export function unshownExports(
+  sources: PublicSources,
+  words: ReadonlySet<string>,
+): readonly Export[] {
   const all = publicExports(sources)
   const shown = all.filter(({ name }) => words.has(name) || name.endsWith('Error'))
   const needed = new Set(shown.map(({ symbol }) => symbol))

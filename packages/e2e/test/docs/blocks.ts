@@ -46,8 +46,10 @@ export interface Block {
 export const PROMPT = /^(?:\$|\[group:\d+\]>) /
 const PART = /^( *)(?:```(\w*)\n(.*?)^\1```|<!-- (.*?)-->)/gms
 
-export function blocksOf(page: string): readonly Block[] {
-  const text = readFileSync(join(ROOT, page), 'utf8')
+export function blocksOf(
+  page: string,
+  text: string = readFileSync(join(ROOT, page), 'utf8'),
+): readonly Block[] {
   const blocks: Block[] = []
   let marks = new Map<(typeof MARKS)[number], string>()
   let end = 0

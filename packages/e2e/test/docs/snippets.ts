@@ -25,7 +25,7 @@ contract Counter {
 }`
 
 /** What the READMEs assume: a running chain, a stopped one, a compiled contract, and certificates for TLCP. */
-async function prepare(reader: Reader): Promise<void> {
+export async function prepare(reader: Reader): Promise<void> {
   const { abi, code } = compileText(COUNTER, 'Counter')
   reader.save('counter.json', JSON.stringify({ abi, code: toHex(code) }))
   const member = testMember(testAuthority(), 'server')
