@@ -76,7 +76,7 @@ describe.skipIf(!hasEarlierRelease)(`an alliance of ${RELEASE}${note}`, () => {
           `#!/bin/sh\nexec '${process.execPath}' '${COMMAND}' "$@"\n`,
         )
       const [restart = [], proposals = [], [newKey = ''] = [], [terms = ''] = []] = blocksOf(
-        'docs/operating/upgrade-older.md',
+        'docs/operating/upgrade.md',
       ).map(commandsOf)
       for (const name of NAMES) {
         for (const command of restart) await members.type(name, command)
