@@ -39,6 +39,9 @@ catalogs:
     '@ethereumjs/util':
       specifier: 10.1.3
       version: 10.1.3
+    '@exodus/bytes':
+      specifier: 1.16.0
+      version: 1.16.0
     '@harperfast/rocksdb-js':
       specifier: 2.15.0
       version: 2.15.0
@@ -96,6 +99,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    cookie:
+      specifier: 1.1.1
+      version: 1.1.1
     csv-parse:
       specifier: 7.0.3
       version: 7.0.3
@@ -129,6 +135,9 @@ catalogs:
     koffi:
       specifier: 3.3.6
       version: 3.3.6
+    modern-tar:
+      specifier: 0.8.7
+      version: 0.8.7
     mongodb:
       specifier: 7.10.1
       version: 7.10.1
@@ -180,6 +189,9 @@ catalogs:
     rolldown:
       specifier: 1.2.19
       version: 1.2.19
+    saxen:
+      specifier: 11.2.0
+      version: 11.2.0
     secp256k1:
       specifier: 5.0.2
       version: 5.0.2
@@ -560,6 +572,9 @@ importers:
       hyparquet-writer:
         specifier: 'catalog:'
         version: 0.17.0
+      saxen:
+        specifier: 'catalog:'
+        version: 11.2.0
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -1437,6 +1452,9 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
+      modern-tar:
+        specifier: 'catalog:'
+        version: 0.8.7
     devDependencies:
       '@bcos-ts/solidity':
         specifier: workspace:^
@@ -1692,6 +1710,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@exodus/bytes':
+        specifier: 'catalog:'
+        version: 1.16.0(@noble/hashes@2.5.1)
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
@@ -1704,6 +1725,9 @@ importers:
       read-excel-file:
         specifier: 'catalog:'
         version: 9.3.20
+      saxen:
+        specifier: 'catalog:'
+        version: 11.2.0
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -1744,6 +1768,9 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
+      '@exodus/bytes':
+        specifier: 'catalog:'
+        version: 1.16.0(@noble/hashes@2.5.1)
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
@@ -2045,6 +2072,9 @@ importers:
       '@bcos-ts/solidity':
         specifier: workspace:^
         version: link:../solidity
+      cookie:
+        specifier: 'catalog:'
+        version: 1.1.1
       openid-client:
         specifier: 'catalog:'
         version: 6.9.1
@@ -2485,6 +2515,15 @@ packages:
   '@ethereumjs/util@10.1.3':
     resolution: {integrity: sha512-PhezOVe4DFaC+QLIsnK/tiOaXjpjS2F9AH4Ez0EfWevFw9NWNSg95l7I0dWuHF0B7v9odm2Ijqwo0EnARXtUmA==}
     engines: {node: '>=20'}
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@gerrit0/mini-shiki@3.23.0':
     resolution: {integrity: sha512-bEMORlG0cqdjVyCEuU0cDQbORWX+kYCeo0kV1lbxF5bt4r7SID2l9bqsxJEM0zndaxpOUT7riCyIVEuqq/Ynxg==}
@@ -3864,6 +3903,10 @@ packages:
   convert-source-map@2.0.0:
     resolution: {integrity: sha512-Kvp459HrV2FEJ1CAsi1Ku+MY3kasH19TFykTz2xWmMeq6bk2NU3XXvfJ+Q61m0xktWwt+1HSYf3JZsTms3aRJg==}
 
+  cookie@1.1.1:
+    resolution: {integrity: sha512-ei8Aos7ja0weRpFzJnEA9UHJ/7XQmqglbRwnf2ATjcB9Wq874VKH9kfjjirM6UhU2/E5fFYadylyhFldcqSidQ==}
+    engines: {node: '>=18'}
+
   cookies@0.9.2:
     resolution: {integrity: sha512-8BIbcC6tPZMv2/PD4PrB3CtKks7LmAWhA7FRZK/6/b/WJ2RUz00KCga7gq50S4/RhZ22kxefRFGgsuts0v3eoA==}
     engines: {node: '>= 0.8'}
@@ -4385,6 +4428,10 @@ packages:
 
   minimatch@3.1.5:
     resolution: {integrity: sha512-VgjWUsnnT6n+NUk6eZq77zeFdpW2LWDzP6zFGrCbHXiYNul5Dzqk2HHQ5uFH2DNW5Xbp8+jVzaeNt94ssEEl4w==}
+
+  modern-tar@0.8.7:
+    resolution: {integrity: sha512-q17gyzLiCw2wf/Rcl5c3EA5ynB2hOHb5+qMpbaILOQBaTiBx9bumfXC5sMk0wQrVoLtlBhW77dJTnLArlczsGg==}
+    engines: {node: '>=18.0.0'}
 
   module-error@1.0.2:
     resolution: {integrity: sha512-0yuvsqSCv8LbaOKhnsQ/T5JhyFlCYLPXK3U2sgV10zoKQwzs/MyfuQUOZQ1V/6OCOJsK/TRgNVrPuPDqtdMFtA==}
@@ -5576,6 +5623,10 @@ snapshots:
       '@noble/curves': 2.5.2
       '@noble/hashes': 2.5.1
 
+  '@exodus/bytes@1.16.0(@noble/hashes@2.5.1)':
+    optionalDependencies:
+      '@noble/hashes': 2.5.1
+
   '@gerrit0/mini-shiki@3.23.0':
     dependencies:
       '@shikijs/engine-oniguruma': 3.23.0
@@ -6529,6 +6580,8 @@ snapshots:
 
   convert-source-map@2.0.0: {}
 
+  cookie@1.1.1: {}
+
   cookies@0.9.2:
     dependencies:
       depd: 2.0.0
@@ -7068,6 +7121,8 @@ snapshots:
   minimatch@3.1.5:
     dependencies:
       brace-expansion: 1.1.22
+
+  modern-tar@0.8.7: {}
 
   module-error@1.0.2: {}
 

@@ -47,6 +47,7 @@ catalog:
   '@ethereumjs/evm': 10.1.3
   '@ethereumjs/rlp': 10.1.3
   '@ethereumjs/util': 10.1.3
+  '@exodus/bytes': 1.16.0
   '@harperfast/rocksdb-js': 2.15.0
   '@lezer/highlight': 1.2.5
   '@noble/ciphers': 2.5.0
@@ -58,11 +59,14 @@ catalog:
   classic-level: 3.0.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  # The last major release for Node.js 20.
+  cookie: 1.1.1
   csv-parse: 7.0.3
   fflate: 0.8.4
   hyparquet: 1.31.5
   hyparquet-writer: 0.17.0
   jose: 6.3.1
+  modern-tar: 0.8.7
   mongodb: 7.10.1
   mysql2: 3.26.6
   openid-client: 6.9.1
@@ -73,6 +77,8 @@ catalog:
   preact: 11.2.0
   prom-client: 15.1.3
   read-excel-file: 9.3.20
+  # The parser of read-excel-file, so that both read a workbook alike.
+  saxen: 11.2.0
   secp256k1: 5.0.2
   semver: 7.7.3
   sm-crypto: 0.5.8

@@ -3,10 +3,11 @@
  * path names a new folder, and the node begins again at block 0.
  * @module
  */
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, resolve, sep } from 'node:path'
-import { typedPath, withHome } from '@bcos-ts/common/internal'
+import { textOfFile, utf8 } from '@bcos-ts/common'
+import { fromGbk, typedPath, withHome } from '@bcos-ts/common/internal'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
 
 /**
@@ -17,11 +18,17 @@ export function configuredPath(ini: IniFile, entry: IniEntry | undefined): strin
   if (entry === undefined || entry.value === '') return undefined
   const { value } = entry
   const place = (path: string): string => resolve(dirname(ini.file), path)
-  // C++ nodes and earlier releases take every character literally, and may have data there.
+  // A folder with the literal name can have the data, because C++ nodes take every character literally.
   if (existsSync(place(value))) return value
   const typed = typedPath(value)
   const path = withHome(typed, homedir)
   if (/^https?:/.test(path) || (path !== '' && existsSync(place(path)))) return path
+  // A short name in GBK, such as 茅台, is valid UTF-8 too.
+  const inGbk = /\P{ASCII}/u.test(typed) ? fromGbk(utf8(typed)) : undefined
+  if (inGbk !== undefined && existsSync(place(withHome(inGbk, homedir))))
+    return withHome(inGbk, homedir)
+  if (isOutsideUtf8(ini, entry, typed))
+    throw ini.invalid(entry, 'a path that exists, or a line in UTF-8: save the file in UTF-8')
   const expected = faultOf(withHome(typed, () => '/')) ?? garbledFolderOf(place(path))
   if (expected !== undefined) throw ini.invalid(entry, expected)
   return path
@@ -35,7 +42,14 @@ function faultOf(path: string): string | undefined {
   return undefined
 }
 
-/** A path in a GBK file was once used without decoding it. That folder may have the data. */
+/** Whether the path was read as GBK. Only a file or folder of that name shows that the line is not in another encoding. */
+function isOutsideUtf8({ file }: IniFile, { line }: IniEntry, typed: string): boolean {
+  if (!/\P{ASCII}/u.test(typed) || !existsSync(file)) return false
+  const text = textOfFile(readFileSync(file)).split('\n')[line - 1] ?? ''
+  return text.includes('\uFFFD') && !text.includes(typed)
+}
+
+/** A folder whose name is not UTF-8, as a C++ node creates it from a line in GBK, may have the data. */
 function garbledFolderOf(path: string): string | undefined {
   let parent = path
   while (!existsSync(parent) && dirname(parent) !== parent) parent = dirname(parent)

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
@@ -50,22 +50,40 @@ describe('a script of the console', () => {
       utf8(`)\r\nselect * from ${table} where id = 1`),
     )
 
-  it('writes the same text from GBK and from UTF-16', async () => {
-    const wide = readFileSync(put('wide', fromUtf8(script('wide', utf8('绿茶'))), 'utf16le'))
-    for (const bytes of [script('wares', GREEN_TEA_IN_GBK), wide]) {
-      expect(await run(bytes)).toEqual({ exitCode: 0, said: expect.stringContaining('绿茶') })
-    }
+  it.each([
+    ['gbk', 'c2ccb2e8', '绿茶'],
+    ['gb2312', 'c3a9cca8', '茅台'],
+    ['big5', 'baf1aff9', '綠茶'],
+    ['cp949', 'b3ecc2f7', undefined],
+    ['euc-kr', '8c63b9e6', '똠방'],
+  ])('is read in the encoding %s, if that is known', async (encoding, hex, text) => {
+    const bytes = script(`t${hex}`, fromHex(hex))
+    expect(await run(bytes, '--encoding', encoding)).toEqual({
+      exitCode: text === undefined ? 2 : 0,
+      said: expect.stringContaining(text ?? `--encoding: "${encoding}" is not known`),
+    })
   })
 
-  it.each(['4dfc6c6c6572', 'c3a9cca8'])('sends nothing when it has the text %s', async (hex) => {
-    const { exitCode, said } = await run(script('never', fromHex(hex)), '--keep-going')
-    expect([exitCode, said]).toEqual([2, expect.stringContaining('UTF-8')])
+  it('is read as its byte-order mark says', async () => {
+    const text = `\uFEFF${fromUtf8(script('wide', utf8('绿茶')))}`
+    expect(await run(readFileSync(put('wide', text, 'utf16le')), '--encoding', 'gbk')).toEqual({
+      exitCode: 0,
+      said: expect.stringContaining('绿茶'),
+    })
+  })
+
+  it.each([
+    ['GBK', script('never', GREEN_TEA_IN_GBK)],
+    ['Latin-1', script('never', fromHex('4dfc6c6c6572'))],
+    ['UTF-16 without a mark', Buffer.from(fromUtf8(script('never', utf8('a'))), 'utf16le')],
+    [
+      'GBK that only a comment shows',
+      concatBytes(script('never', fromHex('c3a9cca8')), utf8(' # '), GREEN_TEA_IN_GBK, utf8('\n')),
+    ],
+  ])('sends nothing in %s without the flag', async (_, bytes) => {
+    const { exitCode, said } = await run(bytes, '--keep-going')
+    expect([exitCode, said]).toEqual([2, expect.stringContaining('--encoding gbk')])
     expect((await run(utf8('desc never'))).exitCode).toBe(1)
-  })
-
-  it('may have comments in any encoding', async () => {
-    const bytes = concatBytes(utf8('# '), fromHex('4dfc6c6c6572'), utf8('\ngetBlockNumber'))
-    expect((await run(bytes)).exitCode).toBe(0)
   })
 })
 
@@ -76,19 +94,48 @@ it('a damaged entry of an ABI is named with its file', async () => {
   expect(said).toMatch(/A\.abi: .*entry 1 \(get\) has the type "funtion"/)
 })
 
-it.each([
-  ['its text', '绿茶'],
-  ['what earlier releases have read', fromUtf8(GREEN_TEA_IN_GBK)],
-])('a password file in GBK opens a key with %s', async (_, password) => {
-  const file = put('key.p12', encodePkcs12(generateAccountKey('secp256k1'), password))
-  const shown = await bcosTs([
-    'account',
-    'show',
-    file,
-    '--password-file',
-    put('pw', GREEN_TEA_IN_GBK),
-  ])
-  expect(shown.exitCode).toBe(0)
+describe('a password file', () => {
+  const show = (password: string, bytes: Uint8Array, ...flags: readonly string[]) => {
+    const file = put('key.p12', encodePkcs12(generateAccountKey('secp256k1'), password))
+    return bcosTs(['account', 'show', file, '--password-file', put('pw', bytes), ...flags])
+  }
+
+  it.each([
+    ['GBK', '绿茶', GREEN_TEA_IN_GBK],
+    ['GBK that was decoded as UTF-8', fromUtf8(GREEN_TEA_IN_GBK), GREEN_TEA_IN_GBK],
+    ['UTF-16', '绿茶', Buffer.from('\uFEFF绿茶\r\n', 'utf16le')],
+    ['UTF-16 without a mark', 'a绿茶', Buffer.from('a绿茶\r\n', 'utf16le')],
+    ['UTF-8 above a line in GBK', '红茶', concatBytes(utf8('红茶\n'), GREEN_TEA_IN_GBK)],
+  ])('in %s opens its key without a flag', async (_, password, bytes) => {
+    expect((await show(password, bytes)).exitCode).toBe(0)
+  })
+
+  it('in another encoding opens its key with the flag, which the refusal names', async () => {
+    for (const [password, hex, encoding] of [
+      ['녹차', 'b3ecc2f7', 'euc-kr'],
+      ['café', '636166e9', 'latin1'],
+    ] as const) {
+      const refused = await show(password, fromHex(hex))
+      expect(refused.exitCode).not.toBe(0)
+      expect(refused.err).toMatch(/not UTF-8 text.*--encoding/)
+      expect((await show(password, fromHex(hex), '--encoding', encoding)).exitCode).toBe(0)
+    }
+  })
+
+  it('protects a new key only if it decodes', async () => {
+    const output = join(folder, 'new')
+    const make = ['account', 'new', '--format', 'p12', '-o', output]
+    const flags = ['--password-file', put('pw', GREEN_TEA_IN_GBK)]
+    expect(await bcosTs([...make, ...flags])).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(/not UTF-8 text.*--encoding gbk/),
+    })
+    expect((await bcosTs([...make, ...flags, '--encoding', 'gbk'])).exitCode).toBe(0)
+    const keys = readdirSync(output).filter((name) => name.endsWith('.p12'))
+    expect(keys).toHaveLength(1)
+    const opening = ['account', 'show', join(output, keys[0]!), '--password-file']
+    expect((await bcosTs([...opening, put('pw', '绿茶')])).exitCode).toBe(0)
+  })
 })
 
 describe('relay.json', () => {

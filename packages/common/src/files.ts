@@ -27,7 +27,7 @@ import { equalBytes, toHex } from './bytes.ts'
 import { BcosError } from './errors.ts'
 import { systemRandom } from './random.ts'
 import { recordOf } from './record.ts'
-import { editTextFile } from './text-file.ts'
+import { editTextFile } from './settings-file.ts'
 
 export { describeDenial, isDenied } from './denied-permission.ts'
 

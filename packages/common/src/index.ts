@@ -56,7 +56,8 @@ export {
   JsonTextError,
   parseJsonText,
 } from './json-text.ts'
-export { editTextFile, type TextFileOptions, textOfFile, textOfStream } from './text-file.ts'
+export { editTextFile } from './settings-file.ts'
+export { type TextFileOptions, textOfFile, textOfStream } from './text-file.ts'
 export { type Clock, monotonicClock, systemClock } from './clock.ts'
 export { recordOf } from './record.ts'
 export { every, sleep, systemTimers, type Timers } from './timers.ts'

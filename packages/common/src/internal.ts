@@ -17,6 +17,7 @@ export {
 } from './arguments.ts'
 export { until } from './until.ts'
 export { editDistance } from './edit-distance.ts'
+export { fromGbk, textOfSettings } from './settings-file.ts'
 export { typedPath, withHome } from './typed-path.ts'
 export { commonErrorGuide } from './error-guide.ts'
 export { rolesInClaim } from './claims.ts'

@@ -106,15 +106,14 @@ describe('contracts of a folder', () => {
       writeFileSync(join(folder, 'A.sol'), `\uFEFF${source}`, encoding)
       expect((await new ContractFolder(folder).find('A')).name).toBe('A')
     }
-    const text = 'contract A { string s = "'
+    const [comment, text] = ['// \u00c4\u00e3\n', 'contract A { string s = "']
+    writeFileSync(join(folder, 'A.sol'), `${comment}${text}a"; }`, 'latin1')
+    expect((await new ContractFolder(folder).find('A')).name).toBe('A')
+    // The bytes of 茅台 in GBK are valid UTF-8.
+    writeFileSync(join(folder, 'A.sol'), `${comment}${text}\u00c3\u00a9\u00cc\u00a8"; }`, 'latin1')
+    await expect(new ContractFolder(folder).find('A')).rejects.toThrow(/line 2 .* not UTF-8/)
     writeFileSync(join(folder, 'A.sol'), `${text}\u00c4\u00e3"; }`, 'latin1')
-    const ofGbk = await new ContractFolder(folder).find('A')
-    writeFileSync(join(folder, 'A.sol'), `${text}你"; }`)
-    expect(ofGbk.code).toEqual((await new ContractFolder(folder).find('A')).code)
-    writeFileSync(join(folder, 'A.sol'), `${text}Müller"; }`, 'latin1')
-    await expect(new ContractFolder(folder).find('A')).rejects.toThrow(
-      /line 1 .* save the file in UTF-8/,
-    )
+    await expect(new ContractFolder(folder).find('A')).rejects.toThrow(/line 1 .* save it in UTF-8/)
   })
 
   it('are found by every form of their path', async () => {

@@ -1,5 +1,6 @@
-import { type Clock, textOfStream } from '@bcos-ts/common'
+import { type Clock, type TextFileOptions, textOfStream } from '@bcos-ts/common'
 import { askYesNo, existingPassword, isTty, newPassword, type Terminal } from '@bcos-ts/shell'
+import { readingIn } from '@bcos-ts/shell/internal'
 import { COMMANDS } from './commands/index.ts'
 import { type ConnectionOptions, openConnection } from './connection.ts'
 import { History } from './history.ts'
@@ -20,6 +21,11 @@ export interface ConsoleOptions extends ConnectionOptions {
   /** PIN of hardware modules. Without it, the console asks. */
   readonly pin?: string
   readonly passwordFile?: string
+  /**
+   * The encoding of the script and of the password file, unless they have a byte-order mark.
+   * @default 'utf-8'
+   */
+  readonly encoding?: string
   readonly accounts: string
   readonly contracts: string
   /** Folders with further sources, for names and imports that `contracts` does not have. */
@@ -72,6 +78,7 @@ class ConsoleProgram {
   async run(clock: Clock): Promise<number> {
     const { group, account, pin, accounts, contracts, state, json, verbose } = this.#options
     const terminal = this.#terminal
+    const reading = await readingIn(this.#options.encoding)
     const reporter =
       json === true
         ? jsonReporter(terminal)
@@ -99,19 +106,19 @@ class ConsoleProgram {
       announce: (source, output) => reporter.result(source, output),
     })
     try {
-      return await this.#runIn(session, reporter)
+      return await this.#runIn(session, reporter, reading)
     } finally {
       await session.close()
     }
   }
 
-  async #runIn(session: Session, reporter: Reporter): Promise<number> {
+  async #runIn(session: Session, reporter: Reporter, reading: TextFileOptions): Promise<number> {
     const { command, keepGoing, state } = this.#options
     const terminal = this.#terminal
     const interpreter = new Interpreter(session, COMMANDS)
     const script = { session, interpreter, reporter, isKeptGoing: keepGoing === true }
     if (command !== undefined) return runScript(script, [command])
-    if (!isTty(terminal.input)) return runScript(script, linesOf(terminal.input))
+    if (!isTty(terminal.input)) return runScript(script, linesOf(terminal.input, reading))
     terminal.say(await welcome(session))
     this.#repl = new Repl({
       terminal,
@@ -141,15 +148,17 @@ class ConsoleProgram {
 
   async #askPassword(what: string, isNew: boolean): Promise<string> {
     const ask = async (): Promise<string> => {
-      const { passwordFile } = this.#options
       return isNew
-        ? newPassword(this.#terminal, what, passwordFile)
-        : existingPassword(this.#terminal, what, passwordFile)
+        ? newPassword(this.#terminal, what, this.#options)
+        : existingPassword(this.#terminal, what, this.#options)
     }
     return this.#repl === undefined ? ask() : this.#repl.withoutReading(ask)
   }
 }
 
-async function* linesOf(input: AsyncIterable<Uint8Array | string>): AsyncGenerator<string[]> {
-  for await (const text of textOfStream(input, { marksDoubt: true })) yield text.split(/\r\n?|\n/)
+async function* linesOf(
+  input: AsyncIterable<Uint8Array | string>,
+  reading: TextFileOptions,
+): AsyncGenerator<string[]> {
+  for await (const text of textOfStream(input, reading)) yield text.split(/\r\n?|\n/)
 }

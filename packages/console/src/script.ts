@@ -15,7 +15,7 @@ export interface ScriptInit {
 
 /**
  * Runs commands until one fails, or until `quit`. Resolves with the exit code of the first failure, or 0. A batch has the
- * lines that arrive together. None of them runs when one has garbled text.
+ * lines that arrive together. None of them runs when one does not decode, even in a comment.
  */
 export async function runScript(
   { session, interpreter, reporter, isKeptGoing }: ScriptInit,
@@ -27,12 +27,12 @@ export async function runScript(
     if (exitCode === EXIT_OK) exitCode = exitCodeOf(error)
   }
   const isDone = (): boolean => session.isOver || (exitCode !== EXIT_OK && !isKeptGoing)
-  const isReadable = (command: string): boolean => {
+  const isReadable = (line: string): boolean => {
     try {
-      assertReadable(command)
+      assertReadable(line)
       return true
     } catch (error) {
-      failed(command, error)
+      failed(line, error)
       return false
     }
   }
@@ -47,7 +47,7 @@ export async function runScript(
     }
   }
   for await (const texts of batches) {
-    if (!texts.flatMap((text) => commandsOf(text, () => {})).every(isReadable)) break
+    if (!texts.every(isReadable)) break
     for (const text of texts) if (!isDone()) await run(text)
     if (isDone()) break
   }

@@ -4,7 +4,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
@@ -85,8 +86,11 @@ function readSet(
 /** A key or certificates in any form, as PEM text. */
 export const readPem = (file: string): string => readText(file, pemOfFile)
 
-/** A text file in UTF-8, UTF-16 or GBK. Throws {@link ConfigUnreadableError}. */
-export function readText(file: string, decode: (bytes: Uint8Array) => string = textOfFile): string {
+/** The text of a file of settings. Throws {@link ConfigUnreadableError}. */
+export function readText(
+  file: string,
+  decode: (bytes: Uint8Array) => string = textOfSettings,
+): string {
   try {
     return decode(readFileSync(file))
   } catch (error) {

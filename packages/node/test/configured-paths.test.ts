@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseGroupConfig } from '../src/config/group-config.ts'
 import { parseNodeConfig } from '../src/config/node-config.ts'
+import { readText } from '../src/node-files.ts'
 
 let folder: string
 
@@ -44,7 +45,7 @@ describe('a path in a configuration file', () => {
     },
   )
 
-  it('keeps the folder that an earlier release or a C++ node has made of it', () => {
+  it('keeps the folder that has its literal name', () => {
     mkdirSync(join(folder, 'data/ ; moved'), { recursive: true })
     expect(dataPathOf('data/ ; moved')).toBe('data/ ; moved')
     mkdirSync(join(folder, '\uFFFD\uFFFD'))
@@ -65,5 +66,47 @@ describe('a path in a configuration file', () => {
       archive: 'old',
       database: { passwordFile: join(homedir(), 'secret') },
     })
+  })
+})
+
+describe('a configuration file that is not UTF-8', () => {
+  /** `lines` has one character for each byte. */
+  function stored(name: string, lines: string): readonly [text: string, file: string] {
+    const file = join(folder, name)
+    writeFileSync(file, `; \u00CA\u00FD\u00BE\u00DD\r\n${lines}\r\n`, 'latin1')
+    return [readText(file), file]
+  }
+  const storedPath = (hex: string): string => {
+    const value = Buffer.from(hex, 'hex').toString('latin1')
+    const lines = `[compatibility]\nsupported_version=2.9.0\n[group]\ngroup_data_path=${value}`
+    return parseNodeConfig(...stored('config.ini', lines)).group.dataPath
+  }
+
+  it.each([
+    ['数据', 'cafdbedd'],
+    ['茅台', 'c3a9cca8'],
+  ])('finds its folder %s by a path in GBK', (name, hex) => {
+    mkdirSync(join(folder, name))
+    expect(storedPath(hex)).toBe(name)
+  })
+
+  it.each([
+    ['GBK', 'cafdbedd'],
+    ['EUC-KR', 'c0dab7e1'],
+    ['Latin-1', '4dfc6c6c6572'],
+    ['no encoding', '61ff'],
+  ])('names no new folder in %s', (_, hex) => {
+    expect(() => storedPath(hex)).toThrow(/config\.ini:5: .* save the file in UTF-8/)
+  })
+
+  it('names a new folder in UTF-8, or in ASCII before a comment in GBK', () => {
+    expect(storedPath('e695b0e68dae')).toBe('数据')
+    expect(storedPath('61203b20cafdbedd')).toBe('a')
+  })
+
+  it('has the password of a database in GBK', () => {
+    const lines = '[storage]\ntype=mongodb\ndb_name=a\ndb_passwd=\u00C2\u00CC\u00B2\u00E8'
+    const { database } = parseGroupConfig(...stored('group.1.ini', lines)).storage
+    expect(database?.password).toBe('绿茶')
   })
 })

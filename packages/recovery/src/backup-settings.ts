@@ -4,7 +4,8 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
-import { type Clock, textOfFile } from '@bcos-ts/common'
+import { type Clock } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { syncFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import { memberPath, pathFromMember, writeMemberFile } from '@bcos-ts/shell/internal'
@@ -54,7 +55,7 @@ export function readBackupSettings(folder: string): BackupSettings | undefined {
   const file = memberPath(folder, 'backupSettings')
   if (!existsSync(file)) return undefined
   try {
-    const settings = parseBackupSettings(textOfFile(readFileSync(file)))
+    const settings = parseBackupSettings(textOfSettings(readFileSync(file)))
     if (settings !== undefined) return settings
   } catch {
     // Drop the original error: a message of the JSON parser could quote a secret from the file.
@@ -108,7 +109,7 @@ export function isWithin(folder: string, path: string): boolean {
 /** The files and folders outside the member's folder that its backups also include. */
 export function outsidePaths(folder: string): readonly string[] {
   const file = memberPath(folder, 'backupPaths')
-  const lines = existsSync(file) ? textOfFile(readFileSync(file)).split(/\r?\n/) : []
+  const lines = existsSync(file) ? textOfSettings(readFileSync(file)).split(/\r?\n/) : []
   return [...new Set(['../account', ...lines.map((line) => line.trim()).filter(Boolean)])]
 }
 

@@ -6,7 +6,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { configuredPath } from '@bcos-ts/chain-data'
-import { isBcosError, recordOf, textOfFile } from '@bcos-ts/common'
+import { isBcosError, recordOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { MEMBER_FOLDER, memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
@@ -44,7 +45,7 @@ export function configuredFiles(folder: string): readonly ConfiguredFile[] {
 }
 
 function filesNamedIn(settings: string, folder: string): readonly ConfiguredFile[] {
-  const ini = parseIni(textOfFile(readFileSync(settings)), settings)
+  const ini = parseIni(textOfSettings(readFileSync(settings)), settings)
   return Object.entries(KEYS).flatMap(([section, keys]) =>
     keys.flatMap((key) => {
       const value = configuredPath(ini, ini.entry(`${section}.${key}`))
@@ -124,7 +125,7 @@ const consoleOptionsOf = (folder: string): Json =>
 
 function jsonIn(file: string): Json {
   try {
-    return recordOf(JSON.parse(textOfFile(readFileSync(file))))
+    return recordOf(JSON.parse(textOfSettings(readFileSync(file))))
   } catch {
     // The member has no managed console, or the file is damaged, which the console reports when it starts.
     return {}

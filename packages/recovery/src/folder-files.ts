@@ -4,7 +4,8 @@
  */
 import { readdirSync, readFileSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { isBcosError, isHex, textOfFile, toHex } from '@bcos-ts/common'
+import { isBcosError, isHex, toHex } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
@@ -144,7 +145,7 @@ export function attempt<T>(read: () => T): T | undefined {
 
 /** Extracts what a key file reveals without a password: its public key, or that the key is in an HSM. */
 export function describeKey(bytes: Uint8Array): Pick<FileEntry, 'publicKey' | 'isInHardware'> {
-  const text = textOfFile(bytes).trim()
+  const text = textOfSettings(bytes).trim()
   if (isPkcs11Uri(text)) return { isInHardware: true }
   try {
     return text.includes('PRIVATE KEY-----')
@@ -197,12 +198,12 @@ export function isDamaged(
   // decrypt.
   if (path === serviceSecret.path || isSealed(bytes)) return true
   const check = checks.get(path)
-  if (check !== undefined) return attempt(() => check(textOfFile(bytes))) === undefined
+  if (check !== undefined) return attempt(() => check(textOfSettings(bytes))) === undefined
   if (path === nodeKeyCopy.path) return false
-  if (before.login === 'users') return hasDamagedUser(textOfFile(bytes))
+  if (before.login === 'users') return hasDamagedUser(textOfSettings(bytes))
   if (isKey(before)) return isDamagedKey(before, bytes)
   return (
-    (isSetting(path) || before.login !== undefined) && isDamagedSetting(path, textOfFile(bytes))
+    (isSetting(path) || before.login !== undefined) && isDamagedSetting(path, textOfSettings(bytes))
   )
 }
 
@@ -216,7 +217,7 @@ function isDamagedKey(before: FileEntry, bytes: Uint8Array): boolean {
   if (isInHardware === true) return false
   if (isFixedKey(path))
     return before.publicKey === undefined ? bytes.length === 0 : publicKey !== before.publicKey
-  const text = textOfFile(bytes).trim()
+  const text = textOfSettings(bytes).trim()
   // Besides PEM, accept plain hexadecimal digits: document keys and the keys of an encrypted node have that form.
   const isWhole =
     publicKey !== undefined ||

@@ -3,7 +3,8 @@
  * interpretations, and the caller picks the one whose checksum matches.
  * @module
  */
-import { bytesToText, textOfFile, textToBytes, utf8 } from '@bcos-ts/common'
+import { bytesToText, textToBytes, utf8 } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 
 const BREAKS_MAX = 8
 
@@ -45,5 +46,5 @@ function fromQuotedPrintable(text: string): string {
   const decoded = bytesToText(utf8(text))
     .replaceAll(/=\r?\n/g, '')
     .replaceAll(/=([\dA-F]{2})/g, (_, code: string) => String.fromCodePoint(Number(`0x${code}`)))
-  return textOfFile(textToBytes(decoded))
+  return textOfSettings(textToBytes(decoded))
 }

@@ -4,7 +4,8 @@
  * @module
  */
 import { scryptSync } from 'node:crypto'
-import { fromHex, isHex, recordOf, systemRandom, textOfFile, toHex, utf8 } from '@bcos-ts/common'
+import { fromHex, isHex, recordOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { curveOf, type EcKeyPair, ecKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
 import { derive, hashOf, seal, unseal } from '@bcos-ts/shell/internal/sealed'
@@ -86,7 +87,7 @@ export function recoveryText(file: RecoveryFile): string {
 export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile {
   const readings = [
     ...exactReadingOf(bytes),
-    ...(bytes.length > MAIL_BYTES_MAX ? [] : readingsOf(textOfFile(bytes))),
+    ...(bytes.length > MAIL_BYTES_MAX ? [] : readingsOf(textOfSettings(bytes))),
   ]
   const file = readings.map(checkedFile).find((one) => one !== undefined)
   if (file !== undefined) return file
@@ -105,7 +106,7 @@ export function parseRecoveryFile(bytes: Uint8Array, path: string): RecoveryFile
 
 function exactReadingOf(bytes: Uint8Array): readonly Readonly<Record<string, unknown>>[] {
   try {
-    return [recordOf(JSON.parse(textOfFile(bytes)))]
+    return [recordOf(JSON.parse(textOfSettings(bytes)))]
   } catch {
     return []
   }

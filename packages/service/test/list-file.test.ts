@@ -80,7 +80,6 @@ describe('the file of a list', () => {
       4,
     ],
     ['UTF-16', Buffer.from('\uFEFFbank-b\t"1,250.50"\tcny\t房租\r\n', 'utf16le'), 1],
-    ['GBK', Buffer.from('bank-b,"1,250.50",cny,\u00B7\u00BF\u00D7\u00E2\r\n', 'latin1'), 1],
   ])('can have %s', (_, content, line) => {
     expect(read(content).rows).toMatchObject([{ ...ROW, line }])
   })
@@ -124,4 +123,45 @@ it.each([
 ])('reads a list whose first line has very many %s', (_, top) => {
   const { rows } = readList('list.csv', Buffer.from(`${top}\nbank-b,5`))
   expect(rows).toMatchObject([{ to: 'bank-b', amount: '5' }])
+})
+
+describe('the encoding of a list', () => {
+  const listWith = (hex: string): Buffer =>
+    Buffer.concat([Buffer.from('bank-b,5,cny,'), Buffer.from(hex, 'hex')])
+  const referenceIn = (bytes: Buffer, encoding?: string) =>
+    readList('list.csv', bytes, { encoding }).rows[0]?.reference
+
+  it.each([
+    ['gbk', 'b7bfd7e2', '房租'],
+    ['GBK', 'c3a9cca8', '茅台'],
+    ['gbk', '9534b235', '𠮷'],
+    ['big5', 'a9d0afb2', '房租'],
+    ['euc-kr', 'bff9bcbc8c63', '월세똠'],
+    ['windows-1252', '4dfc6c6c657280', 'Müller€'],
+  ])('can be named as %s for %s', (encoding, hex, text) => {
+    expect(referenceIn(listWith(hex), encoding)).toBe(text)
+  })
+
+  it('follows a byte-order mark, whatever is named', () => {
+    for (const form of ['utf8', 'utf16le'] as const)
+      expect(referenceIn(Buffer.from('\uFEFFbank-b,5,cny,房租', form), 'big5')).toBe('房租')
+  })
+
+  it.each([
+    [undefined, 'b7bfd7e2', /not UTF-8 text.*"CSV UTF-8".*workbook.*--encoding gbk/],
+    [undefined, 'bff9bcbc', /not UTF-8 text/],
+    ['gbk', 'b7bfd7', /not GBK text/],
+    ['gbk', 'e688bfe7a79f', /valid UTF-8, which GBK would garble/],
+    ['latin1', '4dc3bc6c6c6572', /valid UTF-8, which WINDOWS-1252 would garble/],
+    ['ansi', '61', /--encoding "ansi" is not known/],
+    ['iso-2022-kr', '61', /is not known/],
+  ])('is refused as %s for %s', (encoding, hex, reason) => {
+    expect(() => referenceIn(listWith(hex), encoding)).toThrow(reason)
+  })
+
+  it('must be named for UTF-16 without a mark', () => {
+    const bytes = Buffer.from('bank-b,5,cny,rent', 'utf16le')
+    expect(() => referenceIn(bytes)).toThrow('--encoding utf-16le')
+    expect(referenceIn(bytes, 'utf-16le')).toBe('rent')
+  })
 })

@@ -205,6 +205,18 @@ describe('reading a list', { concurrent: false }, () => {
   })
 })
 
+describe('a list in several encodings', { concurrent: false }, () => {
+  it('is paid once', async () => {
+    const text = 'to,amount,memo\nshop,61,水费'
+    const inGbk = Buffer.from('to,amount,memo\nshop,61,\u00CB\u00AE\u00B7\u00D1', 'latin1')
+    await stops('water', inGbk)
+    await pays(61, 'water', inGbk, { encoding: 'gbk' })
+    for (const form of [text, `\uFEFF${text}`, Buffer.from(`\uFEFF${text}`, 'utf16le')])
+      await pays(0, 'water', form)
+    await stops('water', text, { encoding: 'gbk' })
+  })
+})
+
 describe('a workbook of LibreOffice', { concurrent: false }, () => {
   const workbook = readFileSync(new URL('fixtures/payments.xlsx', import.meta.url))
   const rows = 'shop 1,250.10 cny 2027-03-01 1; shop 37.50 cny 货款 2'
@@ -279,6 +291,7 @@ describe('a workbook of LibreOffice', { concurrent: false }, () => {
     ['<cols>', '<cols><col min="3" max="3" hidden="1"/>', 'hidden column'],
     ['</sheetData>', '<row r="999999"><c r="XFD999999"><v>1</v></c></row>$&', 'a sheet can use'],
     [/<\/row>/g, '', 'damaged'],
+    ['</sheetData>', '<c r="A99"><v>1</v></c>$&', 'damaged'],
   ])('is refused with %s as %j', async (from, to, reason) => {
     expect(await shown(changed(from, to), { sheet: '付款' })).toContain(reason)
   })

@@ -104,9 +104,10 @@ const GUIDE = {
     remedy: 'Enter `help` to see all commands.',
   },
   CONSOLE_LINE_SYNTAX: {
-    cause: 'A quote or a bracket in the line is not closed.',
+    cause: 'A quote or a bracket in the line is not closed, or the line does not decode.',
     evidence: 'The console prints the position; exit code 2 with `-c`.',
-    remedy: 'Close it, or put text with such characters in quotes.',
+    remedy:
+      'Close it, or put text with such characters in quotes. Save a script in UTF-8, or name its encoding with `--encoding`.',
   },
   CONSOLE_ARGUMENT: {
     cause: 'An argument of a command is missing or invalid, or there are too many.',

@@ -1,5 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises'
-import { textOfFile } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { createFile } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
@@ -28,9 +28,9 @@ export async function readBytes(file: string): Promise<Uint8Array> {
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length)
 }
 
-/** Reads a small text file in UTF-8, UTF-16 or GBK. Throws {@link UnreadableFileError}. */
+/** Reads a small file of settings, or one with keys or JSON. Throws {@link UnreadableFileError}. */
 export async function readText(file: string): Promise<string> {
-  return textOfFile(await readBytes(file))
+  return textOfSettings(await readBytes(file))
 }
 
 /** Reads certificates or a private key in PEM, DER, base64 or PKCS#7, as PEM text. Throws {@link UnreadableFileError}. */

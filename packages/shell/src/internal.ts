@@ -4,6 +4,7 @@
  */
 export { shownUrl } from '@bcos-ts/sdk/internal'
 export { type AccessFiles, localTokenOf, readAccess, readAuthority } from './access-files.ts'
+export { readingIn } from './encoding.ts'
 export { unwritable } from './files.ts'
 export {
   changeGuardDoubts,
@@ -23,7 +24,7 @@ export {
 export { withLock } from './lock.ts'
 export { kindOfMemberPath, MEMBER_FOLDER, memberPath, writeMemberFile } from './member-folder.ts'
 export { tokenFileOf } from './token-file.ts'
-export { askPassword } from './password.ts'
+export { askPassword, type PasswordFlags, readKnownSecret, readNewSecret } from './password.ts'
 export {
   LOGIN_NAMES,
   noteLoginPlaces,

@@ -5,7 +5,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
-import { recordOf, textOfFile } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { makeFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from './errors.ts'
 import { memberPath, writeMemberFile } from './member-folder.ts'
@@ -48,7 +49,7 @@ export function parseLoginPlaces(text: string): LoginPlaces | undefined {
 export function readLoginPlaces(folder: string): LoginPlaces {
   const file = memberPath(folder, 'loginPlaces')
   if (!existsSync(file)) return { userFiles: [], dataFolders: [] }
-  const places = parseLoginPlaces(textOfFile(readFileSync(file)))
+  const places = parseLoginPlaces(textOfSettings(readFileSync(file)))
   if (places !== undefined) return places
   throw new UnreadableFileError(file, 'it is damaged; remove it, and restart the web console')
 }

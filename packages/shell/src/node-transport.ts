@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isBcosError, textOfFile } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { type HttpTransportInit, type PushingTransport, type Transport } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
@@ -78,7 +79,7 @@ function isOfNodeAt(file: string, port: number): boolean {
   // A token in the data folder has no config.ini beside it.
   const note = join(dirname(file), 'management.port')
   if (existsSync(note)) return Number(readFileSync(note, 'utf8')) === port
-  const config = textOfFile(readFileSync(join(dirname(file), 'config.ini')))
+  const config = textOfSettings(readFileSync(join(dirname(file), 'config.ini')))
   const [, configured = PORT_DEFAULT] = /^\s*jsonrpc_listen_port\s*=\s*(\d+)/m.exec(config) ?? []
   return Number(configured) === port
 }

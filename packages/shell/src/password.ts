@@ -1,21 +1,64 @@
 import { fromUtf8, textOfFile } from '@bcos-ts/common'
-import { NoPasswordError } from './errors.ts'
+import { readingIn } from './encoding.ts'
+import { NoPasswordError, UsageError } from './errors.ts'
 import { readBytes } from './files.ts'
 import { isTty, type Terminal } from './terminal.ts'
 
 const PASSWORD_LENGTH_MAX = 1024
+const WAYS_ON = 'save it in UTF-8, or name its encoding, such as --encoding gbk'
 
 const ENTER: ReadonlySet<string> = new Set(['\r', '\n', '\u0004'])
 const ERASE: ReadonlySet<string> = new Set(['\u0008', '\u007f'])
 const INTERRUPT = '\u0003'
 
-/** The first line of a file, which may be empty. Throws `CLI_FILE_UNREADABLE`. */
-export async function passwordFromFile(file: string): Promise<string> {
-  const [password = ''] = textOfFile(await readBytes(file)).split(/\r\n|\r|\n/)
-  return password
+/** The flags that name the file of a password. */
+export interface PasswordFlags {
+  readonly passwordFile?: string | undefined
+  /** The encoding of a file without a byte-order mark, by default UTF-8. */
+  readonly encoding?: string | undefined
 }
 
-/** What earlier releases, which knew no GBK, made of this password in a GBK file. They may have encrypted a key with it. */
+/** A file with a password or a passphrase. */
+interface SecretFile {
+  readonly file: string
+  readonly encoding: string | undefined
+  /** Whether all lines count, and not only the first. */
+  readonly isWhole?: boolean
+}
+
+const partOf = (text: string, { isWhole }: SecretFile): string =>
+  isWhole === true ? text : (text.split(/[\r\n]/, 1)[0] ?? '')
+
+const isReadable = (text: string): boolean => !/[\uFFFD\0]/.test(text)
+
+function undecodable({ file, encoding = 'UTF-8' }: SecretFile): UsageError {
+  return new UsageError(file, `it is not ${encoding} text; ${WAYS_ON}`)
+}
+
+/** Reads a password that will protect something. It may be empty. Throws `CLI_FILE_UNREADABLE` and `CLI_USAGE`. */
+export async function readNewSecret(source: SecretFile): Promise<string> {
+  const bytes = await readBytes(source.file)
+  const secret = partOf(textOfFile(bytes, await readingIn(source.encoding)), source)
+  if (!isReadable(secret)) throw undecodable(source)
+  return secret
+}
+
+/**
+ * Reads a password that the caller verifies by opening what it protects. Without an encoding, a file that is not UTF-8
+ * is therefore tried as GBK, or as UTF-16 if one of its first two bytes is zero. Throws like {@link readNewSecret}.
+ */
+export async function readKnownSecret(source: SecretFile, terminal?: Terminal): Promise<string> {
+  if (source.encoding !== undefined) return readNewSecret(source)
+  const bytes = await readBytes(source.file)
+  const secret = partOf(textOfFile(bytes), source)
+  if (isReadable(secret)) return secret
+  const inGbk = partOf(textOfFile(bytes, await readingIn('gbk')), source)
+  if (!isReadable(inGbk)) throw undecodable(source)
+  terminal?.errors.write(`${source.file} is not UTF-8 text, so GBK is tried; ${WAYS_ON}.\n`)
+  return inGbk
+}
+
+/** The GBK bytes of a password, decoded as UTF-8. A stored key can be encrypted with that text. */
 export function formerReadingOf(password: string): string {
   if (!/\P{ASCII}/u.test(password)) return password
   const decoder = new TextDecoder('gbk')
@@ -33,9 +76,9 @@ export function formerReadingOf(password: string): string {
 export async function existingPassword(
   terminal: Terminal,
   what: string,
-  passwordFile: string | undefined,
+  { passwordFile, encoding }: PasswordFlags,
 ): Promise<string> {
-  if (passwordFile !== undefined) return passwordFromFile(passwordFile)
+  if (passwordFile !== undefined) return readKnownSecret({ file: passwordFile, encoding }, terminal)
   return askPassword(terminal, `Password of ${what}: `)
 }
 
@@ -43,15 +86,16 @@ export async function existingPassword(
 export async function newPassword(
   terminal: Terminal,
   what: string,
-  passwordFile: string | undefined,
+  { passwordFile, encoding }: PasswordFlags,
 ): Promise<string> {
   if (passwordFile !== undefined) {
-    const given = await passwordFromFile(passwordFile)
+    const given = await readNewSecret({ file: passwordFile, encoding })
     if (given !== '') return given
     throw new NoPasswordError(`the first line of ${passwordFile} is empty`)
   }
   const password = await askPassword(terminal, `Password for ${what}: `)
   if (password === '') throw new NoPasswordError('it may not be empty')
+  if (!isReadable(password)) throw new NoPasswordError('set the terminal to UTF-8')
   const again = await askPassword(terminal, 'The same again: ')
   if (password !== again) throw new NoPasswordError('the two entries differ')
   return password

@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { textOfFile } from '@bcos-ts/common'
-import { typedPath, withHome } from '@bcos-ts/common/internal'
+import { textOfSettings, typedPath, withHome } from '@bcos-ts/common/internal'
 import { parseIni } from '@bcos-ts/protocol/ini'
 
 /** A node writes its tokens into its folder, or into that of its data when it cannot. */
@@ -15,7 +14,10 @@ export function tokenFileOf(nodeFolder: string, name: 'local.token' | 'managemen
 function dataFoldersOf(nodeFolder: string): readonly string[] {
   try {
     const file = join(nodeFolder, 'config.ini')
-    const path = parseIni(textOfFile(readFileSync(file)), file).text('group.group_data_path', '')
+    const path = parseIni(textOfSettings(readFileSync(file)), file).text(
+      'group.group_data_path',
+      '',
+    )
     return path === '' ? ['data'] : [path, withHome(typedPath(path), homedir)]
   } catch {
     // The caller has read the file before, or will report that the token is missing.

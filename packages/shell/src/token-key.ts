@@ -3,7 +3,7 @@
  * @module
  */
 import { openPkcs11Signer, type Pkcs11Signer, readPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
-import { passwordFromFile } from './password.ts'
+import { readKnownSecret } from './password.ts'
 
 /**
  * Opens the key at a PKCS#11 address. Reads the PIN from the file that the address names, and otherwise calls `askPin`.
@@ -17,6 +17,6 @@ export async function openTokenKey(
   const pin =
     pinFile === undefined
       ? await askPin(place.token || 'of the key')
-      : await passwordFromFile(pinFile)
+      : await readKnownSecret({ file: pinFile, encoding: undefined })
   return openPkcs11Signer({ ...place, pin })
 }

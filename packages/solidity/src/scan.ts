@@ -94,9 +94,14 @@ export function replaceTokens(source: string, replace: (token: string) => string
   return source.replaceAll(TOKEN, replace)
 }
 
-/** Quoted text with replacement characters: the file was decoded with the wrong encoding. */
+/**
+ * Quoted text that a source in another encoding than UTF-8 would garble. Such a source has replacement characters. Its
+ * other characters of two bytes can be chance: 茅台 in GBK has the bytes of two of them.
+ */
 export function unreadableTextIn(source: string): string | undefined {
-  return [...tokensOf(source)].find((token) => isText(token) && token.text.includes('\uFFFD'))?.text
+  if (!source.includes('\uFFFD')) return undefined
+  const isGarbled = (token: Token) => isText(token) && /[\u0080-\u07FF\uFFFD]/.test(token.text)
+  return [...tokensOf(source)].find(isGarbled)?.text
 }
 
 /** The words of each statement outside of braces, up to its `;` or its opening brace. */

@@ -86,7 +86,7 @@ function isSource(file: string): boolean {
 
 async function readSource(path: string): Promise<SourceFile | undefined> {
   const bytes = await readFile(path).catch(() => undefined)
-  return bytes && { path, text: textOfFile(bytes, { marksDoubt: true }) }
+  return bytes && { path, text: textOfFile(bytes) }
 }
 
 /** A folder and all its parents. */

@@ -102,6 +102,6 @@ function requireReadable(unit: string, text: string): void {
   const line = text.slice(0, text.indexOf(unreadable)).split('\n').length
   throw new CompilationError(
     unit,
-    `line ${line} has a text whose encoding is not certain: save the file in UTF-8 with a byte-order mark`,
+    `line ${line} has a quoted text that is not ASCII, and the file is not UTF-8: save it in UTF-8`,
   )
 }

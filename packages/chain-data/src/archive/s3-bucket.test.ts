@@ -263,6 +263,18 @@ describe.skipIf(rclone === undefined)(
       expect(seen[1]?.incoming.url).toContain('continuation-token=1%26%2B')
     })
 
+    it('asks again for a list that is cut off, and reads any numbered character', async () => {
+      const start = '<ListBucketResult><Key>p/&#x1F375;</Key>'
+      faults = {
+        'GET list': [start, `${start}<Key><![CDATA[p/b]]></Key></ListBucketResult>`].map(
+          (xml): Fault =>
+            ({ response }) =>
+              response.end(xml),
+        ),
+      }
+      expect(await bucketAt('p').names()).toEqual(['🍵', 'b'])
+    })
+
     it('signs with the session token of a file, whose lines are in no error', async () => {
       const credentials = join(folder, 'credentials')
       vi.stubEnv('AWS_ACCESS_KEY_ID', undefined)

@@ -29,7 +29,7 @@ import {
 } from './place.ts'
 import { readS3Address, type S3Address } from './s3-address.ts'
 import { S3Client, type S3Request, TOO_LARGE } from './s3-client.ts'
-import { escaped, textsOf } from './s3-xml.ts'
+import { elementsOf, escaped, textsOf, type XmlElement } from './s3-xml.ts'
 
 const PART_BYTES = 33_554_432
 /** The limit of S3. */
@@ -88,8 +88,9 @@ export class S3Bucket implements Place {
     do {
       const next = token !== undefined && { 'continuation-token': token }
       const query = { 'list-type': '2', prefix: prefix + start, ...next }
-      const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
-      const xml = fromUtf8(bytes)
+      const result = 'ListBucketResult'
+      const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query, result })
+      const xml = elementsOf(fromUtf8(bytes))
       for (const key of textsOf(xml, 'Key')) names.push(key.slice(prefix.length))
       const isTruncated = textsOf(xml, 'IsTruncated')[0] === 'true'
       token = isTruncated ? this.#required(xml, 'NextContinuationToken') : undefined
@@ -138,7 +139,9 @@ export class S3Bucket implements Place {
     try {
       const query = { versions: '', prefix: key }
       const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
-      const versions = fromUtf8(bytes).match(/<Version>.*?<\/Version>/gs) ?? []
+      const versions = elementsOf(fromUtf8(bytes)).flatMap((one) =>
+        one.name === 'Version' ? [one.children] : [],
+      )
       for (const version of versions.filter((one) => textsOf(one, 'Key')[0] === key))
         await this.#delete(name, { versionId: this.#required(version, 'VersionId') })
       return 'removed'
@@ -239,7 +242,7 @@ export class S3Bucket implements Place {
       headers: this.#address.encryption,
       result: 'UploadId',
     })
-    const uploadId = this.#required(fromUtf8(bytes), 'UploadId')
+    const uploadId = this.#required(elementsOf(fromUtf8(bytes)), 'UploadId')
     try {
       let [list, number, sent] = ['', 0, 0]
       for await (const part of parts) {
@@ -282,7 +285,7 @@ export class S3Bucket implements Place {
     }
   }
 
-  #required(xml: string, element: string): string {
+  #required(xml: readonly XmlElement[], element: string): string {
     const [text = ''] = textsOf(xml, element)
     if (text === '')
       throw new ArchiveError(this.place, `the answer of the server has no ${element}`)

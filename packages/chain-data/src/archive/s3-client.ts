@@ -10,16 +10,15 @@ import {
   type Recorder,
   sleep,
   systemRandom,
-  textOfFile,
   type Timers,
 } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import { Backoff, textOfSettings } from '@bcos-ts/common/internal'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { AwsV4Signer } from 'aws4fetch'
 import { PlaceError, type Refusal } from './place.ts'
 import type { S3Address } from './s3-address.ts'
-import { textsOf } from './s3-xml.ts'
+import { elementsOf, textsOf } from './s3-xml.ts'
 
 const REGION_DEFAULT = 'us-east-1'
 const TIMEOUT_MS = 30_000
@@ -213,11 +212,13 @@ function hintFor(code: string): string {
   return NEEDS_HOST_STYLE.test(code) ? '; write the address as https://BUCKET.SERVER/FOLDER' : ''
 }
 
-const hasResult = (xml: string, element: string): boolean =>
-  xml.includes(`</${element}>`) && !/<Error[ >]/.test(xml)
+function hasResult(xml: string, element: string): boolean {
+  const names = new Set(elementsOf(xml).map(({ name }) => name))
+  return names.has(element) && !names.has('Error')
+}
 
 function failureOf({ ok, status, headers }: Response, text: string): Failure {
-  const code = textsOf(text, 'Code').find((one) => /^[\w.]+$/.test(one)) ?? ''
+  const code = textsOf(elementsOf(text), 'Code').find((one) => /^[\w.]+$/.test(one)) ?? ''
   const isCut = ok && code === ''
   const isTemporary = isCut || TEMPORARY_STATUSES.has(status) || TEMPORARY_CODES.has(code)
   return {
@@ -257,7 +258,7 @@ function credentialsFor(place: string, env: NodeJS.ProcessEnv): Credentials {
   }
   let ini: IniFile
   try {
-    ini = parseIni(textOfFile(readFileSync(file)), file)
+    ini = parseIni(textOfSettings(readFileSync(file)), file)
   } catch {
     // The error would quote a line.
     throw new ArchiveError(place, `${file} is not a readable file with credentials`)

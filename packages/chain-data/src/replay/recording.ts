@@ -4,7 +4,8 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import {
   versionRules,
   type GenesisParameters,
@@ -96,7 +97,7 @@ function readGenesis(folder: string, rules: VersionRules): GenesisParameters {
   const file = readdirSync(place).find((name) => /^group\.\d+\.genesis$/.test(name))
   if (file === undefined) throw new Error('there is no group.N.genesis in its folder genesis')
   const path = join(place, file)
-  return parseGenesisFile(textOfFile(readFileSync(path)), path, rules).genesis
+  return parseGenesisFile(textOfSettings(readFileSync(path)), path, rules).genesis
 }
 
 /** The first node's `config.ini` contains the format version and the suite of the chain. */
@@ -107,7 +108,7 @@ function readNodeConfig(folders: readonly string[]): {
   for (const folder of folders) {
     const file = join(folder, 'genesis', 'node0.config.ini')
     if (!existsSync(file)) continue
-    const ini = parseIni(textOfFile(readFileSync(file)), file)
+    const ini = parseIni(textOfSettings(readFileSync(file)), file)
     return {
       supportedVersion: ini.text('compatibility.supported_version', SUPPORTED_VERSION_DEFAULT),
       isGuomi: ini.boolean('chain.sm_crypto', false),

@@ -27,12 +27,14 @@ import {
   WAIT_OPTION,
 } from './business/member-context.ts'
 import type { CommandContext } from './context.ts'
+import { ENCODING } from './options.ts'
 import { tokenPin } from './token-pin.ts'
 
 interface NewOptions {
   readonly suite: SuiteName | undefined
   readonly format: PrivateKeyFormat
   readonly passwordFile?: string
+  readonly encoding?: string
   readonly output: string | undefined
   readonly folder?: string
 }
@@ -40,6 +42,7 @@ interface NewOptions {
 interface ShowOptions {
   readonly suite?: SuiteName
   readonly passwordFile?: string
+  readonly encoding?: string
 }
 
 export function addAccount(context: CommandContext): void {
@@ -62,6 +65,7 @@ export function addAccount(context: CommandContext): void {
       '--password-file <file>',
       'read the password of a p12 file from the first line of this file',
     )
+    .option(...ENCODING)
     .option(
       '-o, --output <folder>',
       'folder with the accounts, unless an organisation has backups',
@@ -93,6 +97,7 @@ export function addAccount(context: CommandContext): void {
       ).choices(['standard', 'guomi']),
     )
     .option('--password-file <file>', 'read the password from the first line of this file')
+    .option(...ENCODING)
     .action(async (file: string, options: ShowOptions) => showAccount(terminal, file, options))
   account
     .command('list')
@@ -134,7 +139,7 @@ async function makeAccount(terminal: Terminal, options: NewOptions): Promise<voi
     folder: output ?? own?.accounts ?? ACCOUNT_FOLDER_DEFAULT,
     suite,
     format,
-    askPassword: async (owner) => newPassword(terminal, `the account ${owner}`, passwordFile),
+    askPassword: async (owner) => newPassword(terminal, `the account ${owner}`, options),
   })
   await own?.keep(file)
   terminal.print(
@@ -150,13 +155,13 @@ async function makeAccount(terminal: Terminal, options: NewOptions): Promise<voi
 async function showAccount(
   terminal: Terminal,
   file: string,
-  { passwordFile, suite }: ShowOptions,
+  { suite, ...flags }: ShowOptions,
 ): Promise<void> {
   const found = await readAccount(
     file,
     async () =>
       (isPkcs11Uri(file) ? tokenPin() : undefined) ??
-      (await existingPassword(terminal, file, passwordFile)),
+      (await existingPassword(terminal, file, flags)),
     suite === undefined ? {} : { curve: curveOf(suite) },
   )
   terminal.print(

@@ -7,6 +7,7 @@ import { Answers } from './approve/answers.ts'
 import { decideNamed, type ApprovalSession, printInbox } from './approve/decide.ts'
 import { walkThrough } from './approve/walk.ts'
 import type { CommandContext } from './context.ts'
+import { ENCODING } from './options.ts'
 
 interface ApproveFlags extends FolderFlag, FileFlags {
   readonly decline?: boolean
@@ -22,6 +23,7 @@ export function addApprove({ program, action, ...context }: CommandContext): voi
     .option('--json', 'print the items, or the outcome, as JSON')
     .option('--recovery-file <file>', 'for a change of the own trustee: the file in force')
     .option('--passphrase-file <file>', 'its passphrase (default: asked)')
+    .option(...ENCODING)
     .option(...FOLDER_OPTION)
     .action(
       action(async (item: string | undefined, words: readonly string[], flags: ApproveFlags) => {

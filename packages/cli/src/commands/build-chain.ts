@@ -25,7 +25,7 @@ import {
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
-import { append, daysOf } from './options.ts'
+import { append, daysOf, ENCODING } from './options.ts'
 
 /** Flags from the command line. Letters are those of `build_chain.sh`. */
 interface BuildChainFlags {
@@ -52,6 +52,7 @@ interface BuildChainFlags {
   readonly ca?: string
   readonly guomiCa?: string
   readonly passwordFile?: string
+  readonly encoding?: string
   readonly deploy?: boolean
   readonly days?: string
   readonly debugLog?: boolean
@@ -93,6 +94,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-k, --ca <folder>', 'chain CA to use: ca.key, ca.crt, and root.crt above it')
     .option('-K, --guomi-ca <folder>', 'SM chain CA to use: gmca.key, gmca.crt, gmroot.crt')
     .option('--password-file <file>', 'password of an encrypted ca.key or gmca.key')
+    .option(...ENCODING)
     .option('-D, --deploy', 'name the folders node_IP_PORT; with -z')
     .option('-X, --days <number>', 'validity of certificates in days (default: 36500)')
     .option('-T, --debug-log', 'log at level debug')
@@ -165,7 +167,7 @@ async function chainOptions(
   const { ports, storage, supportedVersion, consensus, chainId, days, ca, guomiCa, listenIp } =
     flags
   assertReleaseNamed(flags)
-  const ask = (file: string) => existingPassword(terminal, file, flags.passwordFile)
+  const ask = (file: string) => existingPassword(terminal, file, flags)
   const chainCa = ca === undefined ? undefined : await readGivenAuthority(ca, 'secp256k1', ask)
   const guomiChainCa =
     guomiCa === undefined ? undefined : await readGivenAuthority(guomiCa, 'sm2', ask)

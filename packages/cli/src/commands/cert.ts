@@ -19,7 +19,7 @@ import {
 } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
-import { daysOf } from './options.ts'
+import { daysOf, ENCODING } from './options.ts'
 
 export function addCert({ program, terminal, clock }: CommandContext): void {
   const cert = program.command('cert')
@@ -48,6 +48,7 @@ interface IssueFlags {
   readonly name?: string
   readonly output?: string
   readonly passwordFile?: string
+  readonly encoding?: string
   readonly days: string
 }
 
@@ -89,6 +90,7 @@ function addRenew(cert: Command, terminal: Terminal): void {
     )
     .option('-a, --agency <name>', 'agency that signs (default: the same as before)')
     .option('--password-file <file>', 'password of an encrypted ca.key or gmca.key')
+    .option(...ENCODING)
     .option(
       '-X, --days <number>',
       `validity in days; without it, an organisation gets ${MEMBER_DAYS} for P2P`,
@@ -103,7 +105,7 @@ function addRenew(cert: Command, terminal: Terminal): void {
       const isMember = isOrganisation(given) && resolve(from) === resolve(given)
       const isDefault = self.getOptionValueSource('days') === 'default'
       const p2pDays = isMember && isDefault ? MEMBER_DAYS : days
-      const askPassword = (file: string) => existingPassword(terminal, file, flags.passwordFile)
+      const askPassword = (file: string) => existingPassword(terminal, file, flags)
       const renewed = await renewCertificates({ folder, from, agency, days, p2pDays, askPassword })
       for (const { file, notAfterMs } of renewed) {
         terminal.print(`${file}: valid until ${utcTime(notAfterMs)}`)

@@ -13,7 +13,7 @@ import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
-import { append, CA_FILE, TOKEN_FILE } from './options.ts'
+import { append, CA_FILE, ENCODING, TOKEN_FILE } from './options.ts'
 import { tokenPin } from './token-pin.ts'
 
 interface Flags extends Omit<ConsoleOptions, 'group'> {
@@ -49,6 +49,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
       '--password-file <file>',
       'read the password of the account, or the PIN of its token, from the first line of this file',
     )
+    .option(...ENCODING)
     .option(
       '--accounts <folder>',
       'folder with the accounts; by default, those of an organisation are used too',

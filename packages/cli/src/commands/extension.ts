@@ -15,7 +15,7 @@ import type { Command } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
 import { countText } from './approve/decide.ts'
 import type { CommandContext } from './context.ts'
-import { append, CA_FILE, TOKEN_FILE } from './options.ts'
+import { append, CA_FILE, ENCODING, TOKEN_FILE } from './options.ts'
 
 const RPC = ['--rpc <url>', 'JSON-RPC of a node', 'http://127.0.0.1:8545'] as const
 const FOLDER = [
@@ -58,6 +58,7 @@ export function addExtension(context: CommandContext): void {
     .option('--node <folder>', 'folder of the node')
     .option('--account <file>', 'key of the member')
     .option(...PASSWORD)
+    .option(...ENCODING)
     .option(...RPC)
     .option(...TOKEN_FILE)
     .option(...CA_FILE)
@@ -76,7 +77,11 @@ export function addExtension(context: CommandContext): void {
       .option(...RPC)
       .option(...TOKEN_FILE)
       .option(...CA_FILE)
-    if (isSent) command.option('--account <file>', 'sender, in a closed group').option(...PASSWORD)
+    if (isSent)
+      command
+        .option('--account <file>', 'sender, in a closed group')
+        .option(...PASSWORD)
+        .option(...ENCODING)
     command.description(`${isSent ? 'send' : 'show'} the signatures in these copies of a proposal`)
     command.action(
       action(async (files: readonly string[], options: VoteOptions) =>

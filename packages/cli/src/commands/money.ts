@@ -10,6 +10,7 @@ import {
 } from './business/member-context.ts'
 import { addOwnerCommands, loadStaff } from './business/owner-commands.ts'
 import type { CommandContext } from './context.ts'
+import { ENCODING } from './options.ts'
 import { addLinks } from './transfers.ts'
 
 const DECIMALS_MAX = 18
@@ -35,6 +36,7 @@ interface PayFlags extends MemberFlags {
   readonly columns?: string
   readonly skipLines?: string
   readonly sheet?: string
+  readonly encoding?: string
   readonly yes?: boolean
 }
 
@@ -140,6 +142,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .option('--columns <roles>', 'with --list: such as "receiver=Name,amount=D,ignore=Fee"')
     .option('--skip-lines <lines>', 'with --list: lines to leave out, such as 2,40-42')
     .option('--sheet <name>', 'with --list: the sheet of a workbook')
+    .option(...ENCODING)
     .option('-y, --yes', 'with --list: pay without a question')
     .action(
       action((to: Given, amount: Given, asset: Given, flags: PayFlags) => {
@@ -148,6 +151,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
           throw new UsageError('--list', '--asset and --batch need it')
         if ((flags.continue ?? flags.columns ?? flags.skipLines ?? flags.sheet) !== undefined)
           throw new UsageError('--list', '--continue, --columns, --skip-lines and --sheet need it')
+        if (flags.encoding !== undefined) throw new UsageError('--list', '--encoding needs it')
         if (to === undefined || amount === undefined || asset === undefined)
           throw new UsageError(
             'pay',
@@ -194,6 +198,7 @@ function payList(
   const reader = {
     columns,
     sheet,
+    encoding: flags.encoding,
     skippedLines,
     decimalMark,
     keepsInvoiceOpen: flags.keepInvoiceOpen,

@@ -2,7 +2,8 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { databaseOf, moveGroup, withStorage } from '@bcos-ts/chain-data'
 import { changeEngine, isEmbedded } from '@bcos-ts/chain-data/internal'
-import { editTextFile, textOfFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
+import { editTextFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node'
@@ -51,7 +52,7 @@ export function addMove({ program, terminal }: CommandContext): void {
     const edit = (text: string): string =>
       textToUtf8(withStorage(utf8ToText(text), config.storage.database?.system, choice))
     const changed = (): Uint8Array => editTextFile(read(), edit)
-    const to = storageAfterMove(node, groupId, textOfFile(changed()))
+    const to = storageAfterMove(node, groupId, textOfSettings(changed()))
     const progress = (step: string, count: number): void =>
       terminal.status(`group ${groupId}: ${count} keys ${step}`)
     const onCopied = (): void => {

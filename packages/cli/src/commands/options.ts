@@ -28,6 +28,12 @@ export function helpList(entries: readonly (readonly [name: string, text: string
   return entries.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`).join('\n')
 }
 
+/** The option of the commands that read a payment list, a script, a password or a passphrase from a file. */
+export const ENCODING = [
+  '--encoding <name>',
+  'of text files without a byte-order mark, such as gbk (default: utf-8)',
+] as const
+
 /** Options of the commands that connect to a JSON-RPC address. */
 export const TOKEN_FILE = [
   '--token-file <file>',

@@ -7,10 +7,12 @@ import { MAIN_FILE } from '../main-file.ts'
 import { askPassphrase } from './alliance/backups.ts'
 import { takeOverFrom } from './alliance/emergencies.ts'
 import type { CommandContext } from './context.ts'
+import { ENCODING } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
 
 interface RecoverFlags extends Omit<RecoverMemberRequest, 'file' | 'askPassphrase'> {
   readonly passphraseFile?: string
+  readonly encoding?: string
   readonly backup?: string
   readonly skipDamaged?: boolean
   readonly takeOver?: boolean
@@ -21,6 +23,7 @@ export function addRecover({ program, terminal, clock, action }: CommandContext)
     .command('recover')
     .argument('<file>', 'the recovery file, or the folder of the backups')
     .option('--passphrase-file <file>', 'read the passphrase from this file (default: ask for it)')
+    .option(...ENCODING)
     .option('--backups <folder|bucket>', 'where the backups are (default: where the file says)')
     .option('--backup <number>', 'use this backup (default: the newest)')
     .option('--skip-damaged', 'restore all that is intact in a damaged backup')
@@ -86,14 +89,14 @@ async function recover(
   flags: RecoverFlags,
   { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
 ): Promise<number> {
-  const { backup, passphraseFile, skipDamaged: skipsDamaged } = flags
+  const { backup, skipDamaged: skipsDamaged } = flags
   const number = backup === undefined ? undefined : wholeNumber('--backup', backup)
   const request = {
     ...flags,
     file,
     number,
     skipsDamaged,
-    askPassphrase: () => askPassphrase(terminal, passphraseFile),
+    askPassphrase: () => askPassphrase(terminal, flags),
   }
   const onProgress = pacedStatus(terminal, clock)
   if (flags.takeOver === true) {

@@ -44,7 +44,7 @@ import { stopSignal } from '../stop-signal.ts'
 import { memberBackupsOf } from './alliance/backups.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
-import { append, CA_FILE, helpList, portOf, TOKEN_FILE } from './options.ts'
+import { append, CA_FILE, ENCODING, helpList, portOf, TOKEN_FILE } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
 import { printLogger } from './print-logger.ts'
 
@@ -63,6 +63,7 @@ interface WebOptions extends ConsoleSettings {
   readonly addToken?: string
   readonly removeToken?: string
   readonly passwordFile?: string
+  readonly encoding?: string
 }
 
 const ROLE_HELP: Readonly<Record<WebRole, string>> = {
@@ -120,6 +121,7 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     )
     .option('--index <folder>', 'keep an index in this folder, for a node without one (C++)')
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
+    .option(...ENCODING)
     .addHelpText(
       'after',
       `\nRoles, each of which reads the chain:\n${helpList(WEB_ROLES.map((role) => [role, ROLE_HELP[role]]))}`,
@@ -295,7 +297,7 @@ async function changeToken(
 }
 
 async function changeUser(terminal: Terminal, options: WebOptions): Promise<void> {
-  const { users, addUser, removeUser, passwordFile } = options
+  const { users, addUser, removeUser } = options
   const option = removeUser === undefined ? '--add-user' : '--remove-user'
   if (users === undefined) throw new UsageError(option, 'name the file with --users')
   if (removeUser !== undefined && (addUser ?? options.role) === undefined) {
@@ -309,7 +311,7 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
   if (role === undefined && options.role !== undefined) {
     throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
   }
-  const password = await newPassword(terminal, addUser, passwordFile)
+  const password = await newPassword(terminal, addUser, options)
   const before = existsSync(users) ? await listWebUsers(users) : []
   await setWebPassword(users, { name: addUser, password, role })
   const user = (await listWebUsers(users)).find(({ name }) => name === addUser)

@@ -2,7 +2,7 @@
  * Distinguished names (RFC 5280 §4.1.2.4).
  * @module
  */
-import { bytesToText, fromUtf8, textOfFile, textToBytes, utf8 } from '@bcos-ts/common'
+import { bytesToText, fromUtf8, textToUtf8, utf8, utf8ToText } from '@bcos-ts/common'
 import type { DistinguishedName, NameAttribute } from '@bcos-ts/common/crypto'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
@@ -96,14 +96,13 @@ export function readName(reader: DerReader): DistinguishedName {
 /** The one-line form for people: `/O=茶厂/CN=node`, where `oneLine` has escaped bytes. Control characters stay escaped. */
 export function nameText({ attributes }: DistinguishedName): string {
   return attributes
-    .map(({ oid, text }) => `/${SHORT_NAMES[oid] ?? oid}=${decodedOnce(text)}`)
+    .map(({ oid, text }) => `/${SHORT_NAMES[oid] ?? oid}=${shownText(text)}`)
     .join('')
     .replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, (one) => escapeBytes(utf8(one)))
 }
 
-/** Older authorities put GBK or UTF-8 into strings of Latin-1, and so does OpenSSL without `-utf8`. */
-function decodedOnce(text: string): string {
-  if (!/^[ -\u00ff]*$/.test(text)) return text
-  const decoded = textOfFile(textToBytes(text))
-  return decoded.includes('\uFFFD') ? text : decoded
+/** OpenSSL without `-utf8` puts the bytes of UTF-8 into a string of Latin-1. */
+function shownText(text: string): string {
+  const decoded = textToUtf8(text)
+  return utf8ToText(decoded) === text ? decoded : text
 }

@@ -1,12 +1,6 @@
 import { readFileSync } from 'node:fs'
-import {
-  type Clock,
-  equalBytes,
-  fromUtf8,
-  messageOf,
-  monotonicClock,
-  textOfFile,
-} from '@bcos-ts/common'
+import { type Clock, equalBytes, fromUtf8, messageOf, monotonicClock } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,
@@ -158,9 +152,12 @@ function pinOf({ pinFile }: Pkcs11Uri, pin: string | undefined): string {
       'the PIN is missing: name its file with pin-source, or set BCOS_TS_PIN',
     )
   }
+  let stored: string
   try {
-    return textOfFile(readFileSync(pinFile)).split(/[\r\n]/)[0] ?? ''
+    stored = textOfSettings(readFileSync(pinFile)).split(/[\r\n]/)[0] ?? ''
   } catch (error) {
     throw new InvalidKeyUriError(`pin-source cannot be read: ${messageOf(error)}`)
   }
+  if (!stored.includes('\uFFFD')) return stored
+  throw new InvalidKeyUriError('pin-source is not UTF-8 text: save it in UTF-8')
 }

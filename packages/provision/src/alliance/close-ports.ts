@@ -3,7 +3,7 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
-import { textOfFile } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { editFile } from '@bcos-ts/common/internal/files'
 import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
 import { filesOf } from './settings.ts'
@@ -33,7 +33,7 @@ export function hasClosedPorts(folder: string): boolean {
 
 function missingKeys(folder: string): Readonly<Record<string, string>> {
   const { config } = filesOf(folder)
-  const ini = parseIni(textOfFile(readFileSync(config)), config)
+  const ini = parseIni(textOfSettings(readFileSync(config)), config)
   const channel = ini.entry('rpc.channel_listen_ip', 'rpc.listen_ip')?.value ?? ''
   return {
     ...(ini.text('rpc.anonymous_methods', '') !== 'none' && { anonymous_methods: 'none' }),

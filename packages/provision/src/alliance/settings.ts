@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
 import type { TrusteeChoice } from '@bcos-ts/alliance/internal'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { memberPath, UnreadableFileError } from '@bcos-ts/shell/internal/client'
 import type { Ports } from '../build-chain/host-list.ts'
 
@@ -115,7 +116,7 @@ export function readSettings(folder: string): AllianceSettings {
 export function readJson<T>(file: string): T {
   try {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- written by this program
-    return JSON.parse(textOfFile(readFileSync(file))) as T
+    return JSON.parse(textOfSettings(readFileSync(file))) as T
   } catch (error) {
     throw new UnreadableFileError(file, messageOf(error), error)
   }

@@ -112,7 +112,7 @@ async function hostFiles(
   const files = [...within(host, shared), ...nodes]
   if (!settings.hasArchives && !settings.isDeployment) return files
   // Make the archive readable only by its owner, because it contains the host's private keys.
-  return [...files, secretFile(`${host}.tar.gz`, tarGzip(files, settings.nowMs))]
+  return [...files, secretFile(`${host}.tar.gz`, await tarGzip(files, settings.nowMs))]
 }
 
 function memberFiles(

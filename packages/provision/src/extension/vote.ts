@@ -46,6 +46,7 @@ export interface VoteOptions extends AccessFiles {
   /** The key file or PKCS#11 address of the account that signs. */
   readonly account?: string
   readonly passwordFile?: string
+  readonly encoding?: string
 }
 
 /** A node or a committee member that can sign a proposal, with its signature if present. */
@@ -303,9 +304,8 @@ async function withSigner<T>(
     }
     return use({ publicKey: source.publicKey, sign: async (hash) => suite.sign(hash, source) })
   }
-  const { account = '', passwordFile } = source
-  const ask = (): Promise<string> =>
-    existingPassword(terminal, account.split('?')[0]!, passwordFile)
+  const { account = '' } = source
+  const ask = (): Promise<string> => existingPassword(terminal, account.split('?')[0]!, source)
   if (!isPkcs11Uri(account)) {
     return withSigner(
       await keyOfFile(await openAccountFile(account), ask),

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemClock, textOfFile } from '@bcos-ts/common'
+import { systemClock } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { PortInUseError } from '@bcos-ts/shell'
@@ -98,7 +99,7 @@ function openChain({
     .toSorted()
   const configOf = (name: string): IniFile => {
     const file = join(place, name, 'config.ini')
-    return parseIni(textOfFile(readFileSync(file)), file)
+    return parseIni(textOfSettings(readFileSync(file)), file)
   }
   const endpoints = names.map((name) => readEndpoints(name, configOf(name)))
   const isGuomi = configOf(names[0] ?? 'node0').boolean('chain.sm_crypto', false)

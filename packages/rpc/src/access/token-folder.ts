@@ -5,7 +5,8 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf, parseJsonText, recordOf, textOfFile } from '@bcos-ts/common'
+import { messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { createFile, makeFolder, removeFile, syncFile } from '@bcos-ts/common/internal/files'
 import { AccessFileError } from '../errors.ts'
 import type { Rights } from './rights.ts'
@@ -77,7 +78,7 @@ export class TokenFolder {
       const stamp = `${found.ino} ${found.ctimeMs} ${found.size}`
       const known = this.#known.get(name)
       if (known?.stamp === stamp) return known.token
-      const token = { ...recordOf(parseJsonText(textOfFile(readFileSync(file)))), name }
+      const token = { ...recordOf(parseJsonText(textOfSettings(readFileSync(file)))), name }
       if (!isStored(token)) throw new Error('it is damaged; revoke the token and create it again')
       this.#known.set(name, { stamp, token })
       return token

@@ -33,6 +33,9 @@ export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>>
   columns: text('Such as "receiver=Name,amount=D,ignore=Fee".', 4000).optional(),
   skipLines: text('Lines to leave out, such as 2,40-42.', 4000).optional(),
   sheet: text('The sheet of a workbook.').optional(),
+  encoding: text(
+    'The encoding of a text file without a byte-order mark, such as gbk. By default utf-8.',
+  ).optional(),
   decimalMark: z.enum(['.', ',']).describe('For amounts such as 1,234.').optional(),
   keepsInvoiceOpen: flag('Pays rows although they resemble payments for invoices of this member.'),
 }

@@ -18,6 +18,7 @@ export interface ListRequest extends Optional<{
   columns: string
   skipLines: string
   sheet: string
+  encoding: string
   decimalMark: '.' | ','
   keepsInvoiceOpen: boolean
 }> {

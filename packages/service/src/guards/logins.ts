@@ -6,7 +6,8 @@
 import { hash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { recordOf, textOfFile } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import {
   LOGIN_NAMES,
   MEMBER_FOLDER,
@@ -57,7 +58,7 @@ function loginOf(name: string, role: string, credential: string, secret: string)
 }
 
 function usersIn(file: string): Place {
-  const text = textOfFile(readFileSync(file))
+  const text = textOfSettings(readFileSync(file))
   const logins = text.split('\n').flatMap((line) => {
     if (line.trim() === '' || line.startsWith('#')) return []
     const [, name = '', role = 'administrator', , salt = '', secret] =
@@ -71,7 +72,7 @@ function usersIn(file: string): Place {
 function tokensIn(folder: string): Place {
   const files = readdirSync(folder).filter((file) => TOKEN_FILE.test(file))
   const logins = files.map((file) => {
-    const { name, role } = recordOf(JSON.parse(textOfFile(readFileSync(join(folder, file)))))
+    const { name, role } = recordOf(JSON.parse(textOfSettings(readFileSync(join(folder, file)))))
     return loginOf(`token:${String(name)}`, String(role), file, '')
   })
   return { logins, revision: 0 }

@@ -3,7 +3,8 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
-import { fromHex, isBcosError, textOfFile, toHex, utf8 } from '@bcos-ts/common'
+import { fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { createDiskCipher, decryptKeyFile, encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
@@ -73,7 +74,7 @@ export async function requestMemberCipher(
   options: KeyManagerOptions,
 ): Promise<MemberCipher> {
   const file = memberPath(folder, 'config')
-  const ini = parseIni(textOfFile(readFileSync(file)), file)
+  const ini = parseIni(textOfSettings(readFileSync(file)), file)
   const section =
     ini.entry('storage_security.enable') === undefined ? 'data_secure' : 'storage_security'
   const setting = (key: string, usual = ''): string => ini.text(`${section}.${key}`, usual)

@@ -11,6 +11,7 @@ import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { relative, sep } from 'node:path'
 import { isHex, textOfFile, utf8 } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { UnreadableFileError } from '../errors.ts'
 import { kindOfMemberPath, MEMBER_FOLDER } from '../member-folder.ts'
 import { LOGIN_NAMES } from '../member-logins.ts'
@@ -119,4 +120,4 @@ export function readSecret(file: string): Uint8Array {
 }
 
 /** {@link readSecret} for a text. */
-export const readSecretText = (file: string): string => textOfFile(readSecret(file))
+export const readSecretText = (file: string): string => textOfSettings(readSecret(file))

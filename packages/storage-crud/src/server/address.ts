@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { env } from 'node:process'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { StorageOpenError } from '../errors.ts'
 
 /** An encrypted connection. The certificate of the server is always verified, and must name its host. */
@@ -70,7 +71,7 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
   const refusal = (reason: string) => new StorageOpenError(databaseNameOf(system, address), reason)
   const read = (what: string, file: string): string => {
     try {
-      return textOfFile(readFileSync(file))
+      return textOfSettings(readFileSync(file))
     } catch (error) {
       throw refusal(`its ${what} ${file} cannot be read (${messageOf(error)})`)
     }
@@ -86,6 +87,8 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
   let password: string | undefined = address.password
   if (passwordFile !== undefined) [password] = read('password file', passwordFile).split(/\r?\n/)
   else if (passwordVariable !== undefined) password = env[passwordVariable]
+  if (password?.includes('\uFFFD') === true)
+    throw refusal('its password is not UTF-8 text; save the file that has it in UTF-8')
   if (password === undefined) {
     // The name may be the password itself.
     throw refusal('the environment variable for its password (db_passwd_env) is not set')

@@ -1,10 +1,11 @@
+import { parseCookie, stringifySetCookie } from 'cookie'
 import type { Exchange } from './exchange.ts'
 
 /** The cookie of a session, and that of a login in progress. */
 type Kind = 'web' | 'oidc'
 
 interface CookieOptions {
-  readonly sameSite?: 'Strict' | 'Lax'
+  readonly sameSite?: 'strict' | 'lax'
   /** The lifetime of the cookie. By default it ends with the browser. */
   readonly seconds?: number
   /** By default, whether the page that asks has HTTPS. */
@@ -21,20 +22,24 @@ export function setCookie(
   kind: Kind,
   value: string,
   {
-    sameSite = 'Strict',
+    sameSite = 'strict',
     seconds,
     isSecure = exchange.request.headers.origin?.startsWith('https:') === true,
   }: CookieOptions = {},
 ): void {
-  const parts = [`${nameOf(exchange, kind)}=${value}; Path=/; HttpOnly; SameSite=${sameSite}`]
-  if (isSecure) parts.push('Secure')
-  if (seconds !== undefined) parts.push(`Max-Age=${seconds}`)
-  exchange.response.appendHeader('Set-Cookie', parts.join('; '))
+  const cookie = stringifySetCookie({
+    name: nameOf(exchange, kind),
+    value,
+    path: '/',
+    httpOnly: true,
+    sameSite,
+    secure: isSecure,
+    ...(seconds !== undefined && { maxAge: seconds }),
+  })
+  exchange.response.appendHeader('Set-Cookie', cookie)
 }
 
 /** Empty without one. */
 export function readCookie(exchange: Exchange, kind: Kind): string {
-  const name = nameOf(exchange, kind)
-  const pairs = (exchange.request.headers.cookie ?? '').split(';').map((one) => one.trim())
-  return pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1) ?? ''
+  return parseCookie(exchange.request.headers.cookie ?? '')[nameOf(exchange, kind)] ?? ''
 }

@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs'
-import { type Clock, textOfFile } from '@bcos-ts/common'
+import { type Clock } from '@bcos-ts/common'
 import type { BackupsStarted } from '@bcos-ts/provision/internal'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
@@ -7,15 +7,15 @@ import type { BackupRequest } from '@bcos-ts/recovery'
 import {
   isTty,
   parseCount,
-  readBytes,
   systemReasonOf,
   type Terminal,
   UnwritableFileError,
   UsageError,
 } from '@bcos-ts/shell'
-import { askPassword } from '@bcos-ts/shell/internal'
+import { askPassword, readKnownSecret, readNewSecret } from '@bcos-ts/shell/internal'
 import type { WebConsoleInit } from '@bcos-ts/web'
 import type { Command } from 'commander'
+import { ENCODING } from '../options.ts'
 import { prepareNewRecoveryKey } from './consent.ts'
 import { type FormerFlags, withFormerFlags } from './former-file.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
@@ -26,6 +26,7 @@ export interface BackupFlags {
   readonly backupTo?: string
   readonly recoveryFile?: string
   readonly passphraseFile?: string
+  readonly encoding?: string
   readonly passphraseTo?: string | undefined
   readonly backupMinutes?: string
   readonly newRecoveryFile?: boolean
@@ -43,6 +44,7 @@ export function withBackupFlags(command: Command): Command {
       'where to write it (default: NAME.recovery beside the folder)',
     )
     .option('--passphrase-file <file>', 'its passphrase (default: generated words, printed once)')
+    .option(...ENCODING)
     .option('--passphrase-to <file>', 'add generated words to this file, and do not print them')
     .option('--backup-minutes <number>', 'time between backups of new blocks (default: 15)')
 }
@@ -63,7 +65,9 @@ export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest
     destination: backupTo,
     recoveryFile,
     passphrase:
-      passphraseFile === undefined ? undefined : textOfFile(await readBytes(passphraseFile)),
+      passphraseFile === undefined
+        ? undefined
+        : await readNewSecret({ file: passphraseFile, encoding: flags.encoding, isWhole: true }),
     everyMinutes:
       backupMinutes === undefined
         ? undefined
@@ -73,8 +77,11 @@ export async function backupRequestOf(flags: BackupFlags): Promise<BackupRequest
 }
 
 /** The passphrase of an existing recovery file. All lines of a file count, because people also save one word in each. */
-export async function askPassphrase(terminal: Terminal, file: string | undefined): Promise<string> {
-  if (file !== undefined) return textOfFile(await readBytes(file))
+export async function askPassphrase(
+  terminal: Terminal,
+  { passphraseFile: file, encoding }: Pick<BackupFlags, 'passphraseFile' | 'encoding'>,
+): Promise<string> {
+  if (file !== undefined) return readKnownSecret({ file, encoding, isWhole: true }, terminal)
   if (!isTty(terminal.input))
     throw new UsageError(
       '--passphrase-file',

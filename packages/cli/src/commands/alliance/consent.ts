@@ -7,6 +7,7 @@ import { isBcosError } from '@bcos-ts/common'
 import { decodeMandate } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/organisation'
 import { type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { ENCODING } from '../options.ts'
 import { type FormerFlags, type OpenedFile, openFoundFile, openNamedFile } from './former-file.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { requestReporter } from './print-view.ts'
@@ -242,6 +243,7 @@ async function viewIfRunning(folder: string): Promise<AllianceView | undefined> 
 export interface FileFlags {
   readonly recoveryFile?: string
   readonly passphraseFile?: string
+  readonly encoding?: string
 }
 
 interface TrusteeFlags extends FolderFlag, FileFlags {
@@ -249,11 +251,11 @@ interface TrusteeFlags extends FolderFlag, FileFlags {
 }
 
 async function openFileInForce(
-  { folder, recoveryFile, passphraseFile }: FolderFlag & FileFlags,
+  { folder, recoveryFile, passphraseFile, encoding }: FolderFlag & FileFlags,
   view: AllianceView,
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
-  const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile }
+  const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile, encoding }
   const { recoveryKey } = consentIn(view)
   const named = await openNamedFile(given, view.self, terminal)
   return (
@@ -288,6 +290,7 @@ export function addConsent({ alliance, terminal }: AllianceParts): void {
     .option('--none', 'let only the recovery file consent')
     .option('--recovery-file <file>', 'the one in force, which consents to the change')
     .option('--passphrase-file <file>', 'its passphrase (default: asked)')
+    .option(...ENCODING)
     .option(...FOLDER_OPTION)
     .action((name: string | undefined, flags: TrusteeFlags) => changeTrustee(name, flags, terminal))
   alliance

@@ -3,11 +3,11 @@
  * @module
  */
 import { dirname } from 'node:path'
-import { isBcosError, textOfFile } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
 import { readSettings } from '@bcos-ts/provision/organisation'
 import type { FoundRecoveryFile, ReaderKeys } from '@bcos-ts/recovery/internal'
-import { isTty, readBytes, type Terminal, UsageError, visible } from '@bcos-ts/shell'
-import { askPassword, memberPath } from '@bcos-ts/shell/internal'
+import { isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { askPassword, memberPath, readKnownSecret } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import type { FolderFlag } from './member-commands.ts'
 
@@ -15,6 +15,7 @@ export interface FormerFlags extends FolderFlag {
   readonly formerRecoveryFile?: string | undefined
   readonly formerPassphraseFile?: string | undefined
   readonly passphraseFile?: string | undefined
+  readonly encoding?: string | undefined
 }
 
 /** A recovery file that its passphrase has opened. */
@@ -98,7 +99,7 @@ async function findFile(
 /** Resolves with `undefined` if nobody gives a passphrase. */
 async function open(
   { path, file }: FoundRecoveryFile,
-  { formerPassphraseFile, passphraseFile }: FormerFlags,
+  { formerPassphraseFile, passphraseFile, encoding }: FormerFlags,
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
   const { unlockRecoveryFile } = await import('@bcos-ts/recovery/internal')
@@ -109,7 +110,8 @@ async function open(
   const given = formerPassphraseFile ?? passphraseFile
   const canAsk = formerPassphraseFile === undefined && isTty(terminal.input)
   try {
-    if (given !== undefined) return openWith(textOfFile(await readBytes(given)))
+    if (given !== undefined)
+      return openWith(await readKnownSecret({ file: given, encoding, isWhole: true }, terminal))
   } catch (error) {
     // `--passphrase-file` may be meant only for the new file.
     if (!canAsk || !isBcosError(error, 'RECOVERY_PASSPHRASE')) throw error

@@ -42,7 +42,7 @@ import { type AccessFiles, localTokenOf, readAccess } from '@bcos-ts/shell/inter
 import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../../node-data/node-folder.ts'
 import type { CommandContext } from '../context.ts'
-import { append, CA_FILE, TOKEN_FILE } from '../options.ts'
+import { append, CA_FILE, ENCODING, TOKEN_FILE } from '../options.ts'
 import { decimalsReader, transfersFor } from './hidden.ts'
 import { type OutputOptions, writeReport } from './output.ts'
 
@@ -59,6 +59,7 @@ interface QueryOptions extends PlaceOptions, OutputOptions, Question {
   readonly name?: string
   readonly viewingKey?: string
   readonly passwordFile?: string
+  readonly encoding?: string
 }
 
 interface Asked {
@@ -120,6 +121,7 @@ const OPTIONS = {
   viewingKey: () =>
     new Option('--viewing-key <file>', 'key of the auditor or of a party, for hidden amounts'),
   password: () => new Option('--password-file <file>', 'password of that key'),
+  encoding: () => new Option(...ENCODING),
 } satisfies Readonly<Record<string, () => Option>>
 
 const WHO_AND_WHEN = ['organisation', 'account', 'contract', 'since', 'until'] as const
@@ -127,7 +129,7 @@ const WHO_AND_WHEN = ['organisation', 'account', 'contract', 'since', 'until'] a
 const QUERIES: Readonly<Record<string, Query>> = {
   payments: {
     description: 'list payments in the coin, in hidden assets, and in tokens',
-    options: [...WHO_AND_WHEN, 'part', 'min', 'max', 'fees', 'viewingKey', 'password'],
+    options: [...WHO_AND_WHEN, 'part', 'min', 'max', 'fees', 'viewingKey', 'password', 'encoding'],
     shown: ['time', 'from', 'to', 'amount', 'token', 'sender', 'transaction'],
     rows: async ({ index, audit, question, page, gaps }) =>
       reportRows({
@@ -266,10 +268,10 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
 
 async function withKey(client: Client, terminal: Terminal, options: QueryOptions) {
   const { index } = client
-  const { viewingKey: file, passwordFile } = options
+  const { viewingKey: file } = options
   if (file === undefined) return index
   const opened = await openAccountFile(file, { curve: 'secp256k1' })
-  const key = await keyOfFile(opened, () => existingPassword(terminal, file, passwordFile))
+  const key = await keyOfFile(opened, () => existingPassword(terminal, file, options))
   return { ...index, transfers: transfersFor(client, key.secretKey) }
 }
 

@@ -9,7 +9,8 @@ import type {
   RoleStep,
   StatementLog,
 } from '@bcos-ts/alliance/agent'
-import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
+import { isBcosError, systemClock } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { genesisText } from '@bcos-ts/node'
 import { encryptNewKeys, settingsOfNewGroup } from '@bcos-ts/node/internal'
@@ -81,7 +82,7 @@ export class FileNodeHost implements NodeHost {
 
   genesis(): Promise<string | undefined> {
     const file = this.#genesisFile(1)
-    return Promise.resolve(existsSync(file) ? textOfFile(readFileSync(file)) : undefined)
+    return Promise.resolve(existsSync(file) ? textOfSettings(readFileSync(file)) : undefined)
   }
 
   async startLedger(genesis: string): Promise<void> {

@@ -8,7 +8,8 @@ import type {
   GroupPlan,
   StatementLog,
 } from '@bcos-ts/alliance/agent'
-import { bareHex, concatBytes, fromHex, systemClock, textOfFile, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, fromHex, systemClock, toHex } from '@bcos-ts/common'
+import { textOfSettings } from '@bcos-ts/common/internal'
 import { openQueryGroup, type QueryGroup } from '@bcos-ts/node/internal/standby'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -160,7 +161,7 @@ export class TwinHost extends FileNodeHost {
    */
   protected override settingsOf(group: number): string {
     const file = join(this.#files.conf, 'group.1.ini')
-    const ini = parseIni(textOfFile(readFileSync(file)), file)
+    const ini = parseIni(textOfSettings(readFileSync(file)), file)
     const entries = SERVER_KEYS.flatMap((key) => ini.entry(`storage.${key}`) ?? [])
     return withKeys(super.settingsOf(group).replaceAll(/^ *db_\w+=.*\n/gm, ''), 'storage', {
       ...Object.fromEntries(entries.map(({ key, value }) => [key, value])),

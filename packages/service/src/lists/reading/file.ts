@@ -19,6 +19,7 @@ import {
   type Refuse,
   TITLES_MAX,
 } from './columns.ts'
+import { encodingNamed, listText } from './decoding.ts'
 import { type Line, type Sheet, textSheet } from './lines.ts'
 import {
   isCheck,
@@ -43,6 +44,7 @@ export interface ReadingOptions {
   readonly columns?: string | undefined
   readonly skipLines?: string | undefined
   readonly sheet?: string | undefined
+  readonly encoding?: string | undefined
   readonly decimalMark?: DecimalMark | undefined
   /** Whether a text names a known receiver. A line with such a text is never taken for a total or a remark. */
   readonly isReceiver?: (text: string) => boolean
@@ -106,6 +108,8 @@ export async function openList(
   const refuse = refusalOf(file)
   if (![0x50, 0x4b, 3, 4].every((byte, at) => bytes[at] === byte))
     return readList(file, bytes, options)
+  // A workbook states its own encoding, but a mistyped option is refused for every file.
+  encodingNamed(options.encoding, refuse)
   const { workbookSheet } = await import('./workbook.ts')
   return listOf(await workbookSheet(bytes, options.sheet, refuse), options, refuse)
 }
@@ -114,7 +118,8 @@ export async function openList(
 export function readList(file: string, bytes: Uint8Array, options: ReadingOptions = {}): ListFile {
   const refuse = refusalOf(file)
   if (options.sheet !== undefined) refuse('it is no .xlsx workbook, so remove --sheet')
-  return listOf(textSheet(bytes, namedColumns(options.columns), refuse), options, refuse)
+  const text = listText(bytes, encodingNamed(options.encoding, refuse), refuse)
+  return listOf(textSheet(text, namedColumns(options.columns), refuse), options, refuse)
 }
 
 function withoutSkipped(lines: readonly Line[], option: string | undefined): readonly Line[] {

@@ -2,7 +2,7 @@
  * Splits the text of a payment list, such as a CSV file, into lines and cells.
  * @module
  */
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
 import { parse } from 'csv-parse/sync'
 import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
 
@@ -33,12 +33,12 @@ export interface Sheet {
   readonly name?: string
 }
 
-export function textSheet(bytes: Uint8Array, named: NamedColumns, refuse: Refuse): Sheet {
-  const all = textOfFile(bytes, { marksDoubt: true })
-    .replaceAll(/\r\n?/g, '\n')
-    .replace(/\n\cZ\s*$/, '')
+export function textSheet(content: string, named: NamedColumns, refuse: Refuse): Sheet {
+  const all = content.replaceAll(/\r\n?/g, '\n').replace(/\n\cZ\s*$/, '')
   if (/^PK\cC\cD|\0/.test(all))
-    refuse('this is not text; save it as "CSV UTF-8", or as .xlsx without a password')
+    refuse(
+      'this is not text; save it as "CSV UTF-8", or as .xlsx without a password; UTF-16 without a byte-order mark needs --encoding utf-16le',
+    )
   const [declaration = '', declared] =
     /^"?sep=(.)"?[\t,;]*$/im.exec(all.split('\n', 1)[0] ?? '') ?? []
   const text = all.slice(declaration.length)

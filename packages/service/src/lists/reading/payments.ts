@@ -256,7 +256,7 @@ function checkRow(
   refuse: Refuse,
 ): Pick<ListedPayment, 'asset' | 'units'> & Pick<Requests['pay'], 'to' | 'reference'> {
   if ([row.to, row.amount, row.asset, row.reference, row.serial].join('').includes('\uFFFD'))
-    refuse('its encoding is unknown; save the list as "CSV UTF-8"')
+    refuse('it has the sign for a lost character; type its text again')
   if (row.damage !== undefined) refuse(row.damage)
   const to = known.receivers.get(partyName(row.to)) ?? refuse(whyNoReceiver(row, known))
   if (isTotalLabel(row.to))

@@ -10,6 +10,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { readSheet } from 'read-excel-file/universal'
 import { indexOfLetters, type Refuse } from './columns.ts'
 import { type CellFacts, type Line, type Sheet, unwrapped } from './lines.ts'
+import { eachElement, elementsOf, inside, type XmlElement, xmlOf } from './xml.ts'
 
 const UNPACKED_MIB_MAX = 48
 const [LINES_MAX, COLUMNS_MAX, SHEETS_MAX, EXCEL_LINES] = [21_000, 100, 100, 1_048_576]
@@ -21,48 +22,18 @@ const OUTDATED: CellFacts = {
 }
 const STRUCK: CellFacts = { fault: 'is struck through; remove the row, or that format' }
 const PARTLY_STRUCK: CellFacts = { fault: 'is partly struck through; remove the struck text' }
-const TAG_REST = String.raw`(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`
-const ENTITIES: Readonly<Record<string, string>> = {
-  quot: '"',
-  amp: '&',
-  lt: '<',
-  gt: '>',
-  apos: "'",
-}
 
 type Parts = Record<string, Uint8Array>
-type Attributes = Readonly<Record<string, string | undefined>>
 
-const decoded = (text: string): string =>
-  text.replaceAll(/&(#?)(\w+);/g, (all, isCode: string, name: string) =>
-    isCode ? String.fromCodePoint(Number(`0${name}`)) : (ENTITIES[name] ?? all),
-  )
-
-function attributesOf(text: string): Attributes {
-  const attributes: Record<string, string> = {}
-  for (const [, key = '', , value = ''] of text.matchAll(/\s(?:\w+:)?(\w+)\s*=\s*(["'])(.*?)\2/gs))
-    attributes[key] = decoded(value)
-  return attributes
-}
-
-/** Yields the attributes and the content of each XML element with this name. The elements must not be nested. */
-function* elementsOf(xml: string, name: string): Generator<readonly [Attributes, content: string]> {
-  const opening = new RegExp(String.raw`<((?:\w+:)?${name})${TAG_REST}`, 'g')
-  for (let found; (found = opening.exec(xml)) !== null;) {
-    const [[, tag, text = ''], start] = [found, opening.lastIndex]
-    const end = text.endsWith('/') ? start : xml.indexOf(`</${tag}`, start)
-    if (end < 0) throw new SyntaxError(`<${name}> does not end`)
-    yield [attributesOf(text), xml.slice(start, end)]
-    opening.lastIndex = end
-  }
-}
-
-const childrenOf = (xml: string, parent: string, name: string) => [
-  ...elementsOf([...elementsOf(xml, parent)][0]?.[1] ?? '', name),
-]
 const textOf = (parts: Parts, path: string): string => strFromU8(parts[path] ?? new Uint8Array())
 const isOn = (value: string | undefined): boolean => value === '1' || value === 'true'
-const hasValue = (xml: string): boolean => /<(?:\w+:)?(?:v(?: [^<>/]*)?>[^<]|is[ >])/.test(xml)
+const hasValue = (parent: XmlElement): boolean =>
+  inside(parent, 'v').some(({ text }) => text !== '') ||
+  inside(parent, 'is').some(({ children }) => children.length > 0)
+const linksOf = (parts: Parts) =>
+  elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship').map(
+    (one) => one.attributes,
+  )
 
 /**
  * Unzips the XML parts of a workbook, within a size limit. The stated sizes can be trusted, because no part is inflated beyond its
@@ -84,16 +55,27 @@ function unpack(bytes: Uint8Array, refuse: Refuse): Parts {
   })
 }
 
+function sheetHasValue(xml: string): boolean {
+  let isFound = false
+  eachElement(xml, ['v', 'is'], ({ text, children }) => {
+    isFound ||= text !== '' || children.length > 0
+  })
+  return isFound
+}
+
 function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
-  const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
-  const all = [...elementsOf(textOf(parts, 'xl/workbook.xml'), 'sheet')]
+  const links = linksOf(parts)
+  const all = elementsOf(textOf(parts, 'xl/workbook.xml'), 'sheet')
   if (all.length === 0) refuse('this is no .xlsx workbook; save it as "CSV UTF-8" or as .xlsx')
   if (all.length > SHEETS_MAX) refuse(`a workbook can have ${SHEETS_MAX} sheets`)
-  const sheets = all.flatMap(([{ name = '', id, state = 'visible' }]) => {
-    const target = links.find(([link]) => link['Id'] === id)?.[0]['Target'] ?? ''
-    const path = posix.resolve('/xl', target).slice(1)
-    return state === 'visible' && hasValue(textOf(parts, path)) ? [{ name, path }] : []
+  const visible = all.flatMap(({ attributes: { name = '', id, state = 'visible' } }) => {
+    const target = links.find((link) => link['Id'] === id)?.['Target'] ?? ''
+    return state === 'visible' ? [{ name, path: posix.resolve('/xl', target).slice(1) }] : []
   })
+  // Several sheets can name one part, which is parsed only once.
+  const paths = [...new Set(visible.map(({ path }) => path))]
+  const filled = paths.filter((path) => sheetHasValue(textOf(parts, path)))
+  const sheets = visible.filter(({ path }) => filled.includes(path))
   if (sheets.length === 0) refuse('it has no payment')
   const [only, second] = sheets.filter(({ name }) => name === (wanted ?? name))
   if (only !== undefined && second === undefined) return only
@@ -102,22 +84,37 @@ function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
   )
 }
 
-/** Whether the XML of a font, or of a text whose runs have their own fonts, has a strikethrough. */
-const hasStrike = (xml: string): boolean =>
-  xml.includes('strike') && [...elementsOf(xml, 'strike')].some(([{ val = '1' }]) => isOn(val))
+/** Whether a font, or a text whose runs have their own fonts, has a strikethrough. */
+const hasStrike = (parent: XmlElement): boolean =>
+  inside(parent, 'strike').some(({ attributes: { val = '1' } }) => isOn(val))
 
 function stylesOf(xml: string): readonly CellFacts[] {
+  const lists = new Map<string, readonly XmlElement[]>()
+  eachElement(xml, ['numFmts', 'fonts', 'cellXfs'], ({ name, children }) => {
+    if (!lists.has(name)) lists.set(name, children)
+  })
+  const listed = (list: string, item: string): readonly XmlElement[] =>
+    lists.get(list)?.filter(({ name }) => name === item) ?? []
   const formats = new Map<unknown, string | undefined>([
     ['9', '0%'],
     ['10', '0.00%'],
   ])
-  for (const [{ numFmtId, formatCode }] of childrenOf(xml, 'numFmts', 'numFmt'))
-    formats.set(numFmtId, formatCode)
-  const struck = childrenOf(xml, 'fonts', 'font').map(([, font]) => hasStrike(font))
-  return childrenOf(xml, 'cellXfs', 'xf').map(([{ numFmtId, fontId }]) => ({
+  for (const { attributes } of listed('numFmts', 'numFmt'))
+    formats.set(attributes['numFmtId'], attributes['formatCode'])
+  const struck = listed('fonts', 'font').map(hasStrike)
+  return listed('cellXfs', 'xf').map(({ attributes: { numFmtId, fontId } }) => ({
     format: formats.get(numFmtId),
     fault: struck[Number(fontId)] ? STRUCK.fault : undefined,
   }))
+}
+
+/** For each shared text, whether a part of it is struck through. */
+function struckTextsOf(parts: Parts): readonly boolean[] {
+  const target = linksOf(parts).find((link) => link['Type']?.endsWith('/sharedStrings'))?.['Target']
+  const xml = textOf(parts, posix.resolve('/xl', target ?? 'sharedStrings.xml').slice(1))
+  const struck: boolean[] = []
+  if (xml.includes('strike')) eachElement(xml, ['si'], (text) => struck.push(hasStrike(text)))
+  return struck
 }
 
 function placeOf(address = ''): readonly [line: number, column: number] {
@@ -131,46 +128,43 @@ const lettersOfColumn = (column: number): string =>
   String.fromCodePoint(65 + (column % 26))
 
 /**
- * Gives every row and cell an explicit address. In the file, a cell without one follows the cell before it. So does a row, unless
- * its first cell has an address.
+ * Gives a row and its cells explicit addresses, and returns its line. In the file, a cell without one follows the cell
+ * before it. So does a row, unless its first cell has an address.
  */
-function withAddresses(xml: string): string {
-  let line = 0
+function addAddresses(row: XmlElement, cells: readonly XmlElement[], lineBefore: number): number {
+  const first = cells[0]?.attributes['r']
+  row.attributes['r'] ??= String(first === undefined ? lineBefore + 1 : placeOf(first)[0])
+  const line = Number(row.attributes['r'])
   let column = -1
-  const tags = new RegExp(String.raw`<((?:\w+:)?(row|c))${TAG_REST}`, 'g')
-  const nextCell = new RegExp(String.raw`\s*<(?:\w+:)?c${TAG_REST}`, 'y')
-  return xml.replaceAll(tags, (all: string, ...found: [string, string, string, number]) => {
-    const [tag, name, rest, start] = found
-    const { r: given } = attributesOf(rest)
-    if (name === 'row') {
-      nextCell.lastIndex = start + all.length
-      const first = attributesOf(nextCell.exec(xml)?.[1] ?? '')['r']
-      line = Number(given ?? (first === undefined ? line + 1 : placeOf(first)[0]))
-      column = -1
-    } else if (given === undefined) column += 1
-    else column = placeOf(given)[1]
-    const address = name === 'row' ? line : `${lettersOfColumn(column)}${line}`
-    return given === undefined ? `<${tag} r="${address}"${rest}>` : all
-  })
+  for (const { attributes } of cells) {
+    column = attributes['r'] === undefined ? column + 1 : placeOf(attributes['r'])[1]
+    attributes['r'] ??= `${lettersOfColumn(column)}${line}`
+  }
+  return line
 }
 
 /** Whether the results of formulas may be stale. A program that changes a workbook without recalculating it leaves one of these flags. */
-function isOutdated(workbook: string, sheet: string): boolean {
-  return [...elementsOf(workbook, 'calcPr'), ...elementsOf(sheet, 'sheetCalcPr')].some(
-    ([{ fullCalcOnLoad, calcCompleted = '1' }]) => isOn(fullCalcOnLoad) || !isOn(calcCompleted),
-  )
+const isOutdated = ({ attributes: { fullCalcOnLoad, calcCompleted = '1' } }: XmlElement): boolean =>
+  isOn(fullCalcOnLoad) || !isOn(calcCompleted)
+
+/** What the cells of all sheets refer to by a number. */
+interface Shared {
+  readonly styles: readonly CellFacts[]
+  readonly struckTexts: readonly boolean[]
 }
 
-function factsOf(
-  { t: type = 'n' }: Attributes,
-  content: string,
-  style: CellFacts = {},
-): CellFacts | undefined {
+function factsOf(cell: XmlElement, { styles, struckTexts }: Shared): CellFacts | undefined {
+  const { t: type = 'n', s: styleNumber = 0 } = cell.attributes
   if (type === 'e') return { fault: 'shows an error; correct its formula' }
-  if (hasValue(content))
-    return { fault: style.fault, format: type === 'n' ? (style.format ?? '') : undefined }
-  const isEmptyText = type === 'str' && /<(?:\w+:)?v\b/.test(content)
-  if (isEmptyText || !/<(?:\w+:)?f\b/.test(content)) return undefined
+  const [value] = inside(cell, 'v')
+  if (hasValue(cell)) {
+    // The xlsx library ignores formatting, so a struck 900 before 850 would be read as 900850.
+    if (type === 's' ? struckTexts[Number(value?.text)] : hasStrike(cell)) return PARTLY_STRUCK
+    const { fault, format = '' } = styles[Number(styleNumber)] ?? {}
+    return { fault, format: type === 'n' ? format : undefined }
+  }
+  const isEmptyText = type === 'str' && value !== undefined
+  if (isEmptyText || inside(cell, 'f').length === 0) return undefined
   return { fault: `has a formula without a stored result; ${OPEN_AND_SAVE}` }
 }
 
@@ -179,39 +173,74 @@ type SheetFacts = Map<
   { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }
 >
 
+interface SheetScan {
+  readonly sheet: SheetFacts
+  /** The XML of the checked rows, with all addresses. */
+  readonly rows: string[]
+  /** The range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
+  readonly formulas: string[]
+  readonly merged: string[]
+  readonly hiddenColumns: boolean[]
+  isOutdated: boolean
+  line: number
+}
+
 /**
- * Collects for each line of a sheet whether it is hidden, and the formats and problems of its cells. It refuses a cell
- * beyond the limits on lines and columns, because the xlsx library would allocate all the empty cells before it.
+ * Notes whether a row is hidden, and the formats and problems of its cells. It refuses a cell beyond the limits on lines
+ * and columns, because the xlsx library would allocate all the empty cells before it.
  */
-function sheetFactsOf(xml: string, styles: readonly CellFacts[], refuse: Refuse): SheetFacts {
-  const sheet: SheetFacts = new Map()
-  for (const [{ r, hidden, ht }, row] of elementsOf(xml, 'row')) {
-    if (Number(r) > EXCEL_LINES) refuse(TOO_LARGE)
-    for (const [cell, content] of elementsOf(row, 'c')) {
-      const [line, column] = placeOf(cell['r'])
-      const facts = factsOf(cell, content, styles[Number(cell['s'] ?? 0)])
-      if (line !== Number(r ?? line)) throw new SyntaxError('a cell is outside its row')
-      if (line > EXCEL_LINES) refuse(TOO_LARGE)
-      if (facts === undefined) continue
-      if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
-      const lineFacts = sheet.get(line) ?? { isHidden: isOn(hidden) || Number(ht) === 0, facts: [] }
-      lineFacts.facts[column] = facts
-      sheet.set(line, lineFacts)
-    }
+function scanRow(row: XmlElement, scan: SheetScan, shared: Shared, refuse: Refuse): void {
+  const cells = inside(row, 'c')
+  const line = addAddresses(row, cells, scan.line)
+  if (line > EXCEL_LINES) refuse(TOO_LARGE)
+  if (inside(row, 'row').length > 0) throw new SyntaxError('a row is inside another one')
+  const isHidden = isOn(row.attributes['hidden']) || Number(row.attributes['ht']) === 0
+  const kept: XmlElement[] = []
+  for (const cell of cells) {
+    const { r: address = '' } = cell.attributes
+    const [[ownLine, column], facts] = [placeOf(address), factsOf(cell, shared)]
+    if (ownLine !== line) throw new SyntaxError('a cell is outside its row')
+    if (inside(cell, 'c').length > 0) throw new SyntaxError('a cell is inside another one')
+    for (const {
+      attributes: { t: type, ref = address },
+    } of inside(cell, 'f'))
+      scan.formulas.push(type === 'shared' ? address : ref)
+    if (facts === undefined) continue
+    if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
+    const lineFacts = scan.sheet.get(line) ?? { isHidden, facts: [] }
+    lineFacts.facts[column] = facts
+    scan.sheet.set(line, lineFacts)
+    kept.push(cell)
   }
-  return sheet
+  scan.line = line
+  if (kept.length > 0) scan.rows.push(`<row r="${line}">${kept.map(xmlOf).join('')}</row>`)
 }
 
-/** Yields the range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
-function* formulaRanges(xml: string): Generator<string> {
-  for (const [{ r: address = '' }, content] of elementsOf(xml, 'c'))
-    for (const [{ t: type, ref = address }] of elementsOf(content, 'f'))
-      yield type === 'shared' ? address : ref
+function scanSheet(xml: string, shared: Shared, refuse: Refuse): SheetScan {
+  const scan: SheetScan = {
+    sheet: new Map(),
+    rows: [],
+    formulas: [],
+    merged: [],
+    hiddenColumns: Array.from({ length: COLUMNS_MAX }, () => false),
+    isOutdated: false,
+    line: 0,
+  }
+  eachElement(xml, ['row', 'c', 'col', 'mergeCell', 'sheetCalcPr'], (element) => {
+    const { min, max, hidden, width, ref = '' } = element.attributes
+    if (element.name === 'row') scanRow(element, scan, shared, refuse)
+    else if (element.name === 'c') throw new SyntaxError('a cell is outside its row')
+    else if (element.name === 'mergeCell') scan.merged.push(ref)
+    else if (element.name === 'sheetCalcPr') scan.isOutdated ||= isOutdated(element)
+    else if (isOn(hidden) || Number(width) === 0)
+      scan.hiddenColumns.fill(true, Number(min) - 1, Number(max))
+  })
+  return scan
 }
 
-function markOutdatedResults(xml: string, sheet: SheetFacts, refuse: Refuse): void {
+function markOutdatedResults({ sheet, formulas }: SheetScan, refuse: Refuse): void {
   let count = 0
-  for (const range of formulaRanges(xml)) {
+  for (const range of formulas) {
     const [from, to = from] = range.split(':')
     const [firstLine, firstColumn] = placeOf(from)
     const [lastLine, lastColumn] = placeOf(to)
@@ -226,32 +255,10 @@ function markOutdatedResults(xml: string, sheet: SheetFacts, refuse: Refuse): vo
   }
 }
 
-/**
- * Marks cells whose text is partly struck through as invalid. The xlsx library ignores formatting, so a struck 900
- * before 850 would be read as 900850.
- */
-function markStruckRuns(xml: string, parts: Parts, sheet: SheetFacts): void {
-  const links = [...elementsOf(textOf(parts, 'xl/_rels/workbook.xml.rels'), 'Relationship')]
-  const target = links.find(([link]) => link['Type']?.endsWith('/sharedStrings'))?.[0]['Target']
-  const shared = textOf(parts, posix.resolve('/xl', target ?? 'sharedStrings.xml').slice(1))
-  if (!shared.includes('strike') && !xml.includes('strike')) return
-  const isStruck = Array.from(elementsOf(shared, 'si'), ([, text]) => hasStrike(text))
-  for (const [{ r: address, t: type }, content] of elementsOf(xml, 'c')) {
-    const [[, value] = []] = elementsOf(content, 'v')
-    if (!(type === 's' ? isStruck[Number(value)] : hasStrike(content))) continue
-    const [line, column] = placeOf(address)
-    const { facts = [] } = sheet.get(line) ?? {}
-    facts[column] = PARTLY_STRUCK
-  }
-}
-
-function markHiddenColumns(xml: string, sheet: SheetFacts): void {
-  const isHidden = Array.from({ length: COLUMNS_MAX }, () => false)
-  for (const [{ min, max, hidden, width }] of elementsOf(xml, 'col'))
-    if (isOn(hidden) || Number(width) === 0) isHidden.fill(true, Number(min) - 1, Number(max))
+function markHiddenColumns({ sheet, hiddenColumns }: SheetScan): void {
   for (const { facts } of sheet.values())
     for (const [at, cell] of facts.entries())
-      if (cell && isHidden[at])
+      if (cell && hiddenColumns[at])
         facts[at] = { fault: 'is in a hidden column; show or remove that column' }
 }
 
@@ -259,9 +266,9 @@ function markHiddenColumns(xml: string, sheet: SheetFacts): void {
  * Marks the lower cells of a merged range as faulty. A person reads the merged value in each of its rows, but only the first row
  * stores it.
  */
-function markMergedRows(xml: string, sheet: SheetFacts, refuse: Refuse): void {
+function markMergedRows({ sheet, merged }: SheetScan, refuse: Refuse): void {
   let count = 0
-  for (const [{ ref = '' }] of elementsOf(xml, 'mergeCell')) {
+  for (const ref of merged) {
     const [from, to = from] = ref.split(':')
     const [[first, column], [last]] = [placeOf(from), placeOf(to)]
     if (sheet.get(first)?.facts[column] === undefined) continue
@@ -308,21 +315,25 @@ async function sheetOf(
 ): Promise<Sheet> {
   const parts = unpack(bytes, refuse)
   const { name, path } = chooseSheet(parts, wanted, refuse)
-  const xml = withAddresses(textOf(parts, path))
-  const sheet = sheetFactsOf(xml, stylesOf(textOf(parts, 'xl/styles.xml')), refuse)
-  if (isOutdated(textOf(parts, 'xl/workbook.xml'), xml)) markOutdatedResults(xml, sheet, refuse)
-  markStruckRuns(xml, parts, sheet)
-  markHiddenColumns(xml, sheet)
-  markMergedRows(xml, sheet, refuse)
-  // Give the xlsx library a new archive with only the parts that were checked above, so that it cannot read anything
-  // unchecked.
+  const shared = {
+    styles: stylesOf(textOf(parts, 'xl/styles.xml')),
+    struckTexts: struckTextsOf(parts),
+  }
+  const scan = scanSheet(textOf(parts, path), shared, refuse)
+  if (scan.isOutdated || elementsOf(textOf(parts, 'xl/workbook.xml'), 'calcPr').some(isOutdated))
+    markOutdatedResults(scan, refuse)
+  markHiddenColumns(scan)
+  markMergedRows(scan, refuse)
+  // Give the xlsx library a new archive with only the parts and cells that were checked above, so that it cannot read
+  // anything unchecked.
+  const xml = `<worksheet><sheetData>${scan.rows.join('')}</sheetData></worksheet>`
   const checked = zipSync({ ...parts, [path]: strToU8(xml) }, { level: 0 })
   const values = await readSheet(new Blob([checked]), name, { parseNumber: numberText })
   const lines: Line[] = []
   for (let line = 1; line <= LINES_MAX; line++) {
     const [cells = [], { isHidden = false, facts = [] } = {}] = [
       values[line - 1]?.map(cellText),
-      sheet.get(line),
+      scan.sheet.get(line),
     ]
     const damage = isHidden
       ? `it is hidden or filtered out; show it to pay it, or add --skip-lines ${line}`

@@ -136,7 +136,7 @@ function ChosenFile({
             void check()
           }}
         >
-          <ListFields causes={causes} {...parts} />
+          <ListFields causes={causes} isWorkbook={/\.xlsx$/i.test(file.name)} {...parts} />
           <button type="submit" class={notice === 'fieldsChanged' ? 'main' : undefined}>
             {l('checkAgain')}
           </button>

@@ -71,9 +71,19 @@ export const LIST_CAUSES: Causes = [
     '第 {n} 行的流水号同样是“{cell}”。请更正其中一个。',
   ],
   [
-    /^its encoding is unknown/,
-    'The characters of this row cannot be read. Save the file as “CSV UTF-8”.',
-    '无法识别该行的字符编码。请将文件另存为“CSV UTF-8”。',
+    /^it has the sign for a lost character/,
+    'This row has the sign for a lost character. Type its text again.',
+    '该行含有表示字符丢失的替换符号。请重新输入该行的文字。',
+  ],
+  [
+    /^it is not (?<encoding>\S+) text; /,
+    'This file is not {encoding} text. Choose its “Encoding” above, or save it as “CSV UTF-8”, or as an .xlsx workbook without a password.',
+    '此文件不是 {encoding} 编码的文本。请在上方选择它的“字符编码”，或将其另存为“CSV UTF-8”或不带密码的 .xlsx 工作簿。',
+  ],
+  [
+    /^it is valid UTF-8, which|^--encoding ".*" is not known/,
+    'The chosen encoding does not fit this file. Choose UTF-8 as its “Encoding” above.',
+    '所选的字符编码与此文件不符。请在上方将“字符编码”选为 UTF-8。',
   ],
   [
     /^it is hidden or filtered out/,

@@ -182,7 +182,7 @@ export class OidcLogin {
 
   /** The browser comes back from another site, so this cookie cannot be strict. */
   #setAttempt(exchange: Exchange, value: string, seconds: number): void {
-    setCookie(exchange, 'oidc', value, { sameSite: 'Lax', seconds, isSecure: this.#isSecure })
+    setCookie(exchange, 'oidc', value, { sameSite: 'lax', seconds, isSecure: this.#isSecure })
   }
 
   get #isSecure(): boolean {

@@ -6,6 +6,7 @@ import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { storedSources, storeSources } from '../../state/sources.ts'
 import { CodeEditor } from '../code-editor.tsx'
+import { chosenEncoding, EncodingMenu } from '../encoding-menu.tsx'
 import { Form, type FormValues } from '../form.tsx'
 import { Field, Panel } from '../layout.tsx'
 import { FileList } from './file-list.tsx'
@@ -114,6 +115,7 @@ function FileTools(props: ToolProps) {
         <input name="file" required placeholder="Token.sol" autoComplete="off" />
       </Field>
       <button type="submit">{t('create')}</button>
+      <EncodingMenu />
       <Upload {...props} isFolder={false} />
       <Upload {...props} isFolder />
       <button type="button" disabled={files.size < 2} onClick={remove}>
@@ -133,7 +135,7 @@ function Upload({
   const t = useText()
   const take = async (input: HTMLInputElement): Promise<void> => {
     const { readUploads } = await import('../../compiler/uploads.ts')
-    const found = await readUploads([...(input.files ?? [])])
+    const found = await readUploads([...(input.files ?? [])], chosenEncoding())
     input.value = ''
     const [first] = found.keys()
     const next = new Map([...files, ...found])

@@ -9,6 +9,7 @@ import { useService } from '../../state/service.ts'
 import { assetChoices, CHOICES_MS } from '../business/fields.tsx'
 import { useWords } from '../business/words.ts'
 import { cut } from '../chain-lists.tsx'
+import { EncodingMenu } from '../encoding-menu.tsx'
 import { Field } from '../layout.tsx'
 import { ROLES } from './causes.ts'
 import { useListText } from './words.tsx'
@@ -33,6 +34,7 @@ export function requestIn(form: HTMLFormElement | null, name: string): ListReque
     asset: text('asset'),
     account: text('account'),
     sheet: texts('sheet')[0],
+    encoding: text('encoding'),
     columns: texts('columns').join(',') || undefined,
     skipLines: text('skipLines')?.replaceAll(/[，、]/g, ','),
     decimalMark: (['.', ','] as const).find((mark) => mark === text('decimalMark')),
@@ -95,7 +97,8 @@ export function ListFields({
   causes,
   sheets,
   header,
-}: FileParts & { readonly causes: readonly string[] }) {
+  isWorkbook,
+}: FileParts & { readonly causes: readonly string[]; readonly isWorkbook: boolean }) {
   const l = useListText()
   const words = useWords()
   const balances = useService('balances', {}, CHOICES_MS).value?.items ?? []
@@ -124,6 +127,7 @@ export function ListFields({
             ))}
           </select>
         </Field>
+        {!isWorkbook && <EncodingMenu />}
         <SheetMenu sheets={sheets} />
         {accounts.length > 0 && (
           <Field label={words.b('ownAccount')}>
