@@ -131,9 +131,9 @@ describe('a password file', () => {
       err: expect.stringMatching(/not UTF-8 text.*--encoding gbk/),
     })
     expect((await bcosTs([...make, ...flags, '--encoding', 'gbk'])).exitCode).toBe(0)
-    const keys = readdirSync(output).filter((name) => name.endsWith('.p12'))
+    const keys = readdirSync(join(output, 'ecdsa')).filter((name) => name.endsWith('.p12'))
     expect(keys).toHaveLength(1)
-    const opening = ['account', 'show', join(output, keys[0]!), '--password-file']
+    const opening = ['account', 'show', join(output, 'ecdsa', keys[0]!), '--password-file']
     expect((await bcosTs([...opening, put('pw', '绿茶')])).exitCode).toBe(0)
   })
 })

@@ -17,6 +17,7 @@ import { confirmInvoices, payInParts, paySoldInvoice, prepay } from './business-
 import {
   cancelWorkbook,
   chooseColumns,
+  chooseEncoding,
   Month,
   payList,
   readStatement,
@@ -421,6 +422,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
     it('shows a prepayment at its invoice', () => prepay(month))
     it('pays a corrected list after one approval', () => payList(month))
     it('takes the columns of a file from menus', () => chooseColumns(month))
+    it('reads a list in the chosen encoding, and remembers it', () => chooseEncoding(month))
     it('pays no row of that list again', () => repeatList(month))
     it('cancels the rows of a workbook', () => cancelWorkbook(month))
     it('has a statement that names the invoices', () => readStatement(month))

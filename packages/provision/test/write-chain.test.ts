@@ -130,8 +130,7 @@ describe('the archive of a host', () => {
           .map(({ path, mode, text }) => ({ path, content: text, mode: Number.parseInt(mode, 8) })),
       ).toEqual(files)
       const folders = entries.filter(({ type }) => type === '5').map(({ path }) => path)
-      expect(folders).toContain(`${host}/sdk/`)
-      expect(folders.every((path) => path.endsWith('/'))).toBe(true)
+      expect(folders).toContain(`${host}/sdk`)
     }
   })
 })

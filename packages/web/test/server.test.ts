@@ -71,7 +71,7 @@ describe('a login', () => {
       body: JSON.stringify({ token }),
       headers,
     })
-    expect(String(reply.headers['set-cookie'])).toMatch(/; Secure$/)
+    expect(String(reply.headers['set-cookie'])).toMatch(/; Secure; /)
   })
 
   it('is refused for anything else, and soon not even tried', async () => {

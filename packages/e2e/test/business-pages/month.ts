@@ -94,7 +94,7 @@ export class Month {
     await this.sees(clerk, ['Choose a file', '选择文件'])
   }
 
-  choose(name: string, text: string): Promise<void> {
+  choose(name: string, text: string | Buffer): Promise<void> {
     return this.people.clerk.locator('input[type=file]').setInputFiles(fileOf(name, text))
   }
 
@@ -204,6 +204,24 @@ export async function chooseColumns(month: Month): Promise<void> {
   await month.check(clerk, 'web-list-columns')
 }
 
+export async function chooseEncoding(month: Month): Promise<void> {
+  const { clerk } = month.people
+  const inGbk = Buffer.from('supplier,12.5,cny,\u00B7\u00BF\u00D7\u00E2\n', 'latin1')
+  await month.openLists()
+  await month.choose('rent.csv', inGbk)
+  await month.sees(clerk, ['This file is not UTF-8 text', '此文件不是 UTF-8 编码的文本'])
+  await clerk.locator('[name=encoding]').selectOption('gbk')
+  await month.press(clerk, ['Check again', '重新检查'])
+  await sees(clerk, '房租')
+
+  await clerk.reload()
+  await month.choose('next rent.csv', inGbk)
+  await sees(clerk, '房租')
+  await month.choose('other.csv', 'supplier,12.5,cny,房租\n')
+  await month.sees(clerk, ['does not fit this file', '所选的字符编码与此文件不符'])
+  await clerk.locator('[name=encoding]').selectOption('utf-8')
+}
+
 export async function repeatList(month: Month): Promise<void> {
   const { clerk } = month.people
   await month.openLists()
@@ -283,7 +301,7 @@ async function assertPlain(page: Page, language: Language): Promise<void> {
   if (language === 'zh') expect(text).not.toMatch(/[a-z]+ [a-z]+ [a-z]+/)
 }
 
-const fileOf = (name: string, text: string) => ({
+const fileOf = (name: string, text: string | Buffer) => ({
   name,
   mimeType: 'text/plain',
   buffer: Buffer.from(text),

@@ -8,8 +8,9 @@ export async function tarGzip(files: readonly PlannedFile[], timeMs: number): Pr
   const mtime = new Date(timeMs)
   const folders = new Set(files.flatMap(({ path }) => foldersOf(path)))
   const archive = await packTar([
+    // With a final slash, a long path would get an empty name field, which some programs take for the end of the archive.
     ...Array.from(folders, (path) => ({
-      header: { name: `${path}/`, type: 'directory' as const, mode: 0o755, size: 0, mtime },
+      header: { name: path, type: 'directory' as const, mode: 0o755, size: 0, mtime },
     })),
     ...files.map(({ path, content, mode }) => {
       const body = typeof content === 'string' ? utf8(content) : content
