@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
 import { concatBytes, fromHex } from './bytes.ts'
 import { editTextFile, textOfSettings } from './settings-file.ts'

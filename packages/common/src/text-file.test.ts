@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
 import { fromHex } from './bytes.ts'
 import { textOfFile, textOfStream } from './text-file.ts'

@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -96,7 +97,7 @@ describe('a configuration file that is not UTF-8', () => {
     ['Latin-1', '4dfc6c6c6572'],
     ['no encoding', '61ff'],
   ])('names no new folder in %s', (_, hex) => {
-    expect(() => storedPath(hex)).toThrow(/config\.ini:5: .* save the file in UTF-8/)
+    expect(() => storedPath(hex)).toThrow(/config\.ini:5: .* expected a path.* in UTF-8/)
   })
 
   it('names a new folder in UTF-8, or in ASCII before a comment in GBK', () => {

@@ -1,4 +1,5 @@
 // @module-tag system
+import { Buffer } from 'node:buffer'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
@@ -206,14 +207,16 @@ describe('reading a list', { concurrent: false }, () => {
 })
 
 describe('a list in several encodings', { concurrent: false }, () => {
+  const refusal = (part: string) => ({ exitCode: 2, text: expect.stringContaining(part) })
+
   it('is paid once', async () => {
     const text = 'to,amount,memo\nshop,61,水费'
     const inGbk = Buffer.from('to,amount,memo\nshop,61,\u00CB\u00AE\u00B7\u00D1', 'latin1')
-    await stops('water', inGbk)
+    expect(await run('water', inGbk)).toEqual(refusal('--encoding gbk'))
     await pays(61, 'water', inGbk, { encoding: 'gbk' })
     for (const form of [text, `\uFEFF${text}`, Buffer.from(`\uFEFF${text}`, 'utf16le')])
       await pays(0, 'water', form)
-    await stops('water', text, { encoding: 'gbk' })
+    expect(await run('water', text, { encoding: 'gbk' })).toEqual(refusal('valid UTF-8'))
   })
 })
 

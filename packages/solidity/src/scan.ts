@@ -100,8 +100,8 @@ export function replaceTokens(source: string, replace: (token: string) => string
  */
 export function unreadableTextIn(source: string): string | undefined {
   if (!source.includes('\uFFFD')) return undefined
-  const isGarbled = (token: Token) => isText(token) && /[\u0080-\u07FF\uFFFD]/.test(token.text)
-  return [...tokensOf(source)].find(isGarbled)?.text
+  const texts = [...tokensOf(source)].filter(isText)
+  return texts.find(({ text }) => /[\u0080-\u07FF\uFFFD]/.test(text))?.text
 }
 
 /** The words of each statement outside of braces, up to its `;` or its opening brace. */

@@ -74,8 +74,8 @@ function chooseSheet(parts: Parts, wanted: string | undefined, refuse: Refuse) {
   })
   // Several sheets can name one part, which is parsed only once.
   const paths = [...new Set(visible.map(({ path }) => path))]
-  const filled = paths.filter((path) => sheetHasValue(textOf(parts, path)))
-  const sheets = visible.filter(({ path }) => filled.includes(path))
+  const filled = new Set(paths.filter((path) => sheetHasValue(textOf(parts, path))))
+  const sheets = visible.filter(({ path }) => filled.has(path))
   if (sheets.length === 0) refuse('it has no payment')
   const [only, second] = sheets.filter(({ name }) => name === (wanted ?? name))
   if (only !== undefined && second === undefined) return only
@@ -173,11 +173,15 @@ type SheetFacts = Map<
   { readonly isHidden: boolean; readonly facts: (CellFacts | undefined)[] }
 >
 
+/** An array formula is stored only in the first cell of its range. */
+const rangeOf = ({ attributes: { t: type, ref } }: XmlElement, address: string): string =>
+  type === 'shared' ? address : (ref ?? address)
+
 interface SheetScan {
   readonly sheet: SheetFacts
   /** The XML of the checked rows, with all addresses. */
   readonly rows: string[]
-  /** The range that each formula fills, such as `B2` or `B2:B9`. An array formula is stored only in the first cell of its range. */
+  /** The range that each formula fills, such as `B2` or `B2:B9`. */
   readonly formulas: string[]
   readonly merged: string[]
   readonly hiddenColumns: boolean[]
@@ -201,10 +205,7 @@ function scanRow(row: XmlElement, scan: SheetScan, shared: Shared, refuse: Refus
     const [[ownLine, column], facts] = [placeOf(address), factsOf(cell, shared)]
     if (ownLine !== line) throw new SyntaxError('a cell is outside its row')
     if (inside(cell, 'c').length > 0) throw new SyntaxError('a cell is inside another one')
-    for (const {
-      attributes: { t: type, ref = address },
-    } of inside(cell, 'f'))
-      scan.formulas.push(type === 'shared' ? address : ref)
+    for (const formula of inside(cell, 'f')) scan.formulas.push(rangeOf(formula, address))
     if (facts === undefined) continue
     if (line > LINES_MAX || column >= COLUMNS_MAX) refuse(TOO_LARGE)
     const lineFacts = scan.sheet.get(line) ?? { isHidden, facts: [] }
