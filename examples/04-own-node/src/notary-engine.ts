@@ -154,7 +154,7 @@ export class NotaryEngine {
     if (!isNext || header.timestamp > blockClock.nowMs() + AHEAD_MAX_MS) return
     if (!equalBytes(this.#signedNow?.hash ?? hash, hash)) return
     if (transactions.some((one) => one.sender(suite) === undefined)) return
-    if (pool.checkProposal?.(transactions) !== undefined) return
+    if (pool.checkProposal(transactions) !== undefined) return
     const executed = this.#execute(transactions, Number(header.timestamp))
     if (!equalBytes(executed.hash, hash)) return
     network.send(leader, {

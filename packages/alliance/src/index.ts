@@ -70,7 +70,6 @@ export type {
   Place,
   Protection,
   Role,
-  Standing,
 } from './log/content.ts'
 export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
 export { type AllianceState, NO_ALLIANCE } from './log/state.ts'

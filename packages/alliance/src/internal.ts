@@ -2,14 +2,8 @@
  * What only other packages of bcos-ts use. It can change in any release.
  * @module
  */
-export { completeControl } from './control/complete-control.ts'
 export { type Founding, invitePartner, invitePartners, partnersOf } from './control/founding.ts'
-export {
-  type CompleteControl,
-  readAccountInGroup,
-  type WebCall,
-  webCallOf,
-} from './control/methods.ts'
+export { readAccountInGroup, type WebCall, webCallOf } from './control/methods.ts'
 export { isNamedBy, type TrusteeChoice, type TrusteeOffer } from './control/trustee-choice.ts'
 export { Fields } from './log/fields.ts'
 export { SINCE } from './log/notes.ts'

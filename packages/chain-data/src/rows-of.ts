@@ -1,5 +1,4 @@
 import type { ByteText } from '@bcos-ts/common'
-import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { EngineStorage, RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 
 /** The rows of a table from a key on. `undefined` when the storage does not support it. */
@@ -12,7 +11,7 @@ export function rowsOf(
   if (ofEngine.rowsOf !== undefined) return ofEngine.rowsOf(table, from)
   const snapshot = storage.snapshot?.()
   if (snapshot === undefined) return undefined
-  const rows = completeSnapshot(snapshot).rowsOf(table, from)
+  const rows = snapshot.rowsOf?.(table, from)
   if (rows === undefined) {
     void snapshot.close()
     return undefined

@@ -43,13 +43,7 @@ export { maxFaulty, quorumOf } from '@bcos-ts/protocol/internal/quorum'
 export * from './raft/index.ts'
 export { rotationDue, type RotationDue } from './rpbft/due.ts'
 export { createRpbftEngine, rpbftParts } from './rpbft/engine.ts'
-export {
-  type Lottery,
-  RPBFT_DEFAULTS,
-  type RpbftHost,
-  type RpbftOptions,
-  type VrfProver,
-} from './rpbft/host.ts'
+export { RPBFT_DEFAULTS, type RpbftHost, type RpbftOptions, type VrfProver } from './rpbft/host.ts'
 export { Rotation } from './rpbft/rotation.ts'
 export {
   isRotation,

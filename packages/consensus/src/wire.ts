@@ -18,17 +18,7 @@ export {
   newestRecord,
   type VoteRecord,
 } from './driver/vote-record.ts'
-export {
-  prepareBinding,
-  /** @deprecated Use `prepareBinding`. */
-  prepareBinding as prepareBond,
-  viewChangeBinding,
-  /** @deprecated Use `viewChangeBinding`. */
-  viewChangeBinding as viewChangeBond,
-  voteBinding,
-  /** @deprecated Use `voteBinding`. */
-  voteBinding as voteBond,
-} from './pbft/binding.ts'
+export { prepareBinding, viewChangeBinding, voteBinding } from './pbft/binding.ts'
 export { completeProposal, encodeHashedProposal, encodeWholeProposal } from './pbft/proposal.ts'
 export { decodeRaftRecord } from './raft/record.ts'
 export { proposalBlock, type ProposalParts } from './sealer/proposal-block.ts'

@@ -1,5 +1,5 @@
 import type { NodeId } from '@bcos-ts/protocol'
-import { completeExecutor } from '@bcos-ts/protocol/internal/parts'
+import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Ledger } from './ledger.ts'
 import type { VersionedStorage } from './versioned-storage.ts'
@@ -15,26 +15,14 @@ export function groupOf(ledger: Ledger, storage: VersionedStorage, self: NodeId)
     pool,
     inspector,
     call: (request) => executor.call(request),
+    callAsync: (request) => executor.call(request),
     role: () => 'sealer',
     rowsOf: (table, from) => storage.rowsOf(table, from),
     segments: (number) => {
       const block = chain.block(number)
-      return block && completeExecutor(executor).segments(block)
+      return block && executor.segments(block)
     },
-    sync: {
-      start: nothing,
-      stop: nothing,
-      hasten: nothing,
-      status: () => ({
-        isSyncing: false,
-        knownHighestNumber: chain.height(),
-        knownLatestHash: chain.headHash(),
-        peers: [],
-      }),
-      isSyncing: () => false,
-      isFarBehind: () => false,
-      whenHeld: async () => true,
-    },
+    sync: { ...syncWithoutPeers(chain), whenHeld: async () => true },
     consensus: {
       type: 'pbft',
       start: nothing,

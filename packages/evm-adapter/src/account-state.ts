@@ -16,7 +16,6 @@ import {
   ZERO_HASH,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import { type CompleteTable, completeTable } from '@bcos-ts/protocol/internal/parts'
 import type {
   AccountState,
   CreateAccountState,
@@ -86,7 +85,7 @@ class TableAccountState implements AccountState {
   readonly #tables: StateTables
   readonly #shared: Shared
   /** Open tables. They stay open for the lifetime of this object. */
-  readonly #open = new Map<Address, CompleteTable>()
+  readonly #open = new Map<Address, Table>()
   /** Every transaction looks for the table of its sender, which rarely exists. A reused name is hashed once. */
   readonly #names = new Map<Address, string>()
 
@@ -228,14 +227,14 @@ class TableAccountState implements AccountState {
     return true
   }
 
-  #table(address: Address): CompleteTable | undefined {
+  #table(address: Address): Table | undefined {
     const open = this.#open.get(address)
     if (open !== undefined) return open
     let name = this.#names.get(address)
     if (name === undefined)
       this.#names.set(address, (name = accountTable(address, this.#shared.rules)))
     const opened = this.#tables.open(name)
-    const table = opened && completeTable(opened, this.#tables)
+    const table = opened
     if (table !== undefined && this.keepsTables) this.#open.set(address, table)
     return table
   }

@@ -34,6 +34,7 @@ export function constantinopleContracts(contracts: EthereumContracts): EthereumC
       if (last(address) !== '08') return contracts.gas(address, input)
       return 100_000n + 80_000n * BigInt(Math.floor(input.length / 192))
     },
+    work: (address, input) => contracts.work(address, input),
     run: (address, input) => contracts.run(address, input),
   }
 }

@@ -12,7 +12,7 @@ import type {
 
 type Functions = Omit<
   EthereumHost,
-  'context' | 'block' | 'deadline' | 'refund' | 'tracer' | 'patience' | 'countWork'
+  'context' | 'block' | 'deadline' | 'refund' | 'tracer' | 'countWork'
 >
 
 /** The functions of the host. `report` passes on used gas, and checks the deadline. */

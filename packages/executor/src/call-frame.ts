@@ -80,7 +80,6 @@ export class CallFrames implements VmHost {
   readonly context: VmTransactionContext
   readonly deadline: Deadline | undefined
   /** The same object as `deadline`, under the name that older virtual machines read. */
-  readonly patience: Deadline | undefined
   readonly tracer: World['tracer']
   readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()
@@ -101,7 +100,6 @@ export class CallFrames implements VmHost {
     this.#world = world
     this.context = context
     this.deadline = world.deadline
-    this.patience = world.deadline
     this.tracer = world.tracer
     this.countWork = world.work?.countInstructions
   }

@@ -12,22 +12,20 @@ import {
 } from '@bcos-ts/protocol'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import type { BlockNotes } from '@bcos-ts/protocol/internal/contracts'
-import {
-  type BlockExecutor,
-  type BlockSegment,
-  type BlockTrace,
-  type CallRequest,
-  type CallResult,
-  type ChainHead,
-  type Deadline,
-  deadlineOf,
-  type ExecutedBlock,
-  type ExecutionOptions,
-  type Hazard,
-  type ImportResult,
-  type Patience,
-  type SenderStanding,
-  type TrackedTables,
+import type {
+  BlockExecutor,
+  BlockSegment,
+  BlockTrace,
+  CallRequest,
+  CallResult,
+  ChainHead,
+  Deadline,
+  ExecutedBlock,
+  ExecutionOptions,
+  Hazard,
+  ImportResult,
+  SenderStanding,
+  TrackedTables,
 } from '@bcos-ts/protocol/ports'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
@@ -196,8 +194,8 @@ class TableBlockExecutor implements BlockExecutor {
     }
   }
 
-  call(request: CallRequest, deadline?: Deadline | Patience): CallResult {
-    return this.openCalls(deadlineOf(deadline))(request)
+  call(request: CallRequest, deadline?: Deadline): CallResult {
+    return this.openCalls(deadline)(request)
   }
 
   openCalls(deadline?: Deadline): (request: CallRequest) => CallResult {

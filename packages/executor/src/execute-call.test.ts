@@ -1,7 +1,7 @@
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import { ZERO_ADDRESS, ZERO_HASH } from '@bcos-ts/protocol'
 import { createDeadline, NO_TABLES, type VmHost } from '@bcos-ts/protocol/ports'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { callAt } from './execute-call.ts'
 import type { WorldComponents, WorldPlace } from './open-world.ts'
 
@@ -27,22 +27,11 @@ const componentsOf = (run: (host: VmHost) => void): WorldComponents => ({
   vm: { name: 'test', start: (_, __, host) => stub({ run: () => run(host) }) },
 })
 
-describe.each([
-  ['deadline.check', (host: VmHost) => host.deadline?.check(7)],
-  ['the deprecated patience.ask', (host: VmHost) => host.patience?.ask(7)],
-])('a machine that calls %s', (_, run) => {
+it('stops a machine at its deadline', () => {
   const late = new Error('late')
-  const check = (ahead?: number): void => {
+  const deadline = createDeadline(1, (ahead) => {
     if (ahead === 7) throw late
-  }
-
-  it('is stopped by a deadline', () => {
-    const deadline = createDeadline(1, check)
-    expect(() => callAt(REQUEST, componentsOf(run), { ...PLACE, deadline })).toThrow(late)
   })
-
-  it('is stopped by an object that has only ask', () => {
-    const patience = { gas: 1, ask: check }
-    expect(() => callAt(REQUEST, componentsOf(run), { ...PLACE, patience })).toThrow(late)
-  })
+  const components = componentsOf((host) => host.deadline?.check(7))
+  expect(() => callAt(REQUEST, components, { ...PLACE, deadline })).toThrow(late)
 })

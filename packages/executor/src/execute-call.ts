@@ -1,14 +1,7 @@
 import { bareHex } from '@bcos-ts/common'
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import {
-  type CallRequest,
-  type CallResult,
-  type Deadline,
-  deadlineOf,
-  type Patience,
-  type VmHost,
-} from '@bcos-ts/protocol/ports'
+import type { CallRequest, CallResult, Deadline } from '@bcos-ts/protocol/ports'
 import { executeTransaction } from './execute-transaction.ts'
 import { openWorld, type WorldComponents, type WorldPlace } from './open-world.ts'
 import type { World } from './world.ts'
@@ -49,19 +42,7 @@ function asValue(given: bigint | number): bigint {
 export function callAt(
   request: CallRequest,
   components: WorldComponents,
-  place: WorldPlace & { readonly deadline: Deadline },
-): CallResult
-/** @deprecated Pass a `deadline`. */
-export function callAt(
-  request: CallRequest,
-  components: WorldComponents,
-  { patience }: WorldPlace & { readonly patience: Patience },
-): CallResult
-export function callAt(
-  request: CallRequest,
-  components: WorldComponents,
-  { deadline, patience, ...place }: WorldPlace & Pick<VmHost, 'deadline' | 'patience'>,
+  { deadline, ...place }: WorldPlace & { readonly deadline: Deadline },
 ): CallResult {
-  const world = openWorld(components, place)
-  return executeCall(request, { ...world, deadline: deadline ?? deadlineOf(patience) })
+  return executeCall(request, { ...openWorld(components, place), deadline })
 }

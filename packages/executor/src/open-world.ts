@@ -7,17 +7,11 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
-import {
-  completeAccounts,
-  completePrecompiled,
-  type CompleteSession,
-  completeSession,
-  completeTables,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   CreateAccountState,
   EthereumContracts,
   NativeContracts,
+  NativeSession,
   StateTables,
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
@@ -66,7 +60,7 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const { isWithoutPlan = false } = components
   const { header, tables, hashOf } = place
   const hasEthereum = committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) !== undefined
-  completeTables(tables).skipConditionChecks()
+  tables.skipConditionChecks()
   const session = openSession(components, place, hasEthereum)
   assert(
     session.native.gate !== undefined || committedConfig(tables, CLOSED_GROUP_KEY) === undefined,
@@ -75,9 +69,9 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const world: World = {
     suite,
     rules,
-    tables: completeTables(tables),
+    tables: tables,
     ...session,
-    ethereum: completePrecompiled(ethereum),
+    ethereum: ethereum,
     vm,
     header,
     blockHash: (number) => (number < header.number - HASHES_SEEN ? undefined : hashOf(number)),
@@ -87,7 +81,6 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
     charging: hasEthereum ? NO_CHARGING : gasCharging(tables),
   }
   if (!hasEthereum) return world
-  if (tables.undo === undefined) throw new OlderPartError('the tables', 'undo')
   const reopen = () => openNative(components, place, true)
   return withExtension(world, reopen, components.ethereumParameters)
 }
@@ -129,7 +122,7 @@ function openSession(
   const accounts = hasEthereum ? older.ofEthereum?.() : older
   if (accounts === undefined) throw new OlderPartError('the accounts', 'ofEthereum')
   return {
-    accounts: completeAccounts(accounts),
+    accounts: accounts,
     native: openNative(components, place, hasEthereum),
   }
 }
@@ -138,7 +131,7 @@ function openNative(
   { native, suite, rules, isFreeStorage }: WorldComponents,
   { tables, parentHash, header: { timestamp } }: WorldPlace,
   hasEthereum: boolean,
-): CompleteSession {
+): NativeSession {
   const context = { tables, suite, rules, parentHash, timestamp, isFreeStorage, hasEthereum }
-  return completeSession(native.open(context))
+  return native.open(context)
 }

@@ -4,13 +4,9 @@
  */
 import { DEFAULT_RULES, type LogEntry } from '@bcos-ts/protocol'
 import {
-  type CompleteAccounts,
-  completePrecompiled,
-  type CompleteSession,
-  completeTables,
-} from '@bcos-ts/protocol/internal/parts'
-import {
+  type AccountState,
   type EthereumAccountState,
+  type NativeSession,
   NO_TABLES,
   type VmMessage,
   type VmTransactionContext,
@@ -23,7 +19,7 @@ import { NO_CHARGING } from './gas-charging.ts'
 import type { WorldComponents } from './open-world.ts'
 import type { FrameEnd, World } from './world.ts'
 
-const NO_NATIVE_CONTRACTS: CompleteSession = {
+const NO_NATIVE_CONTRACTS: NativeSession = {
   isNative: () => false,
   call: () => ({ type: 'failed', text: 'there are no native contracts' }),
   criticalFields: () => undefined,
@@ -36,7 +32,7 @@ const NO_NATIVE_CONTRACTS: CompleteSession = {
 }
 
 /** Accounts that can undo their own writes. */
-interface UndoableAccounts extends CompleteAccounts, Pick<EthereumAccountState, 'isOlder'> {
+interface UndoableAccounts extends AccountState, Pick<EthereumAccountState, 'isOlder'> {
   savepoint(): number
   rollback(savepoint: number): void
 }
@@ -45,7 +41,7 @@ interface StandaloneInit
   extends Pick<WorldComponents, 'suite' | 'rules' | 'vm' | 'ethereum'>, Pick<World, 'tracer'> {
   readonly accounts: UndoableAccounts
   /** Custom native contracts that the host program supplies. @default none */
-  readonly native?: Pick<CompleteSession, 'isNative' | 'call'> | undefined
+  readonly native?: Pick<NativeSession, 'isNative' | 'call'> | undefined
   readonly isFreeStorage?: boolean | undefined
   /** With a chain id, the rules of the extension `ethereum` apply. */
   readonly chainId: bigint | undefined
@@ -60,10 +56,10 @@ export function standaloneWorld(init: StandaloneInit): World {
   const world: World = {
     suite,
     rules,
-    tables: { ...completeTables({ ...NO_TABLES, savepoint, rollback, undo: rollback }) },
+    tables: { ...NO_TABLES, savepoint, rollback, undo: rollback },
     accounts,
     native,
-    ethereum: completePrecompiled(init.ethereum),
+    ethereum: init.ethereum,
     vm,
     header: { number: 0, timestamp: 0n, gasLimit: 0n },
     blockHash: () => undefined,

@@ -6,10 +6,10 @@
  * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import type { CompleteTables } from '@bcos-ts/protocol/internal/parts'
 import type {
   ExecutionOptions,
   Hazard,
+  StateTables,
   TableMeter,
   VmCode,
   VmMessage,
@@ -252,7 +252,7 @@ export class WorkMeter {
   readonly #tolerated: readonly Hazard[]
 
   constructor(
-    tables: Pick<CompleteTables, 'reportTo'>,
+    tables: Pick<StateTables, 'reportTo'>,
     txGasLimit: bigint,
     hasEthereum = false,
     tolerated: readonly Hazard[] = [],

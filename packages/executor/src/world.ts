@@ -12,15 +12,13 @@ import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import { type ExecutionNote, hiddenNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type {
-  CompleteAccounts,
-  CompletePrecompiled,
-  CompleteSession,
-  CompleteTables,
-} from '@bcos-ts/protocol/internal/parts'
-import type {
+  AccountState,
   Deadline,
   EthereumBlock,
+  EthereumContracts,
   EthereumMachine,
+  NativeSession,
+  StateTables,
   VirtualMachine,
   VmMessage,
   VmStatus,
@@ -40,10 +38,10 @@ export function sealerOf({ sealer, sealerList }: Partial<BlockHeader>): NodeId |
 export interface World {
   readonly suite: CryptoSuite
   readonly rules: VersionRules
-  readonly tables: CompleteTables
-  readonly accounts: CompleteAccounts
-  readonly native: CompleteSession
-  readonly ethereum: CompletePrecompiled
+  readonly tables: StateTables
+  readonly accounts: AccountState
+  readonly native: NativeSession
+  readonly ethereum: EthereumContracts
   readonly vm: VirtualMachine
   /** Header with the number, time and gas limit that contracts see. */
   readonly header: SeenHeader
@@ -104,7 +102,7 @@ export interface Extension extends EthereumParameters {
    * Opens the native contracts afresh, without the temporary objects, such as opened tables, that
    * earlier transactions created.
    */
-  readonly openNative: () => CompleteSession
+  readonly openNative: () => NativeSession
 }
 
 /** Why code stopped: a status of the virtual machine, or `invalidInput` when a precompiled contract of Ethereum has failed. */

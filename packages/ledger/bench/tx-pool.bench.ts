@@ -20,7 +20,14 @@ const known = raws.map((raw) => new Transaction(raw, suite))
 for (const one of known) one.sender(suite)
 
 /** As of block 0, so that what is mined below may enter again. */
-const start = { height: () => 0, nonces: () => [], onCommit: () => () => {} }
+const start = {
+  systemConfig: () => undefined,
+  membership: () => ({ sealers: [], workingSealers: [], sealersInRowOrder: [], observers: [] }),
+  accountOf: () => ({ nonce: 0n, balance: 0n }),
+  height: () => 0,
+  nonces: () => [],
+  onCommit: () => () => {},
+}
 
 function emptyPool(): RunningTxPool {
   const components = { suite, chain: start, clock: world, timers: world }

@@ -1,4 +1,3 @@
-import { completeBlockCheck } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 
 /** Wraps a consensus engine. The wrapper delegates to `inner`, except for the members that `own` overrides. */
@@ -6,7 +5,6 @@ export function engineOf(
   inner: Omit<ConsensusEngine, 'type'>,
   own: Partial<ConsensusEngine> & Pick<ConsensusEngine, 'type'>,
 ): ConsensusEngine {
-  const check = completeBlockCheck(inner)
   return {
     name: inner.name,
     start: () => inner.start(),
@@ -14,8 +12,8 @@ export function engineOf(
     status: () => inner.status(),
     ...(inner.progress !== undefined && { progress: inner.progress.bind(inner) }),
     checkSyncedBlock: (block, hash, evidence) => inner.checkSyncedBlock(block, hash, evidence),
-    commitProof: (hash) => check.commitProof(hash),
-    isBcosTsPeer: (id) => check.isBcosTsPeer(id),
+    ...(inner.commitProof !== undefined && { commitProof: inner.commitProof.bind(inner) }),
+    ...(inner.isBcosTsPeer !== undefined && { isBcosTsPeer: inner.isBcosTsPeer.bind(inner) }),
     onBlockCommitted: () => inner.onBlockCommitted(),
     ...own,
   }

@@ -5,11 +5,6 @@
  */
 import { assert, type Startable, startAll } from '@bcos-ts/common'
 import type { Block, HashText, NodeId, Transaction } from '@bcos-ts/protocol'
-import {
-  type CompleteBlockCheck,
-  completeBlockCheck,
-  completeExecutor,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -47,8 +42,6 @@ export interface GroupInit {
   readonly executor: BlockExecutor
   /** Runs a read-only call asynchronously. @default calls run without a time limit on the consensus thread */
   readonly callAsync?: GroupService['callAsync']
-  /** @deprecated Use {@link callAsync}. */
-  readonly callApart?: GroupService['callApart']
   /** Computes the base gas of a transaction. If given, a client's large transaction whose base gas exceeds the limit is refused. */
   readonly intrinsicGas?: IntrinsicGas
   readonly clockOffsetMs?: GroupService['clockOffsetMs']
@@ -104,10 +97,9 @@ export interface Group extends GroupService, Startable {
  * that every commit has ended before the storage closes.
  */
 export function createGroup(init: GroupInit): Group {
-  const { id, self, chain, storage } = init
-  const executor = completeExecutor(init.executor)
+  const { id, self, chain, storage, executor, intrinsicGas } = init
   const engine = new LateEngine()
-  const { intrinsicGas, callAsync = init.callApart } = init
+  const call = (request: CallRequest): CallResult => executor.call(request)
   const admission = (transaction?: Transaction): ImportResult | undefined =>
     refusalOfClient(transaction, { role: role(), sync, chain, intrinsicGas })
   const role = (): NodeRole => roleOf(self, chain)
@@ -122,7 +114,7 @@ export function createGroup(init: GroupInit): Group {
   })
   const sync = init.sync({ pool, committer, consensus: init.syncedBlocks ?? engine, written })
   const consensus = init.consensus({ pool, committer, sync })
-  engine.made = completeBlockCheck(consensus)
+  engine.made = consensus
   const clients = init.clients?.({ pool }) ?? []
   const documents = init.documents?.({ pool, sync })
 
@@ -144,8 +136,8 @@ export function createGroup(init: GroupInit): Group {
     role,
     documents,
     wantBlock: clients.find((one) => one.wantBlock !== undefined)?.wantBlock,
-    call: (request: CallRequest): CallResult => executor.call(request),
-    ...(callAsync !== undefined && { callAsync, callApart: callAsync }),
+    call,
+    callAsync: init.callAsync ?? call,
     ...(init.clockOffsetMs !== undefined && { clockOffsetMs: init.clockOffsetMs }),
     ...(init.backup !== undefined && { backup: init.backup }),
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
@@ -167,16 +159,19 @@ export function createGroup(init: GroupInit): Group {
   }
 }
 
-/** Forwards to the consensus engine. Parts that are created before the engine get this proxy, and call it only later. */
-class LateEngine implements CompleteBlockCheck {
-  #made: (ConsensusEngine & CompleteBlockCheck) | undefined
+/**
+ * Forwards to the consensus engine. Parts that are created before the engine get this proxy, and call it only later. It
+ * also answers for a custom engine that has no proofs of commits.
+ */
+class LateEngine implements SyncedBlockCheck {
+  #made: ConsensusEngine | undefined
 
-  get made(): ConsensusEngine & CompleteBlockCheck {
+  get made(): ConsensusEngine {
     assert(this.#made !== undefined, 'parts of a group work only when all of them are made')
     return this.#made
   }
 
-  set made(engine: ConsensusEngine & CompleteBlockCheck) {
+  set made(engine: ConsensusEngine) {
     this.#made = engine
   }
 
@@ -189,11 +184,11 @@ class LateEngine implements CompleteBlockCheck {
   }
 
   commitProof(hash: HashText): Uint8Array | undefined {
-    return this.made.commitProof(hash)
+    return this.made.commitProof?.(hash)
   }
 
   isBcosTsPeer(nodeId: NodeId): boolean {
-    return this.made.isBcosTsPeer(nodeId)
+    return this.made.isBcosTsPeer?.(nodeId) ?? false
   }
 }
 

@@ -78,9 +78,8 @@ export interface IdleBlocksInit {
   readonly groupId: number
   readonly chain: Pick<
     BlockStore,
-    'height' | 'headHash' | 'membership' | 'systemConfig' | 'onCommit'
-  > &
-    Partial<Pick<BlockStore, 'head'>>
+    'height' | 'headHash' | 'membership' | 'systemConfig' | 'onCommit' | 'head'
+  >
   readonly pool: Pick<TxPool, 'size' | 'submit'>
   /** Longest time without a block, ms. @default 0, which means no limit */
   readonly heartbeatMs?: number | undefined
@@ -121,7 +120,7 @@ class IdleBlocks implements Startable {
   start(): void {
     const { chain, network } = this.#init
     this.#isRunning = true
-    this.#latestMs = Number(chain.head?.().timestamp ?? 0)
+    this.#latestMs = Number(chain.head().timestamp)
     this.#stops = [
       chain.onCommit(({ block }) => this.#onBlock(block)),
       network?.register(this.#protocolId, (_message, from) => this.#onRequest(from)),

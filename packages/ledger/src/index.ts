@@ -42,8 +42,7 @@ export {
   type SyncPacket,
 } from './sync/packet.ts'
 export { createGroupClock, type GroupClockInit } from './sync/group-clock.ts'
-export { createPeerClock } from './deprecated.ts'
-export type { MeasuringPeerClock, PeerClock } from './sync/peer-clock.ts'
+export type { PeerClock } from './sync/peer-clock.ts'
 export type { SnapshotDraft, SnapshotSource, StoredBlock } from './sync/snapshot/draft.ts'
 export { encodeHeaderPiece, PIECE_HEADERS } from './sync/snapshot/header-chain.ts'
 export { decodePieceList, encodePieceList } from './sync/snapshot/piece-list.ts'

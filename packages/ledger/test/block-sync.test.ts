@@ -373,6 +373,7 @@ describe('a block that cannot be executed here', () => {
     let isBroken = true
     const late = await group.start(3, {
       executor: (real) => ({
+        trace: (block) => real.trace(block),
         execute(block) {
           if (isBroken) throw new Error('no memory')
           return real.execute(block)
@@ -392,6 +393,7 @@ describe('a block that cannot be executed here', () => {
     let isSilent = true
     const late = await group.start(3, {
       executor: (real) => ({
+        trace: (block) => real.trace(block),
         execute(block) {
           if (!isSilent) return real.execute(block)
           throw new Error('no rows', { cause: new DatabaseUnavailableError('db', 'it is silent') })

@@ -26,11 +26,11 @@ import {
 import type {
   BlockExecutor,
   BlockStore,
-  ConsensusEngine,
   EthereumContracts,
   ExecutedBlock,
   NativeContracts,
   StateTables,
+  SyncedBlockCheck,
   SyncedBlockVerdict,
   TableStorage,
 } from '@bcos-ts/protocol/ports'
@@ -201,8 +201,10 @@ export async function mine(
 }
 
 /** What an engine checks of a synchronised block: its sealers, and a quorum of distinct signatures. */
-export function testEngine(store: BlockStore): Pick<ConsensusEngine, 'checkSyncedBlock'> {
+export function testEngine(store: BlockStore): SyncedBlockCheck {
   return {
+    commitProof: () => undefined,
+    isBcosTsPeer: () => false,
     checkSyncedBlock(block, hash): SyncedBlockVerdict {
       const { sealers } = store.membership()
       if (block.header.sealerList.join() !== sealers.join()) {
@@ -231,6 +233,10 @@ const membersContract: NativeContracts = {
     criticalFields: () => undefined,
     openConflicts: () => {},
     usesObjects: () => false,
+    administers: () => false,
+    successorCall: () => undefined,
+    retirementOf: () => undefined,
+    isBarred: () => false,
     call({ input, noteCppCrash }) {
       if (input.length === 0) noteCppCrash?.()
       else writeMember(tables, TYPES[input[0] ?? 0] ?? 'remove', toHex(input.subarray(1)))
@@ -255,5 +261,6 @@ function writeMember(tables: StateTables, type: string, nodeId: NodeId): void {
 const noContracts: EthereumContracts = {
   has: () => false,
   gas: () => 0n,
+  work: () => 0,
   run: () => undefined,
 }

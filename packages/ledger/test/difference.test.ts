@@ -52,12 +52,12 @@ const isPeer = (id: NodeId): boolean => nodes.some((node) => node.id === id)
 
 async function startAltered(init: SimNodeInit = {}): Promise<SimNode> {
   const late = await group.start(LATE, { executor: altered, ...init })
-  await world.passUntil(() => late.sync.difference?.() !== undefined, 60_000)
+  await world.passUntil(() => late.sync.difference() !== undefined, 60_000)
   return late
 }
 
 const differenceOf = (node: SimNode): ExecutionDifference => {
-  const difference = node.sync.difference?.()
+  const difference = node.sync.difference()
   if (difference === undefined) throw new Error('no difference')
   return difference
 }
@@ -187,7 +187,7 @@ describe('a node whose execution differs', () => {
     const repaired = await group.start(LATE, { storage: late.chain.storage })
     await world.passUntil(() => heightOf(repaired) === 12, 30_000)
     expect(headOf(repaired)).toBe(nodes[0] && headOf(nodes[0]))
-    expect(repaired.sync.difference?.()).toBeUndefined()
+    expect(repaired.sync.difference()).toBeUndefined()
   })
 })
 
@@ -209,11 +209,11 @@ describe('a signed block that only this node can execute otherwise', () => {
     const lateId = forked.identity(LATE).id
     hub.partition((a, b) => [a, b].includes(lateId) && [a, b].includes(right.id))
     const late = await forked.start(LATE)
-    await world.passUntil(() => late.sync.difference?.() !== undefined, 60_000)
+    await world.passUntil(() => late.sync.difference() !== undefined, 60_000)
     expect(heightOf(late)).toBe(2)
     hub.partition(() => false)
     await world.passUntil(() => heightOf(late) === 3, 60_000)
     expect(headOf(late)).toBe(headOf(right))
-    expect(late.sync.difference?.()).toBeUndefined()
+    expect(late.sync.difference()).toBeUndefined()
   })
 })

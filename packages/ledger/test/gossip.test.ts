@@ -82,7 +82,7 @@ describe("a client's transaction", () => {
       const one = transaction()
       at(nodes, 0).pool.submit(one)
       let count = 0
-      const held = at(nodes, 0).sync.whenHeld?.(one.hashText, 1000)
+      const held = at(nodes, 0).sync.whenHeld(one.hashText, 1000)
       void held?.then(() => (count = holders(nodes, one).length))
       await world.pass(900)
       expect(await held).toBe(true)
@@ -96,13 +96,13 @@ describe("a client's transaction", () => {
     const { pool, sync } = node
     const one = transaction()
     pool.submit(one)
-    const tooEarly = sync.whenHeld?.(one.hashText, 1000)
+    const tooEarly = sync.whenHeld(one.hashText, 1000)
     await world.pass(1000)
     expect(await tooEarly).toBe(false)
-    const later = sync.whenHeld?.(one.hashText, 1000)
+    const later = sync.whenHeld(one.hashText, 1000)
     await group.mine([node], [one])
     expect(await later).toBe(true)
-    expect(await sync.whenHeld?.(one.hashText, 1000)).toBe(true)
+    expect(await sync.whenHeld(one.hashText, 1000)).toBe(true)
   })
 
   it('reaches every sealer along the tree, each exactly once', async () => {
@@ -377,7 +377,7 @@ describe('packets of transactions', () => {
     const many = Array.from({ length: 100 }, () => transaction())
     self.network.deliver(packetOf(many), at(nodes, 1).id)
     const needed = [many[99], many[50]].map((one) => one?.hashText ?? '')
-    self.sync.hasten([...needed, 'f'.repeat(64)])
+    self.sync.prioritize([...needed, 'f'.repeat(64)])
     expect(self.pool.pending().map(({ hashText }) => hashText)).toEqual(needed)
     await world.pass(1)
     expect(self.pool.size()).toBe(100)
@@ -575,7 +575,7 @@ describe('a call with less than four bytes of data', () => {
     ])
     expect(pool.fetch(9, new Set()).map(({ data }) => data.length)).toEqual([4])
     expect(pool.submit(transaction({ to: undefined })).reason).toBe('Success')
-    expect(pool.checkProposal?.([transaction()])).toBeUndefined()
+    expect(pool.checkProposal([transaction()])).toBeUndefined()
   })
 
   it('is refused with cpp_members=true until every member has shown that it runs bcos-ts', async () => {
@@ -595,10 +595,10 @@ describe('a sealer that alone takes an absent member for a C++ node', () => {
     const { pool } = await group.start(1)
     await group.start(2)
     await world.pass(60_000)
-    expect(pool.hasCppMembers?.()).toBe(true)
+    expect(pool.hasCppMembers()).toBe(true)
     expect(pool.submit(transaction({ data: new Uint8Array(0) })).status).toBe(0)
     await group.start(3)
-    await world.passUntil(() => pool.hasCppMembers?.() === false, 60_000)
+    await world.passUntil(() => pool.hasCppMembers() === false, 60_000)
     expect(pool.size()).toBe(1)
   })
 })

@@ -2,7 +2,6 @@
 import { assert, fromHex } from '@bcos-ts/common'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
 import type { NodeId, Transaction } from '@bcos-ts/protocol'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -133,14 +132,14 @@ class Scene {
   async fateOf(one: Transaction, afterMs: number): Promise<string> {
     await this.world.pass(afterMs)
     if (this.hasLeft(one)) return 'passed on'
-    return this.node.pool.workRefusalOf?.(one.hashText)?.hazard ?? 'held'
+    return this.node.pool.workRefusalOf(one.hashText)?.hazard ?? 'held'
   }
 
   /** As the watched node does when it leads. Returns what it has taken from its pool. */
   tryOwnBlock(): readonly Transaction[] {
     const { pool, chain } = this.node
     const taken = pool.fetch(9, new Set())
-    const parts = { executor: chain.executor, pool: completePool(pool) }
+    const parts = { executor: chain.executor, pool: pool }
     executeWithinLimit(propose(chain.store, taken), parts, {})
     return taken
   }

@@ -223,7 +223,7 @@ describe('nodes of this implementation', () => {
     self.network.deliver(signedPacket(first), a.id)
     self.network.deliver(signedPacket(second), b.id)
     const needed = [...second.slice(10), ...first.slice(20)]
-    self.sync.hasten(hashesOf(needed))
+    self.sync.prioritize(hashesOf(needed))
     expect(pooled(self)).toEqual(hashesOf(needed))
     expect(at(works, 0)).toMatchObject({ recoveries: 0, checked: [30] })
     await world.pass(5)

@@ -102,9 +102,9 @@ export class SimGroup {
       {
         ...shared,
         standingOf: init.standingOf,
-        hasCppMembers: (): boolean => sync.hasCppMembers?.() === true,
-        cppSealers: (): CppSealers => sync.cppSealers?.() ?? 'none',
-        isHeadInDoubt: (hash): boolean => sync.isHeadInDoubt?.(hash) === true,
+        hasCppMembers: (): boolean => sync.hasCppMembers(),
+        cppSealers: (): CppSealers => sync.cppSealers() ?? 'none',
+        isHeadInDoubt: (hash): boolean => sync.isHeadInDoubt(hash),
       },
     )
     const written = new WrittenBlocks()

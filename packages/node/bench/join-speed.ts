@@ -71,7 +71,7 @@ try {
     executor.execute(propose(store, [transaction()]))
   })
   await timed('downloading the older blocks in the background', async () => {
-    while (started.node.chain.store.firstBlock?.() !== 1) await sleep(100)
+    while (started.node.chain.store.firstBlock() !== 1) await sleep(100)
   })
   await started.close()
   rmSync(group.database, { recursive: true })

@@ -11,7 +11,9 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
+import type { Block } from '@bcos-ts/protocol'
 import { cellsOf } from '@bcos-ts/protocol/internal/cells'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { BlockExecutor, TableStorage, WorkWatch } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
@@ -92,15 +94,15 @@ class Timer implements WorkWatch {
   isOfLanes = false
   #start = 0
 
-  readonly wrap = (inner: BlockExecutor): BlockExecutor => ({
-    call: (request) => inner.call(request),
-    execute: (block) => {
-      const start = threadUs()
-      const executed = inner.execute(block, { isWorkLimited: true, watch: this })
-      this.whole = threadUs() - start
-      return executed
-    },
-  })
+  readonly wrap = (inner: BlockExecutor): BlockExecutor =>
+    forwarding(inner, {
+      execute: (block: Block) => {
+        const start = threadUs()
+        const executed = inner.execute(block, { isWorkLimited: true, watch: this })
+        this.whole = threadUs() - start
+        return executed
+      },
+    })
 
   startPass(): void {
     this.#start = threadUs()

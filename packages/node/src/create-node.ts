@@ -30,7 +30,6 @@ import { StallWatch } from '@bcos-ts/telemetry/internal'
 import type { AboutNode } from '@bcos-ts/workers'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
-import { completeConfig, type NodeConfigInit } from './config/complete-config.ts'
 import type { GroupSettings } from './config/group-settings.ts'
 import type { NodeConfig } from './config/node-config.ts'
 import { withBlockingChains } from './groups/blocking-chain.ts'
@@ -103,7 +102,7 @@ export interface BcosNode extends Startable {
   readonly groups: GroupManager
   readonly network: P2pHost
   /** The entrance of a running group, on whichever thread it runs. Ask again after the group has restarted. */
-  readonly entrance?: (groupId: number) => GroupEntrance | undefined
+  readonly entrance: (groupId: number) => GroupEntrance | undefined
 }
 
 type WithDefault = 'clock' | 'timers' | 'random' | 'metrics' | 'savePeers'
@@ -112,8 +111,7 @@ type WithDefault = 'clock' | 'timers' | 'random' | 'metrics' | 'savePeers'
  * The options of {@link createNode}. By default a node has the clock, timers and random numbers of the system, records no
  * metrics, and refuses to save a changed list of peers.
  */
-export type NodeOptions = Omit<NodeInit, 'config' | WithDefault> &
-  Partial<Pick<NodeInit, WithDefault>> & { readonly config: NodeConfigInit }
+export type NodeOptions = Omit<NodeInit, WithDefault> & Partial<Pick<NodeInit, WithDefault>>
 
 const DEFAULTS: Pick<NodeInit, WithDefault> = {
   clock: systemClock,
@@ -125,11 +123,7 @@ const DEFAULTS: Pick<NodeInit, WithDefault> = {
 
 /** Creates a node. The order of the statements shows the dependencies and the order of starting. */
 export function createNode(given: NodeOptions): BcosNode {
-  const init: NodeInit = guardedParts({
-    ...DEFAULTS,
-    ...given,
-    config: completeConfig(given.config),
-  })
+  const init: NodeInit = guardedParts({ ...DEFAULTS, ...given })
   const { config, clock, timers, logger } = init
   const flow = createFlowControl(config.flow, clock)
   const network = networkOf(init, flow)

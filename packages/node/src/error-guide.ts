@@ -50,11 +50,6 @@ export const nodeErrorGuide: Readonly<Record<string, ErrorGuide>> = {
     evidence: `${NO_START} File and key are named.`,
     remedy: 'Add the key. `docs/reference/configuration.md` lists all keys.',
   },
-  NODE_GUOMI_TRANSPORT: {
-    cause: 'Deprecated and never thrown: nodes support national TLS.',
-    evidence: 'None. The code exists for programs that import `GuomiTransportError`.',
-    remedy: 'Remove `GuomiTransportError` from your program.',
-  },
   NODE_KEY_ENCRYPTED: {
     cause:
       'A private key file is encrypted, but `storage_security` is disabled or belongs to another data key.',

@@ -34,10 +34,7 @@ import { storageErrorGuide } from '@bcos-ts/storage-crud'
 import { nodeErrorGuide } from './error-guide.ts'
 
 /** Help for one error. */
-export type ErrorHelp = ErrorStory
-
-/** @deprecated Use {@link ErrorHelp}. */
-export interface ErrorStory extends ErrorGuide {
+export interface ErrorHelp extends ErrorGuide {
   /** `CONFIG_SYNTAX`. Numeric codes have a name with a prefix, such as `STATUS_OUT_OF_GAS`. */
   readonly code: string
   readonly area: string

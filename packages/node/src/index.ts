@@ -5,7 +5,6 @@
 export { type NodeListHolder, reloadNodeLists, SdkAllowLists } from './access-lists.ts'
 export { buildInfo } from './build-info.ts'
 export { type ChainContracts, chainContracts, contractsOfParts } from './chain-crypto.ts'
-export type { NodeConfigInit } from './config/complete-config.ts'
 export { type GroupConfig, parseGroupConfig } from './config/group-config.ts'
 export type { GroupSettings } from './config/group-settings.ts'
 export { type NodeConfig, parseNodeConfig } from './config/node-config.ts'
@@ -16,7 +15,6 @@ export {
   type NodeOptions,
   type ServerServices,
 } from './create-node.ts'
-export * from './deprecated.ts'
 export { type DevAccount, type DevNode, type DevNodeInit, startDevNode } from './dev-node.ts'
 export { encryptNode, type EncryptNodeInit, renewCipher } from './encrypt-node.ts'
 export { type ErrorHelp, helpOf, nodeErrorHelp } from './error-help.ts'
@@ -75,6 +73,6 @@ export { serviceOfGroups } from '@bcos-ts/workers'
 export { type RunningNode, type StartedNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'
 export { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
-export { NodeError, type NodeErrorCode } from '@bcos-ts/protocol'
+export { NodeError } from '@bcos-ts/protocol'
 export { sdkKeyOf } from '@bcos-ts/rpc/channel'
 export { startAsStandby } from './standby.ts'

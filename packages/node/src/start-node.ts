@@ -75,7 +75,7 @@ export interface StartedNode extends RunningNode {
    * How a program submits transactions to a running group and asks it, on whichever thread the group runs. Use it instead of
    * the `pool` of {@link groups}, which cannot report a refusal for a group with its own thread.
    */
-  entrance?(groupId: number): GroupEntrance | undefined
+  entrance(groupId: number): GroupEntrance | undefined
   /** Ends all connections to other nodes at once. Only `stop` may follow. */
   disconnect?(): Promise<void>
 }
@@ -178,7 +178,7 @@ async function start(
   return {
     ports: portsInUse(node, clients),
     groups: () => node.service.groups(),
-    entrance: (groupId) => node.entrance?.(groupId),
+    entrance: (groupId) => node.entrance(groupId),
     disconnect: () => node.network.stop(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),

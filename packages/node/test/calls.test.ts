@@ -48,7 +48,7 @@ async function open(entry: URL | undefined, limitMs?: number, more: Partial<Call
         request,
         createDeadline(CHECK_GAS, (ahead) => {
           clock.advance(1)
-          deadline?.ask(ahead)
+          deadline?.check(ahead)
         }),
       ),
   }

@@ -10,12 +10,6 @@ import {
 import { until } from '@bcos-ts/common/internal/testing'
 import { createBlockCommitter, createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
-import {
-  completeChain,
-  completeExecutor,
-  completePool,
-  dropUnsent,
-} from '@bcos-ts/protocol/internal/parts'
 import type { CppSealers, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -55,7 +49,7 @@ describe('a sealer that refuses a proposal', () => {
     const refused = signed((await chain.send(undefined, deployer(code))).contractAddress)
     const time = { clock: { nowMs: () => 0 }, timers: { after: () => () => {} } }
     const parts = { ...time, suite, chain: chain.store, hasCppMembers: () => true, cppSealers }
-    const pool = completePool(createTxPool({ chainId: 1, groupId: 1, shares: {} }, parts))
+    const pool = createTxPool({ chainId: 1, groupId: 1, shares: {} }, parts)
     const outcomes: SubmissionOutcome[] = []
     if (isInPool) pool.submit(refused, (outcome) => void outcomes.push(outcome))
     pool.checkProposal([refused])
@@ -172,15 +166,13 @@ describe('screening', () => {
     const { contractAddress } = await chain.send(undefined, deployer(code))
     const due: (() => void)[] = []
     const timers = { after: (_: number, run: () => void) => (due.push(run), () => {}) }
-    const parts = { suite, timers, clock: { nowMs: () => 0 }, chain: completeChain(chain.store) }
-    const pool = completePool(
-      createTxPool({ chainId: 1, groupId: 1 }, { ...parts, hasCppMembers: () => true }),
-    )
+    const parts = { suite, timers, clock: { nowMs: () => 0 }, chain: chain.store }
+    const pool = createTxPool({ chainId: 1, groupId: 1 }, { ...parts, hasCppMembers: () => true })
     const committer = createBlockCommitter({ ...parts, pool, onCommitted: () => {} })
     let ticks = 0
     const times = new TransactionTimes(() => (ticks += 1))
     times.watch({ ...parts, pool })
-    const executor = completeExecutor(times.timed(chain.executor))
+    const executor = times.timed(chain.executor)
     const passed: Transaction[] = []
     const host = {
       ...parts,
@@ -193,7 +185,7 @@ describe('screening', () => {
     const head = { ticket: () => 0, hasPassed: () => true, advance: () => {} }
     const group = { head, isVoting: () => true, isNeeded: () => true }
     const screening = new Screening(
-      { ...host, ...group, refuse: (hash, hazard) => dropUnsent(pool, hash, hazard) },
+      { ...host, ...group, refuse: (hash, hazard) => pool.dropUnsent(hash, hazard) },
       (one) => void passed.push(one),
     )
     pool.onAdded((one) => screening.add(one))
@@ -292,10 +284,10 @@ describe('three sealers and an absent C++ sealer', { tags: 'system' }, () => {
 
   it('give the reason to a client that waits until its call is held', async () => {
     const { raw } = signed(await deploy(FATAL))
-    const pool = completePool(groupOf(0).pool)
+    const pool = groupOf(0).pool
     // An observer refuses like this. A cancellation would need a block within the time limit of the method.
     const stop = pool.onAdded(({ hashText }) =>
-      queueMicrotask(() => dropUnsent(pool, hashText, 'endsCppNodes')),
+      queueMicrotask(() => pool.dropUnsent(hashText, 'endsCppNodes')),
     )
     const answer = await cluster.nodes[0]!.ask('sendRawTransactionAndHold', 1, to0x(raw))
     stop()
@@ -308,7 +300,7 @@ describe('three sealers and an absent C++ sealer', { tags: 'system' }, () => {
     const ask = () => cluster.nodes[0]!.ask('getTransactionReceipt', 1, to0x(refused.hash))
     await cluster.nodes[2]!.stop()
     pool.import(refused, cluster.nodes[3]!.nodeId)
-    pool.dropForWork?.(refused.hashText, 'endsCppNodes')
+    pool.dropForWork(refused.hashText, 'endsCppNodes')
     expect(await ask()).toMatchObject({ result: null })
     await cluster.nodes[2]!.start()
     await until('the call has left the pool', () => !pool.has(refused.hashText))

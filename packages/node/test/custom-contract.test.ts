@@ -71,7 +71,7 @@ it('follows blocks that were committed without the checks, and checks the next o
       ...contracts,
       native: {
         open: (context) => {
-          context.tables.skipArgumentChecks?.()
+          context.tables.skipArgumentChecks()
           return contracts.native.unchecked!.open(context)
         },
       },

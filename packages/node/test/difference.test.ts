@@ -77,9 +77,9 @@ describe('a follower of Raft whose program has another rule', () => {
         expect(cluster.nodes[leader]?.submit(1, COUNTER, add('ann', 1n)).status).toBe(0)
         await cluster.allReach(1, block, others)
       }
-      await until('the report', () => groupOf(altered)?.sync.difference?.() !== undefined)
+      await until('the report', () => groupOf(altered)?.sync.difference() !== undefined)
       expect(groupOf(altered)?.chain.height()).toBe(0)
-      expect(groupOf(altered)?.sync.difference?.()).toMatchObject({ height: 1, row: null })
+      expect(groupOf(altered)?.sync.difference()).toMatchObject({ height: 1, row: null })
       expect(await cluster.nodes[altered]?.result('getConsensusProgress', 1)).toMatchObject({
         stage: 'halted',
       })
@@ -119,7 +119,7 @@ it(
 
     first.submit(1, COUNTER, add('ann', 1n))
     await cluster.allReach(1, 3, cluster.nodes.slice(0, ALTERED))
-    const row = () => changed.running.service.group(1)?.sync.difference?.()?.row
+    const row = () => changed.running.service.group(1)?.sync.difference()?.row
     await until('the row is known', () => Boolean(row()))
     expect(row()).toMatchObject({ key: 'ann', fields: [{ expected: '12346', own: '100000' }] })
     expect(changed.heightOf(1)).toBe(2)
@@ -145,7 +145,7 @@ describe('a node whose program has another rule', () => {
     return one
   }
   const differenceOf = (): ExecutionDifference | undefined =>
-    node(ALTERED).running.service.group(1)?.sync.difference?.()
+    node(ALTERED).running.service.group(1)?.sync.difference()
   const others = (): readonly ClusterNode[] => [0, 1, 2].map(node)
   const dataOf = (position: number): string => join(node(position).folder, 'data', 'group1')
   const isPacked = (): boolean =>

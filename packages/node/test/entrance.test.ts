@@ -36,7 +36,7 @@ describe.each([
   const alterGenesis = (text: string) => text + EXTENSION
   const cluster = new Cluster({ size: 1, groups: { 1: [0] }, ownThreads, alterGenesis })
   const node = cluster.nodes[0]!
-  const entrance = () => node.running.entrance!(1)!
+  const entrance = () => node.running.entrance(1)!
   const answer = async (...requests: ParsedRequest[]) =>
     (await entrance().answer(requests)).map((text) => JSON.parse(text))
   const batch = async (...requests: ParsedRequest[]) => {

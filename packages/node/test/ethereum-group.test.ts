@@ -47,7 +47,7 @@ describe.concurrent('a group with the extension ethereum', () => {
       const last = chain.transaction(hashes[0]!)!.blockNumber + 5
       await cluster.allReach(1, last)
       expect(new Set(cluster.nodes.map((node) => node.hashAt(1, last))).size).toBe(1)
-      expect(chain.accountOf?.(PAYEE).balance).toBe(20n)
+      expect(chain.accountOf(PAYEE).balance).toBe(20n)
       expect(chain.block(last)?.transactions.filter(isHeartbeat)).toHaveLength(1)
       // With rPBFT, this node must ask the others.
       const watcher = () =>

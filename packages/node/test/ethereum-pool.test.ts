@@ -125,12 +125,12 @@ describe('a pool', () => {
     const [first, second, third] = await Promise.all([0, 1, 2].map((nonce) => signed(nonce)))
     const own = group.transaction(sealer, [PAYEE.slice(2), new Uint8Array(0)])
     for (const one of [third!, own, first!]) expect(reasonOf(one)).toBe('Success')
-    expect([next(), pool.size(), pool.nextNonce?.(bare(alice))]).toEqual([[own, first], 2, 1n])
+    expect([next(), pool.size(), pool.nextNonce(bare(alice))]).toEqual([[own, first], 2, 1n])
     pool.submit(second!)
-    expect([next(), pool.nextNonce?.(bare(alice))]).toEqual([[first, own, second, third], 3n])
-    expect(pool.checkProposal?.(next())).toBeUndefined()
+    expect([next(), pool.nextNonce(bare(alice))]).toEqual([[first, own, second, third], 3n])
+    expect(pool.checkProposal(next())).toBeUndefined()
     expect(await mine(pool.fetch(3, new Set()))).toEqual([0, 0, 0])
-    expect([next(), pool.size(), pool.nextNonce?.(bare(alice))]).toEqual([[third], 1, 3n])
+    expect([next(), pool.size(), pool.nextNonce(bare(alice))]).toEqual([[third], 1, 3n])
     expect(group.chain.store.nonces(1)).toEqual([own.nonceText])
     expect(reasonOf(second!)).toMatch(/^nonce too low/)
   })
@@ -233,8 +233,8 @@ describe('a pool', () => {
       [await signed(1, { chainId: 1 })],
       [group.transaction(sealer, heartbeat)],
     ]
-    for (const proposal of flawed) expect(pool.checkProposal?.(proposal)).toMatch(/^transaction/)
-    expect(pool.checkProposal?.([first, ofNode])).toBeUndefined()
+    for (const proposal of flawed) expect(pool.checkProposal(proposal)).toMatch(/^transaction/)
+    expect(pool.checkProposal([first, ofNode])).toBeUndefined()
   })
 
   it('of a closed group takes only the transactions of registered accounts', async () => {
@@ -248,7 +248,7 @@ describe('a pool', () => {
     await open(false)
     const transaction = await signed(0)
     expect(pool.import(transaction, sealer.nodeId).reason).toMatch(/bcos-ts extension/)
-    expect(pool.checkProposal?.([transaction])).toMatch(/no extension/)
+    expect(pool.checkProposal([transaction])).toMatch(/no extension/)
     await expect(group.mine([transaction])).rejects.toMatchObject({
       code: 'EXECUTOR_INVALID_BLOCK',
     })

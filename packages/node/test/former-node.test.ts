@@ -296,7 +296,7 @@ describe('a scalable node', () => {
     const kept = rows.filter((one) => isOfBlocks(one) && one.rows[0]!.blockNumber >= 4)
     await writeEntries(at(group, 'block/Scalable/blocksDB/4'), kept.map(entryOf))
     await start(group, ({ store }) => {
-      expect([store.firstBlock?.(), store.height(), store.header(0)?.number]).toEqual([4, 1005, 0])
+      expect([store.firstBlock(), store.height(), store.header(0)?.number]).toEqual([4, 1005, 0])
       expect(() => store.block(3)).toThrow(
         expect.objectContaining({ code: 'LEDGER_BLOCK_PENDING' }),
       )

@@ -1,7 +1,6 @@
 /** With default shares, a slow node commits every valid transaction. The test is its leader, and moves its clock. */
 import { createTxPool } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -63,7 +62,7 @@ it.each([1, 2])(
       transactions: readonly Transaction[],
       isTrial: boolean,
     ): Promise<void> => {
-      const parts = { executor: slow, pool: completePool(pool) }
+      const parts = { executor: slow, pool: pool }
       const result = executeWithinLimit(group.proposal(transactions), parts, { isTrial })
       if ('reason' in result) return commit(transactions.slice(0, result.fitting ?? 0), false)
       await store.commit(result, [])

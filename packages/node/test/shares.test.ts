@@ -3,7 +3,6 @@ import { createLogger } from '@bcos-ts/common'
 import { createTxPool, type TxPoolInit } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -76,7 +75,7 @@ async function seal(
   if (transactions.length === 0) return []
   const result = executeWithinLimit(
     group.proposal(transactions),
-    { ...group.base.chain, pool: completePool(pool) },
+    { ...group.base.chain, pool: pool },
     { isTrial },
   )
   if ('reason' in result) return seal(transactions.slice(0, result.fitting ?? 0), false)
@@ -91,7 +90,7 @@ describe('a pool with shares', () => {
     const strange = group.older(ALICE, { to: PAYEE })
     expect(pool.submit(strange).reason).toMatch(/^SenderNotRegistered: .* account register 0x/)
     expect(pool.import(strange, SEALER.nodeId).status).toBe(25)
-    expect(pool.checkProposal?.([strange])).toBeUndefined()
+    expect(pool.checkProposal([strange])).toBeUndefined()
     expect(pay({ ...SEALER, keys: SEALER.nodeKeys }, HEARTBEAT_ADDRESS)).toBe('Success')
     await administer(SEALER, setAccount(ALICE, 'write'))
     const outcomes: SubmissionOutcome[] = []
@@ -155,15 +154,15 @@ describe('a pool with shares', () => {
       ethereumTransaction(ALICE, { to: PAYEE, nonce, value })
     const [heavy, later] = [eth(0n), eth(1n)]
     for (const one of [heavy, later]) pool.submit(one)
-    pool.dropForWork?.(heavy.hashText)
-    expect([pool.pending(), pool.nextNonce?.(ALICE.address)]).toEqual([[], 0n])
-    expect(pool.workRefusalOf?.(later.hashText)?.reason).toMatch(/another one with nonce 0/)
+    pool.dropForWork(heavy.hashText)
+    expect([pool.pending(), pool.nextNonce(ALICE.address)]).toEqual([[], 0n])
+    expect(pool.workRefusalOf(later.hashText)?.reason).toMatch(/another one with nonce 0/)
     expect(pay(ALICE)).toMatch(new RegExp(`^SenderPaused: .*${heavy.hashText}.* 5 s$`))
     time.ms += 5000
     expect(pool.submit(later).reason).toMatch(/^nonce too high/)
     for (const one of [eth(0n, 1n), later]) expect(pool.submit(one).reason).toBe('Success')
-    expect([next().length, pool.workRefusalOf?.(later.hashText)]).toEqual([2, undefined])
-    pool.dropForWork?.(later.hashText)
+    expect([next().length, pool.workRefusalOf(later.hashText)]).toEqual([2, undefined])
+    pool.dropForWork(later.hashText)
     expect(pay(ALICE)).toMatch(/ 10 s$/)
   })
 
@@ -172,13 +171,13 @@ describe('a pool with shares', () => {
     const [reported, seen] = [ALICE, BOB].map((by) => group.eth(by, { to: PAYEE }))
     for (const one of [reported!, seen!]) {
       pool.submit(one)
-      pool.dropForWork?.(one.hashText, undefined, one === reported)
+      pool.dropForWork(one.hashText, undefined, one === reported)
       expect(pool.import(one, SEALER.nodeId).status).toBe(27)
     }
     time.ms += 5000
-    expect(pool.workRefusalOf?.(reported!.hashText)).toMatchObject({ status: 27, hasEnded: true })
+    expect(pool.workRefusalOf(reported!.hashText)).toMatchObject({ status: 27, hasEnded: true })
     expect([pool.submit(reported!).status, pool.submit(seen!).status]).toEqual([0, 27])
-    expect(pool.workRefusalOf?.(reported!.hashText)).toBeUndefined()
+    expect(pool.workRefusalOf(reported!.hashText)).toBeUndefined()
   })
 
   it('names a leader that keeps omitting an old transaction', async () => {
@@ -281,11 +280,11 @@ describe('a leader with shares', () => {
     pay(BOB)
     time.ms += 6000
     await seal()
-    expect(pool.dueBytes?.()).toBeGreaterThan(0)
+    expect(pool.dueBytes()).toBeGreaterThan(0)
     await seal()
-    expect([pool.size(), pool.dueBytes?.()]).toEqual([1, 0])
+    expect([pool.size(), pool.dueBytes()]).toEqual([1, 0])
     time.ms += 5000
-    expect(pool.dueBytes?.()).toBeGreaterThan(0)
+    expect(pool.dueBytes()).toBeGreaterThan(0)
   })
 
   it('counts the time for storing long logs, and chooses again without them', async () => {

@@ -59,7 +59,7 @@ async function expectSameData(): Promise<SimNode> {
   const { node, close } = await group.startNew(100)
   const { store } = node.chain
   expect(store.height()).toBe(BLOCKS)
-  await expect.poll(() => store.firstBlock?.(), { interval: 20 }).toBe(1)
+  await expect.poll(() => store.firstBlock(), { interval: 20 }).toBe(1)
   await close()
   const own = createLevelStorage({ path: group.database })
   await own.start()
@@ -160,14 +160,14 @@ describe('a new node', () => {
       expect(read).toThrow(expect.objectContaining({ code: 'LEDGER_BLOCK_PENDING' }))
     }
     await expect.poll(() => served, { interval: 20 }).toBeGreaterThan(2)
-    const { height, firstBlock } = { height: store.height(), firstBlock: store.firstBlock?.() }
+    const { height, firstBlock } = { height: store.height(), firstBlock: store.firstBlock() }
     expect([height, store.block(height)?.header.number]).toEqual([BLOCKS, BLOCKS])
     expect(firstBlock).toBeLessThan(BLOCKS)
     expect(store.block(firstBlock ?? 0)?.header.number).toBe(firstBlock)
     await first.close()
     group.hub.tamper = (message) => message
     const { chain } = await expectSameData()
-    expect(chain.store.firstBlock?.()).toBe(1)
+    expect(chain.store.firstBlock()).toBe(1)
   })
 
   it('keeps the downloaded parts when it is stopped', async () => {

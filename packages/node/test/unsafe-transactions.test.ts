@@ -4,7 +4,6 @@ import { concatBytes, EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common'
 import { createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -112,8 +111,8 @@ describe('a transaction that undoes writes', () => {
     )
     const areDropped = async (code: string): Promise<boolean[]> => {
       const one = chain.transaction(await deploy(code), EMPTY_BYTES, CLERK)
-      pool.noteHazard?.(one.hashText, 'undoneWrites')
-      const parts = { executor: chain.executor, pool: completePool(pool) }
+      pool.noteHazard(one.hashText, 'undoneWrites')
+      const parts = { executor: chain.executor, pool: pool }
       return [1, 2, 3].map(() => 'hasDropped' in executeWithinLimit(chain.proposal(one), parts, {}))
     }
     expect(await areDropped(`${WRITE} ${CREATE}`)).toEqual([false, false, true])

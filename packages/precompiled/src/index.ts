@@ -45,7 +45,6 @@ export {
   native,
   type NativeContract,
   type NativeFrame,
-  type NativeFrameInit,
   type NativeFunction,
   type NativeObject,
   type NativeObjects,

@@ -160,7 +160,6 @@ export {
   versionRules,
   withHiddenTransfers,
 } from './version.ts'
-export type { NodeErrorCode } from './deprecated.ts'
 export { NodeError } from './node-error.ts'
 export { PART_NAME } from './genesis.ts'
 export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'

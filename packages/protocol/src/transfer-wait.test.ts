@@ -14,7 +14,6 @@ function setUp() {
 it('waits only for a peer whose message is arriving', () => {
   const { wait } = setUp()
   expect([wait.waitsFor('quiet'), wait.waitsForAny(['quiet', 'slow'])]).toEqual([false, true])
-  expect(new TransferWait({}, new ManualClock()).waitsFor('slow')).toBe(false)
 })
 
 it('gives a peer that never finishes 40 seconds, and then a quarter of the time', () => {

@@ -1,5 +1,4 @@
 import type { Clock } from '@bcos-ts/common'
-import { type CompleteNetwork, completeNetwork } from './complete/group-parts.ts'
 import type { P2pNetwork } from './ports/network.ts'
 import type { NodeId } from './primitives.ts'
 
@@ -22,12 +21,12 @@ interface Account {
  * and for a quarter of a longer time.
  */
 export class TransferWait {
-  readonly #network: Pick<CompleteNetwork, 'isReceiving'>
+  readonly #network: Pick<P2pNetwork, 'isReceiving'>
   readonly #clock: Clock
   readonly #accounts = new Map<NodeId, Account>()
 
   constructor(network: Pick<P2pNetwork, 'isReceiving'>, clock: Clock) {
-    this.#network = completeNetwork(network)
+    this.#network = network
     this.#clock = clock
   }
 

@@ -1,4 +1,3 @@
-import { completeNode } from '@bcos-ts/protocol/internal/parts'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import type { Download } from './http.ts'
 
@@ -8,9 +7,7 @@ export function backupDownloads(node: NodeService): Readonly<Record<string, Down
     '/backup': (query) => {
       const [group, since] = [query.get('group') ?? '', query.get('since') ?? '-1'].map(Number)
       if (!Number.isInteger(group) || !Number.isInteger(since)) return undefined
-      return completeNode(node)
-        .group(group ?? 0)
-        ?.backup(since)
+      return node.group(group ?? 0)?.backup?.(since)
     },
   }
 }

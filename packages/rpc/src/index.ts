@@ -24,8 +24,6 @@ export {
 export { compactJson, type JsonObject, type JsonValue, styledJson } from '@bcos-ts/protocol/json'
 export { JsonRpc, type JsonRpcOptions } from './json-rpc.ts'
 export type { GroupMethod, NodeMethod, OwnMethods } from './own-methods.ts'
-/** @deprecated A node checks its methods when it loads them. */
-export { validateMethod as flawOfMethod } from './own-methods.ts'
 export type { PushTarget, RpcCaller, RpcServices } from './method.ts'
 export type { EthereumOptions, OwnEthereumMethod } from './ethereum/context.ts'
 export {

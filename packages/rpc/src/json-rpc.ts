@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Clock, type Logger, type Metrics, systemClock } from '@bcos-ts/common'
-import {
-  type CompleteGroup,
-  completeNode,
-  forwarding,
-  localEntrance,
-} from '@bcos-ts/protocol/internal/parts'
+import { localEntrance } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { AnswerTerms, GroupEntrance, ParsedRequest } from '@bcos-ts/protocol/ports'
+import type {
+  AnswerTerms,
+  GroupEntrance,
+  GroupService,
+  ParsedRequest,
+} from '@bcos-ts/protocol/ports'
 import { isRepeatable } from './access/rights.ts'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { Registrations } from './clients/registrations.ts'
@@ -72,11 +72,9 @@ export class JsonRpc {
   readonly #runner: Runner
   readonly #intake: Intake
   readonly #forwarder: Forwarder | undefined
-  readonly #entrances = new WeakMap<CompleteGroup, GroupEntrance>()
+  readonly #entrances = new WeakMap<GroupService, GroupEntrance>()
 
-  constructor(given: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
-    const node = completeNode(given.node)
-    const services = forwarding(given, { node })
+  constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
     const registrations = (this.registrations = new Registrations())
     const { clock = systemClock, ethereum = {}, methods = {} } = options
     const turns = new Turns(clock)
@@ -269,7 +267,7 @@ export class JsonRpc {
       .catch((error: unknown) => routes.map((one) => this.#runner.fail(one, error)))
   }
 
-  #groupOf(groupId: number | undefined): CompleteGroup | undefined {
+  #groupOf(groupId: number | undefined): GroupService | undefined {
     try {
       return groupId === undefined ? undefined : this.#services.node.group(groupId)
     } catch {
@@ -278,7 +276,7 @@ export class JsonRpc {
     }
   }
 
-  readonly #entranceOf = (group: CompleteGroup): GroupEntrance => {
+  readonly #entranceOf = (group: GroupService): GroupEntrance => {
     const known = group.entrance ?? this.#entrances.get(group)
     if (known !== undefined) return known
     const entrance = localEntrance(group, (requests, terms = {}) => {

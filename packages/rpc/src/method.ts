@@ -7,10 +7,10 @@ import {
   type Transaction,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import type { CompleteGroup, CompleteNode } from '@bcos-ts/protocol/internal/parts'
 import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
 import type {
   GroupEntrance,
+  GroupService,
   GroupSubmission,
   ImportResult,
   NodeManagement,
@@ -87,14 +87,14 @@ export interface PushTarget extends Pick<Timers, 'after'> {
 
 /** The shared parts, after an older node has been completed. */
 export interface CompleteServices extends RpcServices {
-  readonly node: CompleteNode
+  readonly node: NodeService
 }
 
 export interface Call extends CompleteServices {
   readonly caller: RpcCaller
   /** Passes a transaction to its pool. Resolves with its hash. */
   readonly submit: (request: SubmissionRequest) => Promise<string>
-  readonly entranceOf: (group: CompleteGroup) => GroupEntrance
+  readonly entranceOf: (group: GroupService) => GroupEntrance
   /** The groups for which this node forwards the requests of a caller. */
   readonly forwardedFor: (caller: RpcCaller) => ReadonlyMap<number, unknown> | undefined
 }
@@ -125,7 +125,7 @@ export interface SubmissionRequest {
 
 /** How a method reads a transaction, and treats the result of the pool. Each function throws the error for the client. */
 export interface SubmissionKind {
-  readonly groupOf: (request: SubmissionRequest) => CompleteGroup
+  readonly groupOf: (request: SubmissionRequest) => GroupService
   readonly bytesOf: (text: string) => Uint8Array
   readonly decode: (raw: Uint8Array, suite: CryptoSuite, hash: HashText) => Transaction
   /** The transaction, with a valid signature. `decoded` is missing when reading has failed. */
@@ -211,25 +211,25 @@ export function assertSince22({ rules = DEFAULT_RULES }: Call, name: string): vo
 }
 
 /** The group, or `RPC_GROUP_NOT_FOUND`. */
-export function groupOf({ node }: Call, groupId: number): CompleteGroup {
+export function groupOf({ node }: Call, groupId: number): GroupService {
   const group = node.group(groupId)
   if (group === undefined) throw new RpcError('RPC_GROUP_NOT_FOUND')
   return group
 }
 
-export function isReadable(group: CompleteGroup): boolean {
-  return group.role() !== 'free' || group.servesPast()
+export function isReadable(group: GroupService): boolean {
+  return group.role() !== 'free' || group.servesPast?.() === true
 }
 
 /** The group, if this node is a member of it, or a former one that serves its past; else `RPC_NOT_A_MEMBER`. */
-export function memberGroupOf(call: Call, groupId: number): CompleteGroup {
+export function memberGroupOf(call: Call, groupId: number): GroupService {
   const group = groupOf(call, groupId)
   if (!isReadable(group)) throw new RpcError('RPC_NOT_A_MEMBER')
   return group
 }
 
 /** The group, if this node is a sealer or an observer of it; else `RPC_NOT_A_MEMBER`. */
-export function activeGroupOf(call: Call, groupId: number): CompleteGroup {
+export function activeGroupOf(call: Call, groupId: number): GroupService {
   const group = groupOf(call, groupId)
   if (group.role() === 'free') throw new RpcError('RPC_NOT_A_MEMBER')
   return group

@@ -8,6 +8,7 @@ import {
 } from '@bcos-ts/protocol'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type {
+  AccountTotals,
   BlockCommitted,
   BlockStore,
   Membership,
@@ -62,6 +63,18 @@ export class RecordedChain implements BlockStore {
     for (const { number, rlp } of file === undefined ? [] : recordedBlocks(file)) {
       this.#blocks.set(number, decodeBlock(fromHex(rlp), suite))
     }
+  }
+
+  accountOf(): AccountTotals {
+    return { nonce: 0n, balance: 0n }
+  }
+
+  firstBlock(): number {
+    return 1
+  }
+
+  addOlder(): Promise<void> {
+    return Promise.reject(new RangeError('this chain has all of its blocks'))
   }
 
   commitProof(): Uint8Array | undefined {

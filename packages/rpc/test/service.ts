@@ -1,6 +1,7 @@
 import { Emitter, fromHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import type { Transaction } from '@bcos-ts/protocol'
+import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
 import type {
   Amop,
   CallResult,
@@ -62,6 +63,17 @@ class ScriptedPool implements TxPool {
   fetch = (): readonly Transaction[] => []
   removeMined = (): void => {}
   onAdded = () => () => {}
+  prefetch = (): void => {}
+  dueBytes = (): number => this.size()
+  nextNonce = (): bigint => 0n
+  checkProposal = (): undefined => undefined
+  dropForWork = (): void => {}
+  dropUnsent = (): void => {}
+  hasCppMembers = (): boolean => false
+  noteHazard = (): void => {}
+  disputedHazards = () => []
+  onDroppedForWork = () => () => {}
+  workRefusalOf = (): undefined => undefined
 }
 
 /** A network that is a list of peers. */
@@ -78,6 +90,7 @@ class ScriptedNetwork implements P2pNetwork {
   stop = (): void => {}
   peers = (): readonly PeerInfo[] => this.list
   isConnected = (nodeId: string): boolean => this.list.some((peer) => peer.nodeId === nodeId)
+  isReceiving = (): boolean => false
   register = () => () => {}
   send = (): void => {}
   multicast = (): void => {}
@@ -186,6 +199,10 @@ export class TestService implements NodeService {
 
   #group(): GroupService {
     const progress = this.consensusProgress
+    const call: GroupService['call'] = (request) => {
+      this.calls.push(request)
+      return this.callResult
+    }
     return {
       id: 1,
       chain: this.chain,
@@ -200,17 +217,12 @@ export class TestService implements NodeService {
         onBlockCommitted: () => {},
       },
       sync: {
-        start: () => {},
-        stop: () => {},
+        ...syncWithoutPeers(this.chain),
         status: () => this.syncStatus,
-        isSyncing: () => false,
         isFarBehind: () => this.isFarBehind,
-        hasten: () => {},
       },
-      call: (request) => {
-        this.calls.push(request)
-        return this.callResult
-      },
+      call,
+      callAsync: call,
       role: () => this.role,
     }
   }

@@ -12,12 +12,8 @@ import {
   merkleRoot,
   type Transaction,
 } from '@bcos-ts/protocol'
-import type {
-  BlockExecutor,
-  BlockStore,
-  ConsensusEngine,
-  Synchronizer,
-} from '@bcos-ts/protocol/ports'
+import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
+import type { BlockExecutor, BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 
 const suites = await createNodeSuites()
@@ -68,7 +64,7 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
           admission,
         },
       ),
-    sync: () => stillSync(store),
+    sync: () => syncWithoutPeers(store),
     consensus: ({ pool, committer }) => {
       miner = new Miner({ suite, pool, committer, store, executor })
       return miner
@@ -157,20 +153,4 @@ class Miner implements ConsensusEngine {
     sealers: [SEALER],
     views: [{ nodeId: SEALER, view: 5 }],
   })
-}
-
-function stillSync(store: BlockStore): Synchronizer {
-  return {
-    start: () => {},
-    stop: () => {},
-    isSyncing: () => false,
-    isFarBehind: () => false,
-    hasten: () => {},
-    status: () => ({
-      isSyncing: false,
-      knownHighestNumber: store.height(),
-      knownLatestHash: store.headHash(),
-      peers: [],
-    }),
-  }
 }

@@ -263,7 +263,7 @@ it('keeps the reason of a refusal whose nonce a leader has used, and does not si
   const cancelling = behind(client, async (method, pass) => {
     const [first] = pool.pending()
     if (method === 'getTransactionReceipt' && first !== undefined) {
-      pool.dropForWork?.(first.hashText)
+      pool.dropForWork(first.hashText)
       await group.mine([await signed({ nonce: first.nonce }, generateAccount(suiteOf('standard')))])
     }
     return pass()
@@ -305,7 +305,7 @@ describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) 
 
   it('is unknown after a drop, and runs once with its replacement', async () => {
     const { client, group, pool, sent, first } = await waiting()
-    pool.dropForWork?.(first.hashText)
+    pool.dropForWork(first.hashText)
     const { code, raw } = await unknownOf(sent)
     expect(code).toBe('SDK_TRANSACTION_REFUSED')
     await unknownOf(client.resend(raw!))
@@ -314,7 +314,7 @@ describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) 
     })
     group.hold(false)
     const receipt = await client.replace(account, raw!)
-    expect(pool.checkProposal?.([first])).toContain('Nonce')
+    expect(pool.checkProposal([first])).toContain('Nonce')
     expect(await client.replace(account, raw!)).toEqual(receipt)
     await expect(client.resend(raw!)).rejects.toMatchObject({
       details: { never: 'replaced', usedBy: receipt.transactionHash },
@@ -324,7 +324,7 @@ describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) 
 
   it('is the result of its replacement when a leader proposes it after all', async () => {
     const { client, group, pool, sent, first } = await waiting()
-    pool.dropForWork?.(first.hashText)
+    pool.dropForWork(first.hashText)
     const replaced = client.replace(account, (await unknownOf(sent)).raw!)
     await until('the replacement waits', () => pool.size() === 1)
     await group.mine([first])

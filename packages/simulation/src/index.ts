@@ -13,7 +13,6 @@
 export { Checker, type CheckerInit } from './checker.ts'
 export {
   executeModel,
-  type Membering,
   type MembershipSchedule,
   ModelChain,
   type ModelChainInit,

@@ -97,6 +97,10 @@ describe('a promise that is broken', () => {
             import: (transaction, from) => pool.import(transaction, from),
             size: () => pool.size(),
             onAdded: (listener) => pool.onAdded(listener),
+            checkProposal: () => undefined,
+            dropForWork: () => {},
+            hasCppMembers: () => false,
+            disputedHazards: () => [],
           },
         }
       },

@@ -35,8 +35,10 @@ const withPool =
       fetch: (...terms) => pool.fetch(...terms),
       size: () => pool.size(),
       onAdded: (listener) => pool.onAdded(listener),
-      checkProposal: (...terms) => pool.checkProposal?.(...terms),
-      dropForWork: (hash) => pool.dropForWork?.(hash),
+      checkProposal: (...terms) => pool.checkProposal(...terms),
+      dropForWork: (hash) => pool.dropForWork(hash),
+      hasCppMembers: () => false,
+      disputedHazards: () => [],
     }
     return { ...host, pool: { ...same, ...change(host) } }
   }
@@ -47,7 +49,7 @@ const overlooking = (
 ) =>
   withPool((host) => ({
     checkProposal: (all) =>
-      host.pool.checkProposal?.(all.filter((one) => !isOverlooked(one, host, all))),
+      host.pool.checkProposal(all.filter((one) => !isOverlooked(one, host, all))),
   }))
 
 /** All sealers change the block after its execution, and vote for the result. */
@@ -133,7 +135,7 @@ const MISTAKES: readonly (readonly [
     undefined,
     withPool(({ pool }) => ({
       checkProposal: (all) => {
-        pool.dropForWork?.(all[0]?.hashText ?? '')
+        pool.dropForWork(all[0]?.hashText ?? '')
         return undefined
       },
     })),

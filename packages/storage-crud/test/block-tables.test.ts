@@ -193,7 +193,7 @@ describe('rollback', () => {
 
   it('keeps a table that a failed transaction created open for contracts', async () => {
     const tables = nextBlock()
-    tables.skipConditionChecks?.()
+    tables.skipConditionChecks()
     const savepoint = tables.savepoint()
     createFruits(tables)
     tables.rollback(savepoint)
@@ -209,7 +209,7 @@ describe('rollback', () => {
     await block(createFruits)
     await block((tables) => void insert(tables, 'apple', { item: 'a' }))
     const tables = nextBlock()
-    if (who === 'a contract') tables.skipConditionChecks?.()
+    if (who === 'a contract') tables.skipConditionChecks()
     const savepoint = tables.savepoint()
     const priced = tables.newEntry()
     priced.set('price', '3')
@@ -286,7 +286,7 @@ describe('rollback', () => {
           }
           for (const steps of blocks) {
             await block((tables) => {
-              tables.skipConditionChecks?.()
+              tables.skipConditionChecks()
               for (const one of steps) model = run(tables, one, model)
             })
             expect(seen()).toEqual(sorted())
@@ -310,7 +310,7 @@ describe('conditions of contracts', () => {
     await block(createFruits)
     await block((tables) => void insert(tables, 'apple', { item: 'a', price }))
     const tables = nextBlock()
-    tables.skipConditionChecks?.()
+    tables.skipConditionChecks()
     const condition = tables.newCondition()
     set(condition)
     return fruits(tables).select('apple', condition).length === 1

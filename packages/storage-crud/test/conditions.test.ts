@@ -1,6 +1,5 @@
 /** A condition of a program does what it says, or is refused. */
 import { versionRules } from '@bcos-ts/protocol'
-import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { Condition } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
@@ -86,7 +85,7 @@ it.each([
     const [{ tables, table, where, found }, warned] = [shop([stored, '5']), warnings()]
     const condition = where(...partsOf(text))
     const contract = shop([stored, '5'])
-    contract.tables.skipConditionChecks?.()
+    contract.tables.skipConditionChecks()
     const of2x = contract.found(contract.where(...partsOf(text)))
     expect([found(condition), found(condition)]).toEqual([of2x, of2x])
     expect(warned()).toEqual([expect.stringContaining(`stored value "${stored}"`)])
@@ -146,7 +145,7 @@ it('finds what the comparisons say that no later one has replaced, or refuses th
     const isRight = (rows: readonly unknown[]): boolean =>
       rows.join() === meaningOf([...lastBut('g'), ...lastBut('l')])
     const contract = shop(prices)
-    contract.tables.skipConditionChecks?.()
+    contract.tables.skipConditionChecks()
     const of2x = contract.found(contract.where(...parts))
     let result: unknown
     try {
@@ -192,14 +191,6 @@ it.each([
 it('refuses ne where the version of the chain has none', () => {
   const { where, found } = shop(['3'], '2.2.0')
   expect(() => found(where(['ne', 'price', '5']))).toThrow(refusal('2.3'))
-})
-
-it('gives contracts the rules of 2.x through a wrapper that was written for an earlier release', () => {
-  const { where, found } = shop(['3', '5'])
-  const ignored = () => where(['eq', 'type_', 'x'])
-  expect(() => found(ignored())).toThrow(refusal('would be ignored'))
-  completeTables({ newCondition: () => where() }).skipConditionChecks()
-  expect(found(ignored())).toEqual(['3', '5'])
 })
 
 it('removes only the matching row when JavaScript chains the calls of a condition', () => {

@@ -47,7 +47,7 @@ it.each([
   'finds a row by its new value after a reverted removal: program %s',
   async (isProgram, count) => {
     const { tables, table, row } = await bank()
-    if (!isProgram) tables.skipConditionChecks!()
+    if (!isProgram) tables.skipConditionChecks()
     table.remove('a')
     tables.rollback(0)
     table.update('a', row('5'))
@@ -113,7 +113,7 @@ it('refuses an update of the key field, but takes a row of another key as values
   const renamed = row('1')
   renamed.set('name', 'z')
   expect(() => table.update('a', renamed)).toThrow(coded('COMMON_INVALID_ARGUMENT'))
-  expect(() => table.updateField!('a', 'name', 'z', undefined)).toThrow('key field')
+  expect(() => table.updateField('a', 'name', 'z', undefined)).toThrow('key field')
   expect(table.update('b', row('2', table.select('c')[0]))).toBe(1)
   expect(cents('a', 'b', 'c')).toEqual(['100', '2', '100'])
 })

@@ -26,7 +26,7 @@ async function blockOf(supported: string): Promise<StateTables> {
 }
 
 function find(tables: StateTables, limit: (condition: Condition) => void): readonly unknown[] {
-  tables.skipConditionChecks?.()
+  tables.skipConditionChecks()
   const condition = tables.newCondition()
   limit(condition)
   return (tables.open('u_t')?.select('a', condition) ?? []).map((row) => row.get('v'))

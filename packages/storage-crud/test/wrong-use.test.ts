@@ -125,7 +125,7 @@ it('refuses arguments of another form, and changes nothing', async () => {
     (value) => row.set('item', value),
     (value) => table.insert(value, row),
     (value) => table.select(value),
-    (value) => table.first?.(value),
+    (value) => table.first(value),
     (value) => tables.open(value),
     (value) => storage.select('u_orders', value),
   ]

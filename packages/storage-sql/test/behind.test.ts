@@ -24,7 +24,7 @@ async function wentBack(databases: TestDatabases, database: number, state: strin
   const failures: Error[] = []
   const onWriteFailure = (error: Error): void => void failures.push(error)
   const storage = databases.open(database, {
-    patienceMs: 200,
+    retryMs: 200,
     headFile: join(folder, 'head'),
     onWriteFailure,
   })

@@ -157,7 +157,7 @@ describeEachDatabase(
 
     const open = async (server: Pick<DatabaseServer, 'port' | 'user' | 'password'>) => {
       const storage = openDatabase(system, { host: '127.0.0.1', ...server }, 'chain', {
-        patienceMs: PATIENCE_MS,
+        retryMs: PATIENCE_MS,
       })
       await storage.start()
       ends.push(() => storage.stop())

@@ -43,7 +43,7 @@ withEachDatabase(
     it('finishes its write when the server is killed and comes back', async () => {
       database += 1
       const { server } = databases()
-      const storage = await start({ patienceMs: 120_000 })
+      const storage = await start({ retryMs: 120_000 })
       await commit(storage, 0)
       await server.kill()
       const pending = commit(storage, 1)
@@ -63,7 +63,7 @@ withEachDatabase(
         const { server } = databases()
         const failures: unknown[] = []
         const storage = await start({
-          patienceMs: 500,
+          retryMs: 500,
           onWriteFailure: (error) => failures.push(error),
         })
         await commit(storage, 0)

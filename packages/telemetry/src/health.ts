@@ -1,9 +1,4 @@
-import {
-  type CompleteGroup,
-  type MonitoredNode,
-  completeNode,
-} from '@bcos-ts/protocol/internal/parts'
-import type { NodeService, Stall } from '@bcos-ts/protocol/ports'
+import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/ports'
 
 /** Whether clients can use a node. */
 export interface Health {
@@ -37,11 +32,10 @@ const CAUSES: Readonly<Record<Stall['cause'], string>> = {
 }
 
 /** Checks all running groups of a node, or one. A node without the group is not ready. */
-export function healthOf(given: NodeService, groupId?: number): Health {
-  const node = completeNode(given)
+export function healthOf(node: NodeService, groupId?: number): Health {
   const all = node.groups()
   const chosen = groupId === undefined ? all : all.filter(({ id }) => id === groupId)
-  const waiting = node.waitingGroups().filter((id) => id === (groupId ?? id))
+  const waiting = node.waitingGroups?.().filter((id) => id === (groupId ?? id)) ?? []
   const groups = chosen.map((group): GroupHealth => {
     const block = group.chain.height()
     if (waiting.includes(group.id)) return { group: group.id, block, problem: WAITS }
@@ -49,7 +43,7 @@ export function healthOf(given: NodeService, groupId?: number): Health {
       group: group.id,
       block,
       problem: problemOf(node, group),
-      stall: node.stallOf(group.id),
+      stall: node.stallOf?.(group.id),
       votesAfterBlock: group.consensus.status().votesAfterBlock,
     }
   })
@@ -59,7 +53,7 @@ export function healthOf(given: NodeService, groupId?: number): Health {
   return { isReady: isThere && groups.every(({ problem }) => problem === undefined), groups }
 }
 
-function problemOf(node: MonitoredNode, group: CompleteGroup): string | undefined {
+function problemOf(node: NodeService, group: GroupService): string | undefined {
   const { chain, sync } = group
   if (sync.difference() !== undefined) return 'execution on this node differs from its group'
   if (group.role() === 'free') return 'this node is not a member of the group'
@@ -72,19 +66,19 @@ function problemOf(node: MonitoredNode, group: CompleteGroup): string | undefine
 }
 
 /** Why a group makes no blocks, as far as one of its members can see. */
-export function whyStopped(node: MonitoredNode, group: CompleteGroup): string | undefined {
+export function whyStopped(node: NodeService, group: GroupService): string | undefined {
   const reason = group.sync.status().stopReason ?? missingSealers(node, group)
   if (reason !== undefined) return reason
   const { isSealer, viewTimeouts = 0 } = group.consensus.status()
   if (isSealer && viewTimeouts > TIMEOUTS_MAX) return 'too few sealers answer'
-  const stall = node.stallOf(group.id)
+  const stall = node.stallOf?.(group.id)
   return stall && `no block for ${stall.seconds} s while transactions wait: ${CAUSES[stall.cause]}`
 }
 
 /** Says how many sealers are connected, if they are too few. */
 export function missingSealers(
   { network }: NodeService,
-  { consensus }: CompleteGroup,
+  { consensus }: GroupService,
 ): string | undefined {
   const { sealers, isSealer, maxFaulty } = consensus.status()
   const reached = sealers.filter((id) => network.isConnected(id)).length + (isSealer ? 1 : 0)

@@ -2,7 +2,6 @@
  * What operators can observe of a node: log files, metrics, health and traces.
  * @module
  */
-export { metricsText } from './deprecated.ts'
 export { type Health, healthOf } from './health.ts'
 export { FileSink, type FileSinkInit } from './log/file-sink.ts'
 export type { KeptFiles } from './log/old-files.ts'

@@ -5,8 +5,7 @@
  */
 import { every, isBcosError, type Startable, type Timers } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
-import { type CompleteGroup, completePool, completeNode } from '@bcos-ts/protocol/internal/parts'
-import type { NodeService, Stall } from '@bcos-ts/protocol/ports'
+import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/ports'
 import { missingSealers } from './health.ts'
 
 /** The watch counts its samples, so neither a change of the clock nor a suspended process looks like a wait. */
@@ -39,7 +38,7 @@ interface Wait {
 export class StallWatch implements Startable {
   readonly #init: StallWatchInit
   /** A group that is opened again is another object, so its wait begins anew. */
-  readonly #waits = new WeakMap<CompleteGroup, Wait>()
+  readonly #waits = new WeakMap<GroupService, Wait>()
   #stop: (() => void) | undefined
 
   constructor(init: StallWatchInit) {
@@ -47,7 +46,7 @@ export class StallWatch implements Startable {
   }
 
   start(): void {
-    const node = completeNode(this.#init.node)
+    const { node } = this.#init
     this.#stop = every(this.#init.timers, SAMPLE_MS, () => {
       for (const group of node.groups()) {
         try {
@@ -65,15 +64,15 @@ export class StallWatch implements Startable {
   }
 
   stallOf(groupId: number): Stall | undefined {
-    const group = completeNode(this.#init.node).group(groupId)
+    const group = this.#init.node.group(groupId)
     const wait = group && this.#waits.get(group)
     if (group === undefined || wait?.height !== group.chain.height()) return undefined
     if (wait.seconds < timeoutSecondsOf(group)) return undefined
     return { seconds: wait.seconds, cause: causeOf(this.#init.node, group, wait) }
   }
 
-  #sample(group: CompleteGroup): void {
-    if (completePool(group.pool).dueBytes() === 0) return void this.#waits.delete(group)
+  #sample(group: GroupService): void {
+    if (group.pool.dueBytes() === 0) return void this.#waits.delete(group)
     const height = group.chain.height()
     const { leader = '', toView, sealers } = group.consensus.status()
     const leadership = `${leader} ${toView}`
@@ -93,16 +92,13 @@ export class StallWatch implements Startable {
   }
 }
 
-function timeoutSecondsOf({ pool }: CompleteGroup): number {
-  const transfer = Math.min(
-    completePool(pool).dueBytes() / TRANSFER.bytesPerSecond,
-    TRANSFER.secondsMax,
-  )
+function timeoutSecondsOf({ pool }: GroupService): number {
+  const transfer = Math.min(pool.dueBytes() / TRANSFER.bytesPerSecond, TRANSFER.secondsMax)
   return TIMEOUT_SECONDS + Math.floor(transfer)
 }
 
 /** Each cause can bring about those after it. */
-function causeOf(node: NodeService, group: CompleteGroup, wait: Wait): Stall['cause'] {
+function causeOf(node: NodeService, group: GroupService, wait: Wait): Stall['cause'] {
   const { chain, sync, consensus } = group
   if (sync.status().knownHighestNumber > wait.height) return 'behind'
   if (missingSealers(node, group) !== undefined) return 'quorum'

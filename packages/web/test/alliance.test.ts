@@ -25,7 +25,7 @@ const note =
     calls.push([method, input])
     return Promise.resolve()
   }
-const control: AllianceControl = {
+const control: Partial<AllianceControl> = {
   view: () => Promise.resolve(VIEW),
   invite: ({ name, hours }) =>
     name === 'bank b'
@@ -45,7 +45,7 @@ describe('calls for the agent of an organisation', () => {
   let test: TestConsole
   let cookie = ''
   beforeAll(async () => {
-    test = await startTestConsole({ alliance: () => control })
+    test = await startTestConsole({ alliance: () => control as AllianceControl })
     cookie = await logIn(test.web)
   })
   afterAll(() => test.stop())
@@ -123,16 +123,6 @@ describe('calls for the agent of an organisation', () => {
       code: 'ALLIANCE_REFUSED',
       details: { reason: '"bank b" is not a name' },
     })
-  })
-
-  it.each([
-    ['inbox', { result: { items: [], moreFrom: [], unread: [] } }],
-    ['history', { result: [] }],
-    ['registerKey', { result: {} }],
-    ['rename', { reason: expect.stringContaining('lacks the method rename') }],
-  ])('answer %s, which an older control lacks', async (method, answer) => {
-    const reply = await call({ method, input: { account: 'a', group: 2, displayName: 'A' } })
-    expect(JSON.parse(reply.body)).toMatchObject(answer)
   })
 })
 

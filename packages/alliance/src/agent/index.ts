@@ -20,13 +20,5 @@ export type {
   NodeHost,
   StatementLog,
 } from './ports.ts'
-export {
-  /** @deprecated Use `JoinServer`. */
-  JoinServer as Reception,
-  /** @deprecated Use `JoinEndpoint`. */
-  type JoinEndpoint as ReceptionDesk,
-  /** @deprecated Use `JoinServerInit`. */
-  type JoinServerInit as ReceptionInit,
-} from './join-server.ts'
 export { type JoinEndpoint, JoinServer, type JoinServerInit } from './join-server.ts'
 export { Recovery } from './recovery.ts'

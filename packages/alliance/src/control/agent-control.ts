@@ -138,7 +138,7 @@ export class AgentControl implements AllianceControl {
     )
   }
 
-  inviteAs(init: Parameters<Required<AllianceControl>['inviteAs']>[0]): Promise<NewInvitation> {
+  inviteAs(init: Parameters<AllianceControl['inviteAs']>[0]): Promise<NewInvitation> {
     const { name, hours, memberKind, isWitness } = init
     return this.#invite(name, hours, {
       isObserver: true,
@@ -225,7 +225,7 @@ export class AgentControl implements AllianceControl {
     return this.#mandate.consent({ text, signature })
   }
 
-  proposeMandate(init: Parameters<Required<AllianceControl>['proposeMandate']>[0]): Promise<void> {
+  proposeMandate(init: Parameters<AllianceControl['proposeMandate']>[0]): Promise<void> {
     return this.#mandate.propose(init.trustee, init.keepsRecoveryKey)
   }
 

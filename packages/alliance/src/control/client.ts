@@ -20,7 +20,7 @@ export function controlClient({ url, token, noAnswer }: ControlTarget): Alliance
 }
 
 /** Creates a client as {@link controlClient} does, typed so that all methods are present. */
-export function agentClient({ url, token, noAnswer }: ControlTarget): Required<AllianceControl> {
+export function agentClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
   return controlOf(async (method, input = {}) => {
     const target = { url: `${url}/${method}`, authorization: `Bearer ${token}` }
     const { status, body } = await callLoopback(target, input).catch((error: unknown) => {

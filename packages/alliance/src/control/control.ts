@@ -146,21 +146,21 @@ export interface AllianceDirectory {
 export interface AllianceControl {
   view(): Promise<AllianceView>
   /** Lists everything that waits for this organisation's decision, in the log and on the chains of its closed groups. */
-  inbox?(): Promise<Inbox>
+  inbox(): Promise<Inbox>
   /** Approves or declines an inbox item. If an item changes, so does its id, so a stale approval is rejected. */
-  decide?(init: InboxAnswer): Promise<InboxOutcome>
+  decide(init: InboxAnswer): Promise<InboxOutcome>
   /**
    * Signs a contract call with the organisation's own account, if the call is a vote in a group that the organisation
    * seals and `account` may not vote there. `raw` is the transaction as hexadecimal digits, which the caller must send.
    */
-  signVote?(init: VoteCall & { readonly account: string }): Promise<{ readonly raw?: string }>
+  signVote(init: VoteCall & { readonly account: string }): Promise<{ readonly raw?: string }>
   /** Counts the votes cast so far for a contract call. The result is empty if the call is not a vote in a closed group. */
-  countVotes?(init: VoteCall): Promise<Partial<VoteCount>>
+  countVotes(init: VoteCall): Promise<Partial<VoteCount>>
   /**
    * Proposes extensions to the other sealers of a group, through their inboxes. Proposing counts as this organisation's
    * approval.
    */
-  proposeExtensions?(init: ExtensionRequest): Promise<InboxOutcome>
+  proposeExtensions(init: ExtensionRequest): Promise<InboxOutcome>
   invite(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /**
    * Approves or declines a request to join, given by its id. An approval needs in `words` the verification phrase
@@ -224,7 +224,7 @@ export interface AllianceControl {
     readonly isWitness?: boolean | undefined
   }): Promise<void>
   /** Invites a participant, a regulator or a witness: a member without a vote. With `isWitness`, it also seals group 1. */
-  inviteAs?(init: {
+  inviteAs(init: {
     readonly name: string
     readonly hours: number
     readonly memberKind: MemberKind
@@ -235,15 +235,15 @@ export interface AllianceControl {
    * id prefix or `host:port`. That node takes over the organisation's role as soon as it has the blocks. With `isOnly`,
    * the other nodes then stop executing the group, except a standby.
    */
-  assignGroup?(init: {
+  assignGroup(init: {
     readonly group: number
     readonly node: string
     readonly isOnly: boolean
   }): Promise<void>
   /** Invites an organisation that will only observe, such as a regulator. */
-  inviteObserver?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
+  inviteObserver(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /** Votes to turn on access rules in a running group, given by its number. All of its sealers must vote the same way. */
-  closeGroup?(init: {
+  closeGroup(init: {
     readonly group: number
     readonly protection: Exclude<Protection, 'open'>
   }): Promise<void>
@@ -251,21 +251,21 @@ export interface AllianceControl {
    * Gives accounts a right on behalf of this organisation, and resolves with the rights that it has set. Open groups
    * have no rights, so there the accounts are only claimed as this organisation's.
    */
-  register?(init: Registration): Promise<readonly AccountView[]>
+  register(init: Registration): Promise<readonly AccountView[]>
   /** The accounts of this organisation in closed groups. */
-  accounts?(): Promise<readonly AccountView[]>
+  accounts(): Promise<readonly AccountView[]>
   /** The names of groups, and the owners of nodes and accounts. */
-  directory?(): Promise<AllianceDirectory>
+  directory(): Promise<AllianceDirectory>
   /** Lists who proposed, invited, approved, declined and left, oldest first. */
-  history?(): Promise<readonly HistoryEvent[]>
+  history(): Promise<readonly HistoryEvent[]>
   /** Sets this organisation's display name. An empty string removes it. */
-  rename?(init: { readonly displayName: string }): Promise<void>
+  rename(init: { readonly displayName: string }): Promise<void>
   /** Withdraws the open invitations that this organisation has sent to the organisation `name`. */
-  withdraw?(init: { readonly name: string }): Promise<void>
+  withdraw(init: { readonly name: string }): Promise<void>
   /** Announces an additional node, which observes all groups of this organisation. */
-  addNode?(init: NewNode): Promise<void>
+  addNode(init: NewNode): Promise<void>
   /** Invites an existing member to rejoin with a new root key and a new node. The other members must approve that. */
-  inviteNewKey?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
+  inviteNewKey(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
   /**
    * Proposes this organisation's mandate: the key of its current recovery file, and a trustee. Either can consent to a
    * new root key. An empty `trustee` means none, and omitting it keeps the current one. Once the organisation has a
@@ -274,19 +274,19 @@ export interface AllianceControl {
    * With `keepsRecoveryKey`, the removal of a trustee that the organisation never chose keeps the recovery key in
    * force, even if a new one is pending.
    */
-  proposeMandate?(init: {
+  proposeMandate(init: {
     readonly trustee?: string | undefined
     readonly keepsRecoveryKey?: boolean
   }): Promise<void>
   /** Submits the signature with which a recovery key or a trustee consents to a pending mandate, as hexadecimal digits. */
-  consent?(init: { readonly text: string; readonly signature: string }): Promise<void>
+  consent(init: { readonly text: string; readonly signature: string }): Promise<void>
   /**
    * Chooses whether the standby or the first node seals while both are running. The groups switch over once that node
    * has followed the chain long enough.
    */
-  handOver?(init: { readonly isToStandby: boolean }): Promise<void>
+  handOver(init: { readonly isToStandby: boolean }): Promise<void>
   /** Passes the rights and the label of an account to another one. Its assets do not move. */
-  replaceAccount?(init: {
+  replaceAccount(init: {
     readonly account: string
     readonly by: string
   }): Promise<readonly Replacement[]>
@@ -294,7 +294,7 @@ export interface AllianceControl {
    * Resolves with this organisation's id as `owner` if the account should now accept it as its owner: the organisation
    * was the first to register the account, still gives it a right, and the account has no owner yet.
    */
-  ownerToAccept?(init: {
+  ownerToAccept(init: {
     readonly account: string
     readonly group: number
   }): Promise<{ readonly owner?: string }>
@@ -302,19 +302,19 @@ export interface AllianceControl {
    * Retires an account in closed groups or, with `isRetired: false`, ends its retirement and its ownership. An owner
    * retires its account at once. Every other case is a vote.
    */
-  setRetired?(init: {
+  setRetired(init: {
     readonly account: string
     readonly isRetired: boolean
     readonly groups?: readonly number[]
   }): Promise<readonly { readonly group: string; readonly isDone: boolean }[]>
-  holdings?(): Promise<Holdings>
+  holdings(): Promise<Holdings>
   /** Reads which versions of this organisation's access policy (users, API tokens and approval rules) the log records. */
-  guardsInLog?(): Promise<GuardsInLog>
+  guardsInLog(): Promise<GuardsInLog>
   /**
    * Records a new version of this organisation's access policy in the log. It counts only if its number is higher than
    * the previous one.
    */
-  noteGuards?(version: GuardsVersion): Promise<void>
+  noteGuards(version: GuardsVersion): Promise<void>
   /** Removes an additional node of this organisation, given by a prefix of its id or by `host:port`. */
-  removeNode?(init: { readonly node: string }): Promise<void>
+  removeNode(init: { readonly node: string }): Promise<void>
 }

@@ -51,7 +51,7 @@ export function partnersOf(founding: Founding): readonly Expected[] {
  * have accepted it.
  */
 export async function invitePartners(
-  control: Required<AllianceControl>,
+  control: AllianceControl,
   founding: Founding,
   hours: number,
 ): Promise<readonly NewInvitation[]> {
@@ -65,7 +65,7 @@ export async function invitePartners(
 
 /** Invites one partner, as a bank or as the kind of member that `memberKind` names. */
 export function invitePartner(
-  control: Required<AllianceControl>,
+  control: AllianceControl,
   { name, memberKind, isWitness }: Expected,
   hours: number,
 ): Promise<NewInvitation> {

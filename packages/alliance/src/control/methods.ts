@@ -11,10 +11,8 @@ import type { Fields } from '../log/fields.ts'
 import { readExpected, readGuardsVersion, readSignedText } from '../log/statement.ts'
 import type { AllianceControl } from './control.ts'
 
-/** An {@link AllianceControl} in which all methods are present. */
-export type CompleteControl = Required<AllianceControl>
 type MethodName = keyof AllianceControl
-type InputOf<TName extends MethodName> = Parameters<CompleteControl[TName]>[0]
+type InputOf<TName extends MethodName> = Parameters<AllianceControl[TName]>[0]
 
 /** A call that the web console passes to the agent. */
 export interface WebCall {
@@ -23,7 +21,7 @@ export interface WebCall {
    * everything.
    */
   readonly role: 'viewer' | 'developer' | 'operator' | 'administrator'
-  readonly run: (control: CompleteControl, fields: Fields) => Promise<unknown>
+  readonly run: (control: AllianceControl, fields: Fields) => Promise<unknown>
 }
 
 interface Method<TInput> {
@@ -245,7 +243,7 @@ export function isMethod(name: string): name is MethodName {
 
 /** Checks the input of a method, and calls it. Throws `ALLIANCE_STATEMENT`. */
 export function callMethod(
-  control: CompleteControl,
+  control: AllianceControl,
   name: MethodName,
   fields: Fields,
 ): Promise<unknown> {
@@ -266,7 +264,7 @@ export function webCallOf(name: string): WebCall | undefined {
 /** Builds a control object whose methods all delegate to `call`, with their name and input. */
 export function controlOf(
   call: (name: MethodName, input: unknown) => Promise<unknown>,
-): CompleteControl {
+): AllianceControl {
   const names = Object.keys(METHODS).filter(isMethod)
   const methods = names.map((name) => [name, (input: unknown) => call(name, input)])
   return Object.fromEntries(methods)

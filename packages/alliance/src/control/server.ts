@@ -14,9 +14,8 @@ import type { LoopbackAnswer } from '@bcos-ts/common/internal/loopback'
 import type { HttpListener } from '@bcos-ts/secure-link/http'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import { Fields } from '../log/fields.ts'
-import { completeControl } from './complete-control.ts'
 import type { AllianceControl } from './control.ts'
-import { callMethod, type CompleteControl, isMethod } from './methods.ts'
+import { callMethod, isMethod } from './methods.ts'
 
 const TOKEN_BYTES = 32
 const BODY_BYTES_MAX = 1_000_000
@@ -43,13 +42,13 @@ export interface ControlServerInit {
  */
 export class ControlServer implements Startable {
   readonly #init: ControlServerInit
-  readonly #control: CompleteControl
+  readonly #control: AllianceControl
   readonly #token: string
   #server: HttpListener | undefined
 
   constructor(init: ControlServerInit) {
     this.#init = init
-    this.#control = completeControl(init.control)
+    this.#control = init.control
     this.#token = toHex(init.random.bytes(TOKEN_BYTES))
   }
 

@@ -74,8 +74,6 @@ export interface RequestView extends MemberStanding {
   readonly name: string
   readonly endpoint: string
   readonly invitedBy: string
-  /** @deprecated Always empty. Pass what the candidate reads out to `vote`, which compares it. */
-  readonly phrase: string
   readonly votesFor: readonly string[]
   readonly votesAgainst: readonly string[]
   readonly votesNeeded: number
@@ -291,7 +289,6 @@ function requestView(state: AllianceState, request: JoinRequest, names: Names): 
     name: candidate.name,
     endpoint: endpointOf(candidate.place),
     invitedBy: namesOf([invitedBy]).join(),
-    phrase: '',
     votesFor: namesOf(votesFor),
     votesAgainst: namesOf(votesAgainst),
     votesNeeded: admissionRule(state, candidate).needed,

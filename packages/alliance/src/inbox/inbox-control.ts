@@ -12,7 +12,7 @@ import type { InboxParts, VoteCall } from './ports.ts'
 
 /** The calls of the control interface that concern the inbox. */
 export interface InboxControl extends Pick<
-  Required<AllianceControl>,
+  AllianceControl,
   'inbox' | 'decide' | 'signVote' | 'countVotes' | 'proposeExtensions'
 > {
   /** Signs and sends the extensions that all sealers have approved. Call it periodically. */

@@ -35,7 +35,7 @@ import { proposedTrusteeItem, type TrusteeAnswers, unchosenTrusteeItem } from '.
 
 /** The control methods that carry out the decision on an item. The dedicated commands use the same ones. */
 export type LogControl = Pick<
-  Required<AllianceControl>,
+  AllianceControl,
   'vote' | 'answer' | 'changeRole' | 'remove' | 'revoke' | 'closeGroup'
 > & { approveMandate(init: { text: string; isTrustee: boolean }): Promise<void> }
 

@@ -53,9 +53,6 @@ export interface MemberStanding {
   readonly isWitness?: boolean
 }
 
-/** @deprecated Use {@link MemberStanding}. */
-export type Standing = MemberStanding
-
 /** An organisation that will take part in the founder's first business group once it has joined the alliance. */
 export interface Expected extends MemberStanding {
   readonly name: string

@@ -1,6 +1,5 @@
 import { assert, systemTimers, toHex } from '@bcos-ts/common'
 import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
-import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
@@ -87,7 +86,7 @@ function rowsFor(
 }
 
 async function* withoutBlocks(snapshot: StorageSnapshot): AsyncIterable<RowsOfKey> {
-  for await (const one of completeSnapshot(snapshot).scanWithoutArchive()) {
+  for await (const one of snapshot.scanWithoutArchive?.() ?? snapshot.scan()) {
     if (one.table !== SystemTableName.hashToBlock) yield one
   }
 }

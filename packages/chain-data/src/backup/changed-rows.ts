@@ -1,6 +1,6 @@
 import { textToBytes, toHex, whenLoaded } from '@bcos-ts/common'
 import { type CryptoSuite, decodeBlock, SystemTableName as Name } from '@bcos-ts/protocol'
-import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
+import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
 import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
 
@@ -9,17 +9,16 @@ import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
  * and the places of their transactions are not read.
  */
 export async function* rowsSince(
-  snapshot: StorageSnapshot,
+  view: StorageSnapshot,
   since: number,
   suite: CryptoSuite,
 ): AsyncIterable<RowsOfKey> {
-  const view = completeSnapshot(snapshot)
   const rowsOf = (table: string, key: string): RowsOfKey => ({
     table,
     key,
     rows: view.select(table, key),
   })
-  yield* view.scanWithout(BLOCK_TABLES, since)
+  yield* scanWithout(view, BLOCK_TABLES, since)
   const height = view.committedBlock() ?? -1
   for (let number = since + 1; number <= height; number++) {
     const hashRows = rowsOf(Name.numberToHash, String(number))
@@ -32,7 +31,7 @@ export async function* rowsSince(
     if (encoded === undefined) continue
     const { transactions } = decodeBlock(textToBytes(encoded), suite).block
     const keys = [...new Set(transactions.map(({ hash: one }) => toHex(one)))]
-    view.prefetch(keys.map((key) => ({ table: Name.txHashToBlock, key })))
+    view.prefetch?.(keys.map((key) => ({ table: Name.txHashToBlock, key })))
     for (const key of keys) yield rowsOf(Name.txHashToBlock, key)
   }
 }

@@ -26,7 +26,6 @@ import {
   type SignatureBatches,
   SystemTableName as Name,
 } from '@bcos-ts/protocol'
-import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
 import { LogFolder } from '../binary-log/log-folder.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
@@ -101,7 +100,7 @@ const otherChain = ({ dataFolder, genesis }: ChainTerms, number: number) =>
 function assertSameChain(init: ChainTerms, chain: FormerChain): void {
   const { store } = init
   const shared = Math.min(chain.height, store.height())
-  const isKnown = shared > 0 && shared >= completeChain(store).firstBlock()
+  const isKnown = shared > 0 && shared >= store.firstBlock()
   if (isKnown && chain.hashOf(shared) !== toHex(store.hashOf(shared)!))
     throw otherChain(init, shared)
 }

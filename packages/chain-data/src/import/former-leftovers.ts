@@ -7,7 +7,6 @@ import { join, relative } from 'node:path'
 import { isBcosError, toHex } from '@bcos-ts/common'
 import { setAside, syncFolder } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
-import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { abandonRecords } from '../binary-log/abandon-records.ts'
 import { importNoteOf } from '../former-node.ts'
@@ -22,7 +21,7 @@ export function abandonFormerBlocks(init: FormerChainInit, store: BlockStore): r
   const height = store.height()
   const isAbandoned = (block: number, hash: string | undefined): boolean => {
     if (block > height) return true
-    const own = block >= completeChain(store).firstBlock() ? store.hashOf(block) : undefined
+    const own = block >= store.firstBlock() ? store.hashOf(block) : undefined
     return own !== undefined && hash !== undefined && hash !== toHex(own)
   }
   const head = existsSync(importNoteOf(dataFolder)) ? formerHead(init) : undefined

@@ -3,7 +3,7 @@ import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
 import type { SnapshotPoint } from '@bcos-ts/ledger'
-import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
+import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type {
   RowsOfKey,
   StoragePlace,
@@ -39,19 +39,18 @@ export function serveSnapshots(
   const files = new PieceFiles(folder, cipher)
   let work: Promise<unknown> = Promise.resolve()
   const write = async (
-    latest: StorageSnapshot,
+    view: StorageSnapshot,
     block: Omit<SnapshotPoint, 'digest'>,
   ): Promise<SnapshotPoint> => {
-    const view = completeSnapshot(latest)
     const rows = async function* (first: Iterable<RowsOfKey>): AsyncIterable<RowsOfKey> {
       yield* first
       yield* (
-        view.scanInOrder(BLOCK_TABLES) ??
-          sortedRows(view.scanWithout(BLOCK_TABLES), { folder: `${folder}.sorting`, cipher })
+        view.scanInOrder?.(BLOCK_TABLES) ??
+          sortedRows(scanWithout(view, BLOCK_TABLES), { folder: `${folder}.sorting`, cipher })
       )
     }
     const piecesOf = (first: Iterable<RowsOfKey>): AsyncIterable<Uint8Array> =>
-      piecesOfEntries(latest, first) ?? snapshotPieces(rows(first))
+      piecesOfEntries(view, first) ?? snapshotPieces(rows(first))
     try {
       if (view.committedBlock() !== block.height)
         throw new RangeError('the next block came too early')

@@ -1,14 +1,13 @@
 import { assert, textToBytes } from '@bcos-ts/common'
 import { encodeHeaderPiece, PIECE_HEADERS, type SnapshotPoint } from '@bcos-ts/ledger'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
-import { type CompleteSnapshot } from '@bcos-ts/protocol/internal/parts'
-import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
 import { recentRows } from '@bcos-ts/storage-crud/snapshot'
 import type { PieceFiles } from './piece-files.ts'
 
 export interface SnapshotContent {
   /** The state after the snapshot's block. */
-  readonly view: Pick<CompleteSnapshot, 'select' | 'prefetch'>
+  readonly view: Pick<StorageSnapshot, 'select' | 'prefetch'>
   /** The pieces of these rows, followed by those outside of `BLOCK_TABLES` in the order of a database without encryption. */
   readonly piecesOf: (first: Iterable<RowsOfKey>) => AsyncIterable<Uint8Array>
 }
@@ -33,7 +32,7 @@ export async function writeSnapshot(
 
 function headersOf(view: SnapshotContent['view'], first: number, last: number): Uint8Array[] {
   const firstRowsOf = (table: string, keys: readonly string[]) => {
-    view.prefetch(keys.map((key) => ({ table, key })))
+    view.prefetch?.(keys.map((key) => ({ table, key })))
     return keys.map((key) => view.select(table, key)[0])
   }
   const numbers = Array.from({ length: last - first + 1 }, (_, i) => String(first + i))

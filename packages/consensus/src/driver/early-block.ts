@@ -5,7 +5,7 @@
  */
 import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
-import type { CompleteHost } from './host.ts'
+import type { PbftHost } from './host.ts'
 
 /** A block that writes these can change the limit of transactions or the sealers of the next one. */
 const TABLES_OF_RULES: ReadonlySet<string> = new Set(['_sys_config_', '_sys_consensus_'])
@@ -16,7 +16,7 @@ const TABLES_OF_RULES: ReadonlySet<string> = new Set(['_sys_config_', '_sys_cons
  */
 export function transactionsAfter(
   { block, tables }: ExecutedBlock,
-  pool: CompleteHost['pool'],
+  pool: PbftHost['pool'],
   count: number,
 ): readonly Transaction[] | undefined {
   const { header, transactions: mined } = block

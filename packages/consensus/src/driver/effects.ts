@@ -21,7 +21,7 @@ import { isEmpty, type PbftEffect, type PbftEvent, type PbftState } from '../pbf
 import { headEvent } from './chain-view.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation, Spreading } from './extension.ts'
-import type { CompleteHost, PbftOptions } from './host.ts'
+import type { PbftHost, PbftOptions } from './host.ts'
 import { lockProofPacket } from './lock-proofs.ts'
 import type { MissingTransactions } from './missing-transactions.ts'
 import type { ProposalCheck } from './proposal-check.ts'
@@ -42,7 +42,7 @@ const KEY_REPORT_MS = 10_000
 const TIMEOUT_REPORT_MS = 2500
 
 export interface EffectsInit {
-  readonly host: CompleteHost
+  readonly host: PbftHost
   readonly options: PbftOptions
   readonly signer: Signer
   readonly outgoing: Spreading

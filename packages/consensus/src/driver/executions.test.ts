@@ -1,5 +1,4 @@
 import { type Block, ZERO_HASH } from '@bcos-ts/protocol'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { NO_TABLES } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
@@ -17,7 +16,7 @@ it.each([true, false])(
       suite,
     )
     const executor = { execute: (block: Block) => ({ block, hash: ZERO_HASH, tables: NO_TABLES }) }
-    const executions = new Executions({ suite, executor, pool: completePool({}) } as never)
+    const executions = new Executions({ suite, executor, pool: {} } as never)
     if (isChecked) executions.attempt(proposal, {})
     expect(executions.take(proposal)?.block.header.receiptsRoot).toEqual(ZERO_HASH)
   },

@@ -55,5 +55,5 @@ export interface CommitteeRotation {
 export interface PbftExtension {
   readonly type: 'rpbft'
   readonly rotation: CommitteeRotation
-  readonly spreading: (plain: Spreading, isBcosTsPeer?: (nodeId: NodeId) => boolean) => Spreading
+  readonly spreading: (plain: Spreading, isBcosTsPeer: (nodeId: NodeId) => boolean) => Spreading
 }

@@ -1,14 +1,5 @@
 import type { Clock, Logger, Timers } from '@bcos-ts/common'
 import type { NodeId, VersionRules } from '@bcos-ts/protocol'
-import {
-  type CompleteNetwork,
-  completeNetwork,
-  type CompletePool,
-  completePool,
-  type CompleteSync,
-  completeSync,
-  forwarding,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -54,7 +45,6 @@ export interface PbftHost {
     'head' | 'headHash' | 'membership' | 'systemConfig' | 'block' | 'commit' | 'commitProof'
   >
   readonly executor: Pick<BlockExecutor, 'execute'>
-  /** Without `checkProposal` and `dropForWork`, the transactions of proposals are not checked. */
   readonly pool: Pick<
     TxPool,
     | 'get'
@@ -74,7 +64,7 @@ export interface PbftHost {
   >
   readonly sync: Pick<
     Synchronizer,
-    'isSyncing' | 'isFarBehind' | 'status' | 'prioritize' | 'hasten' | 'difference' | 'yieldTo'
+    'isSyncing' | 'isFarBehind' | 'status' | 'prioritize' | 'difference' | 'yieldTo'
   >
   readonly votes: VoteStore
   /**
@@ -93,24 +83,6 @@ export interface PbftHost {
    * Stop the node too: a node that continues could contradict its votes.
    */
   onFailure(error: Error): void
-}
-
-/** A host whose pool, network and synchroniser have all their methods. The drivers work with this one. */
-export interface CompleteHost extends PbftHost {
-  readonly pool: Pick<CompletePool, keyof PbftHost['pool']>
-  readonly network: Pick<CompleteNetwork, keyof PbftHost['network']>
-  readonly sync: Pick<CompleteSync, keyof PbftHost['sync']>
-}
-
-/** Completes the older parts of a host where it enters an engine. */
-export function completeHost<THost extends Pick<PbftHost, 'pool' | 'network' | 'sync'>>(
-  host: THost,
-): THost & Pick<CompleteHost, 'pool' | 'network' | 'sync'> {
-  return forwarding(host, {
-    pool: completePool(host.pool),
-    network: completeNetwork(host.network),
-    sync: completeSync(host.sync),
-  })
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

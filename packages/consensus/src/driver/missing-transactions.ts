@@ -1,8 +1,8 @@
 import type { Clock } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction, VersionRules } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import { type CompleteNetwork, TransferWait } from '@bcos-ts/protocol/internal/parts'
-import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
+import { TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { CryptoSuite, P2pNetwork, TxPool } from '@bcos-ts/protocol/ports'
 import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/codec.ts'
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
@@ -17,7 +17,7 @@ const ANSWER_MS = 3000
 const KEPT_REQUESTS_MAX = 20_000
 
 export interface MissingTransactionsInit {
-  readonly network: Pick<CompleteNetwork, 'isConnected' | 'isReceiving'>
+  readonly network: Pick<P2pNetwork, 'isConnected' | 'isReceiving'>
   readonly clock: Clock
   readonly pool: Pick<TxPool, 'get' | 'import'>
   readonly suite: CryptoSuite

@@ -1,12 +1,6 @@
 import { type Clock, isBcosError, type Logger, SteadyClock } from '@bcos-ts/common'
 import type { Block, HashText, NodeId } from '@bcos-ts/protocol'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
-import {
-  checksProposals,
-  type CompleteBlockCheck,
-  completeBlockCheck,
-  dropsForWork,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   ConsensusProgress,
   ConsensusStatus,
@@ -27,13 +21,7 @@ import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-b
 import { AnswerBudget } from './answer-budget.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
 import type { PbftExtension, Spreading } from './extension.ts'
-import {
-  type CompleteHost,
-  completeHost,
-  PBFT_DEFAULTS,
-  type PbftHost,
-  type PbftOptions,
-} from './host.ts'
+import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
 import { Outgoing } from './outgoing.ts'
@@ -67,7 +55,7 @@ export interface PbftDriverInit {
  */
 export class PbftDriver implements BuiltInEngine {
   readonly type: 'pbft' | 'rpbft'
-  readonly #host: CompleteHost
+  readonly #host: PbftHost
   readonly #options: PbftOptions
   readonly #step: typeof pbftStep
   readonly #outgoing: Spreading
@@ -75,7 +63,7 @@ export class PbftDriver implements BuiltInEngine {
   readonly #logger: Logger
   readonly #reportCppSealers: (state: PbftState) => void
   readonly #inbox = new Inbox()
-  readonly #synced: SyncedBlocks & CompleteBlockCheck
+  readonly #synced: SyncedBlocks
   readonly #sync: SyncView
   /** Clock for protocol timeouts. Message and block timestamps use the host's clock. */
   readonly #clock: Clock
@@ -93,11 +81,9 @@ export class PbftDriver implements BuiltInEngine {
   #haveArrived = false
 
   constructor(init: PbftDriverInit) {
-    this.#host = completeHost(init.host)
+    this.#host = init.host
     this.#sync = new SyncView(this.#host.sync)
-    this.#synced = completeBlockCheck(
-      init.host.syncedBlocks ?? createSyncedBlocks('pbft', init.host),
-    )
+    this.#synced = init.host.syncedBlocks ?? createSyncedBlocks('pbft', init.host)
     this.#options = { ...PBFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? pbftStep
     this.#clock = new SteadyClock(init.host.clock)
@@ -127,8 +113,6 @@ export class PbftDriver implements BuiltInEngine {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#running !== undefined) return
     const host = this.#host
-    if (!checksProposals(host.pool) || !dropsForWork(host.pool))
-      this.#logger.warn('The pool cannot check proposals, so their leaders are trusted')
     const kept = newestRecord(host.votes.restore(), host.suite)
     const { head, committee, consensusTimeoutMs, txCountLimit } = viewChain(host)
     const { hasCppMembers = false, isVoteBound } = this.#options
@@ -234,11 +218,6 @@ export class PbftDriver implements BuiltInEngine {
 
   isBcosTsPeer(nodeId: NodeId): boolean {
     return this.#synced.isBcosTsPeer(nodeId)
-  }
-
-  /** @deprecated Use {@link isBcosTsPeer}. */
-  isKin(nodeId: NodeId): boolean {
-    return this.isBcosTsPeer(nodeId)
   }
 
   onBlockCommitted(): void {

@@ -11,7 +11,7 @@ import type { Refusal } from '../sealer/work-limit.ts'
 import { txCountLimitOf } from './chain-view.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
-import type { CompleteHost } from './host.ts'
+import type { PbftHost } from './host.ts'
 
 /** How far the time of a block may be ahead of the group's time. */
 const AHEAD_MAX_MS = 15_000
@@ -21,7 +21,7 @@ const BEHIND_MAX_MS = 60_000
 const NO_TIME = 2n ** 63n - 1n
 
 export interface ProposalCheckInit {
-  readonly host: Pick<CompleteHost, 'chain' | 'pool' | 'blockClock'>
+  readonly host: Pick<PbftHost, 'chain' | 'pool' | 'blockClock'>
   readonly executions: Executions
   readonly rotation: CommitteeRotation | undefined
 }

@@ -23,10 +23,10 @@ import { proposalBlock } from '../sealer/proposal-block.ts'
 import { transactionsAfter } from './early-block.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
-import type { CompleteHost, PbftOptions } from './host.ts'
+import type { PbftHost, PbftOptions } from './host.ts'
 import { shortHash } from './report.ts'
 
-type SealingNeeds = Pick<CompleteHost, 'chain' | 'pool' | 'blockClock' | 'clock' | 'rules'> & {
+type SealingNeeds = Pick<PbftHost, 'chain' | 'pool' | 'blockClock' | 'clock' | 'rules'> & {
   readonly suite: CryptoSuite
   readonly logger: Logger
   readonly rotation: CommitteeRotation | undefined

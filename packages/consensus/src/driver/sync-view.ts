@@ -1,10 +1,10 @@
-import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
+import type { Synchronizer } from '@bcos-ts/protocol/ports'
 
 /** Limits that synchronisation sets to consensus. */
 export class SyncView {
-  readonly #sync: Pick<CompleteSync, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>
+  readonly #sync: Pick<Synchronizer, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>
 
-  constructor(sync: Pick<CompleteSync, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>) {
+  constructor(sync: Pick<Synchronizer, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>) {
     this.#sync = sync
   }
 

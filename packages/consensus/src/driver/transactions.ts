@@ -4,8 +4,7 @@
  */
 import type { Block, Transaction } from '@bcos-ts/protocol'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
-import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
-import type { BlockStore, CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
+import type { BlockStore, CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
 import type {
   MissingTransaction,
   Proposal,
@@ -33,7 +32,7 @@ export function lookUp(
     sync,
   }: {
     readonly pool: Pick<TxPool, 'get'>
-    readonly sync: Pick<CompleteSync, 'prioritize'>
+    readonly sync: Pick<Synchronizer, 'prioritize'>
   },
 ): CompleteProposal | undefined {
   const found = lookInPool(proposal, pool)

@@ -22,7 +22,9 @@ const IN_SYNC: PbftHost['sync'] = {
     knownLatestHash: ZERO_HASH,
     peers: [],
   }),
-  hasten: () => {},
+  prioritize: () => {},
+  difference: () => undefined,
+  yieldTo: (write) => write,
 }
 
 export interface EngineParts {

@@ -130,6 +130,14 @@ export class ValuePool {
   /** Values are not executed, so none needs too much work. */
   dropForWork(): void {}
 
+  hasCppMembers(): boolean {
+    return false
+  }
+
+  disputedHazards(): readonly [] {
+    return []
+  }
+
   #checkPlain(batch: readonly Transaction[]): string | undefined {
     if (new Set(batch.map(({ hashText }) => hashText)).size < batch.length) {
       return 'it repeats a value'

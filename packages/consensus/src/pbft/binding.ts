@@ -13,9 +13,6 @@ export {
   voteBinding,
 } from '@bcos-ts/protocol/internal/quorum'
 
-/** @deprecated Use {@link VoteBinding}. */
-export type Bond = string
-
 /** The binding of a prepare for this proposal. */
 export function prepareBinding(proposal: HashText, suite: CryptoSuite): VoteBinding {
   return bindingFor('prepare', [proposal], suite)

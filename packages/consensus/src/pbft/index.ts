@@ -5,14 +5,7 @@
 export { createPbftEngine } from '../driver/engine.ts'
 export { PbftDriver, type PbftDriverInit } from '../driver/pbft-driver.ts'
 export { PBFT_DEFAULTS, type PbftHost, type PbftOptions, type VoteStore } from '../driver/host.ts'
-export {
-  bindingOf,
-  /** @deprecated Use `bindingOf`. */
-  bindingOf as bondOf,
-  type Bond,
-  boundTimestamp,
-  type VoteBinding,
-} from './binding.ts'
+export { bindingOf, boundTimestamp, type VoteBinding } from './binding.ts'
 export {
   decodeBody,
   decodeEnvelope,

@@ -5,7 +5,6 @@
 import { toHex } from '@bcos-ts/common'
 import { decodeBlock, type Transaction } from '@bcos-ts/protocol'
 import { viewChain } from '../driver/chain-view.ts'
-import type { CompleteHost } from '../driver/host.ts'
 import { completeProposal, type CompleteProposal, decodeProposal } from '../pbft/proposal.ts'
 import { decodeRaftMessage } from './codec.ts'
 import type { RaftHost } from './host.ts'
@@ -13,7 +12,7 @@ import type { Heartbeat } from './messages.ts'
 import type { Chance, RaftEvent, RaftState } from './state.ts'
 
 interface ReadingContext {
-  readonly host: RaftHost & Pick<CompleteHost, 'network'>
+  readonly host: RaftHost
   readonly state: RaftState
   readonly moment: Chance
 }

@@ -11,7 +11,6 @@ import {
 import { Attendance } from '../attendance.ts'
 import { isSameCommittee, isSealer, NOT_A_SEALER } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
-import { type CompleteHost, completeHost } from '../driver/host.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
 import { shortHash } from '../driver/report.ts'
 import type { BuiltInEngine, Standing } from '../driver/standing.ts'
@@ -58,7 +57,7 @@ export interface RaftDriverInit {
 /** Passes events to {@link raftStep} and executes the effects that it returns, one event at a time. */
 export class RaftDriver implements BuiltInEngine {
   readonly type = 'raft'
-  readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'network' | 'sync'>
+  readonly #host: RaftHost
   readonly #sealer: RaftSealer
   readonly #keepalive: Keepalive
   readonly #handover: Handover
@@ -86,7 +85,7 @@ export class RaftDriver implements BuiltInEngine {
   #overloadedSinceMs: number | undefined
 
   constructor(init: RaftDriverInit) {
-    this.#host = completeHost(init.host)
+    this.#host = init.host
     this.#sync = new SyncView(this.#host.sync)
     this.#synced = init.host.syncedBlocks ?? createSyncedBlocks('raft', init.host)
     this.#step = init.step ?? raftStep

@@ -2,7 +2,6 @@ import { type Clock, isBcosError, type Logger } from '@bcos-ts/common'
 import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { viewChain } from '../driver/chain-view.ts'
-import type { CompleteHost } from '../driver/host.ts'
 import { shortHash } from '../driver/report.ts'
 import type { SyncView } from '../driver/sync-view.ts'
 import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
@@ -24,7 +23,7 @@ interface Sealing {
 }
 
 export interface RaftSealerInit {
-  readonly host: RaftHost & Pick<CompleteHost, 'pool'>
+  readonly host: RaftHost
   readonly options: RaftOptions
   readonly sync: SyncView
   readonly clock: Clock

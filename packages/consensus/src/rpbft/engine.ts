@@ -30,7 +30,7 @@ export function rpbftParts(
     extension: {
       type: 'rpbft',
       rotation: new Rotation(host),
-      spreading: (plain, isBcosTsPeer = () => false) =>
+      spreading: (plain, isBcosTsPeer) =>
         complete.isPrepareByTree
           ? new PrepareTree({ ...host, isBcosTsPeer }, complete, plain)
           : plain,

@@ -9,9 +9,6 @@ export interface VrfProver {
   prove(input: string): string
 }
 
-/** @deprecated Use {@link VrfProver}. */
-export type Lottery = VrfProver
-
 /** What rPBFT needs in addition to PBFT. */
 export interface RpbftHost extends PbftHost {
   readonly chainId: number

@@ -1,7 +1,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
-import { type CompletePool, dropsForWork, namesTransaction } from '@bcos-ts/protocol/internal/parts'
-import type { BlockExecutor, ExecutedBlock, ProposalSource } from '@bcos-ts/protocol/ports'
+import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
+import type { BlockExecutor, ExecutedBlock, ProposalSource, TxPool } from '@bcos-ts/protocol/ports'
 
 /** Why a proposed block gets no vote. */
 export interface Refusal {
@@ -14,7 +14,7 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<CompletePool, 'dropForWork' | 'budget' | 'hasCppMembers' | 'disputedHazards'>
+  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers' | 'disputedHazards'>
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
@@ -25,7 +25,7 @@ export function executeWithinLimit(
 ): ExecutedBlock | Refusal {
   try {
     const options = {
-      isWorkLimited: dropsForWork(pool),
+      isWorkLimited: true,
       hasCppMembers: pool.hasCppMembers(),
       refused: pool.disputedHazards(block.transactions),
     }
@@ -51,9 +51,12 @@ export function executeWithinLimit(
  * Executes a proposal that a quorum has signed, which no limit may refuse. The work is counted all the same, because with
  * the extension `work_receipts` the count decides the result that the quorum has signed.
  */
-export function executeSigned(block: Block, { executor, pool }: WorkLimitParts): ExecutedBlock {
+export function executeSigned(
+  block: Block,
+  { executor }: Pick<WorkLimitParts, 'executor'>,
+): ExecutedBlock {
   try {
-    return executor.execute(block, { isWorkLimited: dropsForWork(pool) })
+    return executor.execute(block, { isWorkLimited: true })
   } catch (error) {
     if (!isBcosError(error) || !namesTransaction(error)) throw error
     return executor.execute(block)

@@ -84,11 +84,6 @@ class SignedBlocks implements SyncedBlocks {
     return this.#peers.has(nodeId)
   }
 
-  /** @deprecated Use {@link isBcosTsPeer}. */
-  isKin(nodeId: NodeId): boolean {
-    return this.isBcosTsPeer(nodeId)
-  }
-
   noteMessage(message: P2pMessage, from: NodeId, index: number): void {
     this.#peers.note(message, from, index)
   }
@@ -105,6 +100,14 @@ class UnsignedBlocks implements SyncedBlocks {
   checkSyncedBlock(block: Block, hash: Uint8Array): SyncedBlockVerdict {
     const refusal = refusesSyncedHeader(block, hash, syncedBlockTerms(this.#init))
     return refusal === undefined ? { signatures: [], isDecided: true } : { refusal }
+  }
+
+  commitProof(): undefined {
+    return undefined
+  }
+
+  isBcosTsPeer(): boolean {
+    return false
   }
 
   noteMessage(): void {

@@ -88,7 +88,7 @@ export class CheatingLeader {
       this.#abandoned = { number: host.chain.head().number + 1, isSent: false }
       return honest.slice(0, 1)
     }
-    const isValid = (one: Transaction) => host.pool.checkProposal?.([...honest, one]) === undefined
+    const isValid = (one: Transaction) => host.pool.checkProposal([...honest, one]) === undefined
     const earlier = this.#seen.filter((one) => host.pool.get(one.hashText) === undefined)
     return [...honest, ...(earlier.some(isValid) ? earlier.filter(isValid) : earlier).slice(-1)]
   }

@@ -62,7 +62,7 @@ describeVirtualMachine('always hashes with keccak256', (init) =>
   createInterpreter({ ...init, hash: keccak256 }),
 )
 describeWithHost('ignores permissions', { mayWriteStorage: () => true })
-describeWithHost('ignores the deadline', { deadline: undefined, patience: undefined })
+describeWithHost('ignores the deadline', { deadline: undefined })
 
 function describePbft(name: string, change: (engine: ConsensusEngine) => Partial<ConsensusEngine>) {
   const create = (host: EngineHost): ConsensusEngine => {

@@ -1,13 +1,12 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import {
-  type Deadline,
-  deadlineOf,
-  type NestedResult,
-  type VmFrame,
-  type VmHost,
-  type VmMessage,
-  type VmStatus,
-  type VmTurn,
+import type {
+  Deadline,
+  NestedResult,
+  VmFrame,
+  VmHost,
+  VmMessage,
+  VmStatus,
+  VmTurn,
 } from '@bcos-ts/protocol/ports'
 import { COUNTED_GAS_MAX, memoryGas, wordsOf } from './gas.ts'
 import { interpret } from './interpret.ts'
@@ -72,7 +71,7 @@ export class RunningFrame implements Frame, VmFrame {
     this.environment = init.environment
     this.gas = init.message.gas
     this.spareGas = init.message.spareGas ?? 0n
-    this.#deadline = init.host.deadline ?? deadlineOf(init.host.patience)
+    this.#deadline = init.host.deadline
     this.pauseAt = this.#nextPause()
     const { kind, data } = init.message
     this.callData = kind === 'create' || kind === 'create2' ? EMPTY_BYTES : data

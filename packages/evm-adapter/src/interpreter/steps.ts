@@ -5,7 +5,6 @@ import { JUMPDEST, pushSize } from './program.ts'
  * The interpreter for traces, which reports each instruction.
  * @module
  */
-import { tracerOf } from './tracer.ts'
 import { fromWord } from './words.ts'
 
 /** Where geth's name is not ours in capitals. */
@@ -20,14 +19,14 @@ const NAMES: Readonly<Record<number, string>> = {
 export function interpretSteps(frame: Frame, segment: Segment): void {
   const { instructions, block } = segment
   const { program } = frame
-  const tracer = tracerOf(frame.host)
+  const { tracer } = frame.host
   let pc = segment.start
   if (block !== undefined) {
     const { gas } = frame
     const isEntered = enterBlock(frame, block)
     if (!isEntered || program.code[pc] === JUMPDEST) {
       report(frame, pc++, instructions[0]?.opcode, gas)
-      tracer?.charged(isEntered ? 1 : block.gas)
+      tracer?.charged?.(isEntered ? 1 : block.gas)
     }
     if (!isEntered) return
   }
@@ -38,7 +37,7 @@ export function interpretSteps(frame: Frame, segment: Segment): void {
     const gas = frame.gasHere() + opcode.gas
     report(frame, pc, opcode, gas)
     opcode.run(frame, instruction)
-    tracer?.charged(gas - frame.gasHere())
+    tracer?.charged?.(gas - frame.gasHere())
     if (frame.status !== undefined) return
     pc += 1 + pushSize(program.code[pc] ?? 0)
   }

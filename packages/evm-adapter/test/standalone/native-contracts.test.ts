@@ -13,7 +13,6 @@ import {
 } from '@bcos-ts/precompiled'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import { completeAccounts, completeSession, completeTables } from '@bcos-ts/protocol/internal/parts'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
@@ -75,15 +74,15 @@ async function openChain(hardfork: 'osaka' | '2.x') {
   genesis.create(ETHEREUM_ACCOUNTS, undefined)
   await storage.commit(genesis.finish(0))
   return async (number: number, calls: readonly { to?: string; data: Uint8Array }[]) => {
-    const tables = completeTables(createBlockTables({ storage, hash: suite.hash }))
+    const tables = createBlockTables({ storage, hash: suite.hash })
     const timestamp = BigInt(hasEthereum ? 1000 * number : number)
     const context = { tables, suite, timestamp, hasEthereum, isFreeStorage: false }
-    const openNative = () => completeSession(contracts.open({ ...context, parentHash: ZERO_HASH }))
+    const openNative = () => contracts.open({ ...context, parentHash: ZERO_HASH })
     const older = tableAccountState(suite.hash)(tables)
     const ofBlock: World = {
       ...world,
       tables,
-      accounts: completeAccounts(hasEthereum ? older.ofEthereum!() : older),
+      accounts: hasEthereum ? older.ofEthereum!() : older,
       native: openNative(),
       extension: world.extension && { ...world.extension, openNative },
       header: { number, timestamp, gasLimit: GAS },

@@ -2,7 +2,6 @@ import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { executeTransaction } from '@bcos-ts/executor/internal'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import { completeAccounts, completeTables } from '@bcos-ts/protocol/internal/parts'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createEvm, tableAccountState } from '../../src/index.ts'
@@ -42,12 +41,12 @@ it.each(['osaka', '2.x'] as const)(
         const evm = createEvm({ hardfork, gas: GAS })
         const suites = { suite: standardSuite, standard: standardSuite }
         const { world } = assembleParts({ hardfork, ...suites, chainId: 1337n, curves: undefined })
-        const tables = completeTables(await emptyTables())
+        const tables = await emptyTables()
         tables.skipConditionChecks()
         tables.create(ETHEREUM_ACCOUNTS, undefined)
         tables.endTransaction()
         const older = tableAccountState(standardSuite.hash)(tables)
-        const accounts = completeAccounts(hardfork === 'osaka' ? older.ofEthereum!() : older)
+        const accounts = hardfork === 'osaka' ? older.ofEthereum!() : older
         const ethereum = hardfork === 'osaka' ? NO_FEES : undefined
         const terms = {
           origin: SENDER,

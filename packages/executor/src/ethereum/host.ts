@@ -4,8 +4,13 @@
  */
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import { delegateIn, NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
-import type { CompleteSession } from '@bcos-ts/protocol/internal/parts'
-import type { Deadline, EthereumHost, VmCode, VmTransactionContext } from '@bcos-ts/protocol/ports'
+import type {
+  Deadline,
+  EthereumHost,
+  NativeSession,
+  VmCode,
+  VmTransactionContext,
+} from '@bcos-ts/protocol/ports'
 import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'
 import { TransactionState } from './transaction-state.ts'
@@ -22,7 +27,7 @@ export class Host implements EthereumHost {
   readonly block: Extension
   readonly context: VmTransactionContext
   readonly state: TransactionState
-  readonly native: CompleteSession
+  readonly native: NativeSession
   readonly deadline: Deadline | undefined
   readonly tracer: World['tracer']
   readonly countWork: ((work: number) => void) | undefined

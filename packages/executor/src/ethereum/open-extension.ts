@@ -4,8 +4,12 @@
  */
 import { EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { DIRECT_CALLS_KEY, ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
-import { completePrecompiled, type CompleteSession } from '@bcos-ts/protocol/internal/parts'
-import type { BlockStore, EthereumMachine, VirtualMachine } from '@bcos-ts/protocol/ports'
+import type {
+  BlockStore,
+  EthereumMachine,
+  NativeSession,
+  VirtualMachine,
+} from '@bcos-ts/protocol/ports'
 import { committedConfig } from '../committed-config.ts'
 import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
 import { type EthereumParameters, sealerOf, type World } from '../world.ts'
@@ -40,7 +44,7 @@ function machineOf(vm: VirtualMachine): EthereumMachine {
  */
 export function withExtension(
   world: World,
-  openNative: () => CompleteSession,
+  openNative: () => NativeSession,
   parameters: Partial<EthereumParameters> | undefined,
 ): World {
   const { tables, header, suite, rules } = world
@@ -65,5 +69,5 @@ export function withExtension(
     hasWorkReceipts: committedConfig(tables, EXTENSION_KEYS.work_receipts) !== undefined,
     openNative,
   }
-  return { ...world, ethereum: completePrecompiled(ethereum), extension }
+  return { ...world, ethereum: ethereum, extension }
 }

@@ -5,7 +5,6 @@
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
-import { completeAccounts } from '@bcos-ts/protocol/internal/parts'
 import type {
   AccountOverride,
   AccountState,
@@ -183,7 +182,7 @@ export function applyOverride(
   { address, nonce, balance, code, storage }: AccountOverride,
   world: { readonly accounts: AccountState },
 ): void {
-  const accounts = completeAccounts(world.accounts)
+  const accounts = world.accounts
   if (nonce !== undefined) accounts.setNonce(address, nonce)
   if (balance !== undefined) accounts.setBalance(address, balance)
   if (code !== undefined) accounts.setCode(address, code)

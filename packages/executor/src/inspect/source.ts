@@ -1,6 +1,5 @@
 import { assert, type ByteText, fromHex } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
-import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { Deadline, StoredRow, TableStorage, TrackedTables } from '@bcos-ts/protocol/ports'
 import { openWorld, type WorldComponents } from '../open-world.ts'
 import type { SeenHeader, World } from '../world.ts'
@@ -54,7 +53,7 @@ export function worldsAfter(
   return () => {
     const tables = source.tablesOn({ select }, block)
     const world = openWorld(source.world, { header, tables, parentHash, hashOf })
-    return { ...world, tables: completeTables(tables), deadline: source.deadline }
+    return { ...world, tables: tables, deadline: source.deadline }
   }
 }
 

@@ -1,4 +1,3 @@
-import { type CompleteReports, completeReports } from '@bcos-ts/protocol/internal/parts'
 /**
  * Keeps in the tables what they lack, and finds out when they must be written again.
  * @module
@@ -12,7 +11,7 @@ const FORMAT = 2
 const KINDS: ReadonlySet<string> = new Set(['rows', 'calls', 'undone'])
 
 export class ReportGaps {
-  readonly #database: CompleteReports
+  readonly #database: ReportDatabase
   /** The latest range of each kind. */
   readonly #latest = new Map<string, IndexGap>()
   #first = 0
@@ -20,7 +19,7 @@ export class ReportGaps {
   #isChecked = false
 
   constructor(database: ReportDatabase) {
-    this.#database = completeReports(database)
+    this.#database = database
   }
 
   /** Returns the block up to which the tables are written. */

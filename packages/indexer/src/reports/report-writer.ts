@@ -3,7 +3,6 @@
  * @module
  */
 import { type Logger, messageOf, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
-import { completeReports } from '@bcos-ts/protocol/internal/parts'
 import type {
   ChainIndex,
   IndexGap,
@@ -126,7 +125,7 @@ export class ReportWriter implements Startable {
     // An earlier copy, which did not know the transaction's undone writes, has its events as payments.
     for (const { fromBlock, transactionHash: hash } of ofTransactions) {
       if (hash === undefined) continue
-      await completeReports(database).remove(TRANSFERS, {
+      await database.remove(TRANSFERS, {
         block_number: fromBlock,
         transaction_hash: hash,
       })
@@ -138,14 +137,12 @@ export class ReportWriter implements Startable {
 
   async #shard(): Promise<void> {
     const { database, logger } = this.#init
-    await completeReports(database)
-      .shard(LARGE_TABLES)
-      .catch((error: unknown) => {
-        if (this.#isStopping) throw error
-        logger?.warn('The tables for reports are not sharded; the next start tries again', {
-          reason: messageOf(error),
-        })
+    await database.shard?.(LARGE_TABLES).catch((error: unknown) => {
+      if (this.#isStopping) throw error
+      logger?.warn('The tables for reports are not sharded; the next start tries again', {
+        reason: messageOf(error),
       })
+    })
   }
 
   /** An ABI that is registered late also decodes the earlier rows, and those of proxies. */

@@ -14,7 +14,6 @@ import {
 import { isSkipped, settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type { BlockWrite } from '@bcos-ts/protocol/internal/cells'
 import { hashesOf, ReceiptList, writeBlock } from '@bcos-ts/protocol/internal/codecs'
-import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 
@@ -36,7 +35,7 @@ export function addBlockRows(
   const order = settledByHash(block, hashes)
   const firstIds =
     order &&
-    completeTables(tables).reserveIds(
+    tables.reserveIds(
       new Map([
         [Name.hashToBlock, 1],
         [Name.txHashToBlock, order.length],
@@ -97,8 +96,7 @@ function putPlaces(tables: StateTables, block: Block): void {
     places.set(hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
   }
   // Writes all rows at once, unless a transaction is in the block twice. It then needs two rows, with two ids.
-  if (places.size === settled.length && completeTables(tables).putAll(Name.txHashToBlock, places))
-    return
+  if (places.size === settled.length && tables.putAll(Name.txHashToBlock, places)) return
   const rows = new RowWriter(tables)
   for (const [hash, index] of settled)
     rows.put(Name.txHashToBlock, hash, { value, index: `${index}` })

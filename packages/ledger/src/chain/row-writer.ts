@@ -1,15 +1,14 @@
 import { assert, type ByteText } from '@bcos-ts/common'
-import { type CompleteTables, completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 
 type Values = Readonly<Record<string, ByteText>>
 
 /** Writes the ledger's own rows without a permission check. */
 export class RowWriter {
-  readonly #tables: CompleteTables
+  readonly #tables: StateTables
 
   constructor(tables: StateTables) {
-    this.#tables = completeTables(tables)
+    this.#tables = tables
   }
 
   /** Sets the only row of a key. */

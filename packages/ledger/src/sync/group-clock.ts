@@ -1,7 +1,7 @@
 import type { Clock } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
-import type { MeasuringPeerClock } from './peer-clock.ts'
+import type { PeerClock } from './peer-clock.ts'
 import { type ClockEvidence, JumpGuardClock } from './sole-sealer/jump-guard-clock.ts'
 
 /** Smaller clock offsets are not corrected, because status messages arrive late and are exact only to a second. */
@@ -22,7 +22,7 @@ export interface GroupClockInit {
  * The time of a group: the median of the clocks of its sealers and this node (protocol/synchronisation §9). Observers and
  * less than a third of the sealers cannot move it beyond the honest clocks.
  */
-export function createGroupClock(init: GroupClockInit): MeasuringPeerClock {
+export function createGroupClock(init: GroupClockInit): PeerClock {
   const clock = new GroupClock(init)
   return init.evidence === undefined ? clock : new JumpGuardClock(clock, init.self, init.evidence)
 }
@@ -32,7 +32,7 @@ interface Sample {
   readonly atMs: number
 }
 
-class GroupClock implements MeasuringPeerClock {
+class GroupClock implements PeerClock {
   readonly #init: GroupClockInit
   readonly #samples = new Map<NodeId, Sample>()
   #correctionMs = 0

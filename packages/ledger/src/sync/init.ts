@@ -1,15 +1,5 @@
 import type { Clock, Logger, Metrics, RandomSource, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, SignatureBatches, VersionRules } from '@bcos-ts/protocol'
-import {
-  type CompleteBlockCheck,
-  completeBlockCheck,
-  type CompleteChain,
-  completeChain,
-  type CompleteExecutor,
-  completeExecutor,
-  type CompletePool,
-  completePool,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -62,6 +52,7 @@ export interface SynchronizerComponents {
     | 'has'
     | 'get'
     | 'import'
+    | 'size'
     | 'pending'
     | 'onAdded'
     | 'dropForWork'
@@ -70,6 +61,8 @@ export interface SynchronizerComponents {
     | 'noteHazard'
     | 'onDroppedForWork'
     | 'workRefusalOf'
+    | 'nextNonce'
+    | 'prefetch'
     | 'budget'
   >
   /** Adds blocks to the chain. Pass the instance that consensus uses. */
@@ -108,33 +101,4 @@ export interface JoinInit {
   readonly draft: SnapshotDraft
   /** A snapshot is used only if the group has at least this many blocks. Otherwise the node executes them all. */
   readonly blocksMin: number
-}
-
-/** {@link SynchronizerComponents} with all optional methods filled in. The synchroniser uses this form internally. */
-export interface CompleteComponents extends SynchronizerComponents {
-  readonly chain: CompleteChain
-  readonly executor: Pick<CompleteExecutor, 'execute' | 'trace'>
-  readonly pool: SynchronizerComponents['pool'] &
-    Pick<
-      CompletePool,
-      | 'dropForWork'
-      | 'hasCppMembers'
-      | 'noteHazard'
-      | 'onDroppedForWork'
-      | 'workRefusalOf'
-      | 'nextNonce'
-      | 'prefetch'
-    >
-  readonly consensus: CompleteBlockCheck
-}
-
-/** Fills in the optional methods that components written for an earlier release may lack. */
-export function completeComponents(given: SynchronizerComponents): CompleteComponents {
-  return {
-    ...given,
-    chain: completeChain(given.chain),
-    executor: completeExecutor(given.executor),
-    pool: completePool(given.pool),
-    consensus: completeBlockCheck(given.consensus),
-  }
 }

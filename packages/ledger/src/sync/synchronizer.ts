@@ -18,7 +18,6 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
-import { type CompleteSync, dropUnsent } from '@bcos-ts/protocol/internal/parts'
 import {
   type CppSealers,
   type ExecutionDifference,
@@ -45,13 +44,7 @@ import { GENESIS_REQUEST } from './gossip/head-check.ts'
 import { GOSSIP_DEFAULTS } from './gossip/step.ts'
 import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
-import {
-  type CompleteComponents,
-  completeComponents,
-  type JoinInit,
-  type SynchronizerComponents,
-  type SynchronizerInit,
-} from './init.ts'
+import type { JoinInit, SynchronizerComponents, SynchronizerInit } from './init.ts'
 import { decodeSyncPacket, encodeSyncPacket } from './packet.ts'
 import type { MembersPacket, NodeStatus, SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
@@ -79,11 +72,11 @@ export function createSynchronizer(
   init: SynchronizerInit,
   components: SynchronizerComponents,
 ): Synchronizer {
-  return new GroupSynchronizer(init, completeComponents(components))
+  return new GroupSynchronizer(init, components)
 }
 
-class GroupSynchronizer implements CompleteSync {
-  readonly #components: CompleteComponents
+class GroupSynchronizer implements Synchronizer {
+  readonly #components: SynchronizerComponents
   readonly #logger: Logger
   readonly #count: SyncCounters
   readonly #protocolId: number
@@ -109,7 +102,7 @@ class GroupSynchronizer implements CompleteSync {
   #stopCppReports: (() => void) | undefined
   #stopWatching: (() => void) | undefined
 
-  constructor(init: SynchronizerInit, components: CompleteComponents) {
+  constructor(init: SynchronizerInit, components: SynchronizerComponents) {
     const { network, chain, timers, snapshots, random = systemRandom } = components
     const logger = (components.logger ?? silentLogger).child('SYNC')
     this.#components = components
@@ -168,7 +161,8 @@ class GroupSynchronizer implements CompleteSync {
 
   #createBlocks(
     init: SynchronizerInit,
-    shared: CompleteComponents & Pick<BlockSyncHost, 'logger' | 'wallClock' | 'random' | 'isRaft'>,
+    shared: SynchronizerComponents &
+      Pick<BlockSyncHost, 'logger' | 'wallClock' | 'random' | 'isRaft'>,
   ): BlockSyncDriver {
     const components = this.#components
     const { network, chain } = components
@@ -192,7 +186,7 @@ class GroupSynchronizer implements CompleteSync {
     )
   }
 
-  #createJoin(shared: CompleteComponents & Pick<BlockSyncHost, 'logger'>) {
+  #createJoin(shared: SynchronizerComponents & Pick<BlockSyncHost, 'logger'>) {
     const { join, chain } = this.#components
     if (join === undefined || chain.height() > 0) return undefined
     return new JoinDriver(join.blocksMin, {
@@ -275,7 +269,7 @@ class GroupSynchronizer implements CompleteSync {
     const cancels = !this.#isRaft && consensusNodes.includes(self) && this.cppSealers() !== 'none'
     if (cancels) pool.dropForWork(hash, hazard)
     // Other unsafe behaviour is left to the sealers, because an observer does not know what their settings tolerate.
-    else if (isFatal || hazard === undefined) dropUnsent(pool, hash, hazard)
+    else if (isFatal || hazard === undefined) pool.dropUnsent(hash, hazard)
   }
 
   difference(): ExecutionDifference | undefined {
@@ -287,11 +281,6 @@ class GroupSynchronizer implements CompleteSync {
 
   prioritize(transactions: readonly HashText[]): void {
     this.#gossip.prioritize(transactions)
-  }
-
-  /** @deprecated Use {@link prioritize}. */
-  hasten(transactions: readonly HashText[]): void {
-    this.prioritize(transactions)
   }
 
   yieldTo(write: Promise<void>): Promise<void> {

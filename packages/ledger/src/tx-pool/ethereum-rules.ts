@@ -49,7 +49,7 @@ const NO_SEALER = refusal(Status.noTxPermission, 'NoTxPermission: only sealers s
 export type LeastGas = (transaction: Pick<Transaction, 'data' | 'to' | 'ethereum'>) => bigint
 
 /** The methods of the chain that a pool needs to accept Ethereum transactions. */
-export type EthereumChain = Partial<Pick<BlockStore, 'accountOf' | 'membership' | 'systemConfig'>>
+export type EthereumChain = Pick<BlockStore, 'accountOf' | 'membership' | 'systemConfig'>
 
 export interface EthereumRulesParts {
   readonly suite: CryptoSuite
@@ -74,7 +74,7 @@ export class EthereumRules {
   }
 
   accountOf(address: Address): AccountTotals {
-    return this.#parts.chain.accountOf?.(address) ?? { nonce: 0n, balance: 0n }
+    return this.#parts.chain.accountOf(address)
   }
 
   /** Checks an Ethereum transaction for the pool. Returns the refusal, or the entry for the queue of its sender. */
@@ -128,11 +128,9 @@ export class EthereumRules {
     const { chain, suite } = this.#parts
     const sender = heartbeat.sender(suite)
     const isOfSealer = chain
-      .membership?.()
+      .membership()
       .sealers.some((id) => toHex(suite.address(fromHex(id))) === sender)
-    return isOfSealer === true && heartbeat.poolBytes === heartbeat.raw.length
-      ? undefined
-      : NO_SEALER
+    return isOfSealer && heartbeat.poolBytes === heartbeat.raw.length ? undefined : NO_SEALER
   }
 
   /**
@@ -141,7 +139,7 @@ export class EthereumRules {
    */
   #refusalOfUnregistered(origin: Address, { to }: EthereumFields): ImportResult | undefined {
     const { closed } = this.#current()
-    const config = (key: string) => this.#parts.chain.systemConfig?.(key)?.value
+    const config = (key: string) => this.#parts.chain.systemConfig(key)?.value
     const reason = closed && refusalOfSender(closed, { origin, to }, config)
     return reason === undefined ? undefined : refusal(Status.permissionDenied, reason)
   }
@@ -183,13 +181,13 @@ export class EthereumRules {
     const height = chain.height()
     if (this.#settings?.height === height) return this.#settings
     const read = (key: string): bigint | undefined => {
-      const value = chain.systemConfig?.(key)?.value
+      const value = chain.systemConfig(key)?.value
       return value === undefined ? undefined : BigInt(value)
     }
     return (this.#settings = {
       height,
       chainId: read(ETHEREUM_CHAIN_ID_KEY),
-      closed: decodeClosedGroup(chain.systemConfig?.(CLOSED_GROUP_KEY)?.value ?? ''),
+      closed: decodeClosedGroup(chain.systemConfig(CLOSED_GROUP_KEY)?.value ?? ''),
       gasPrice: read(GAS_PRICE_KEY) ?? 0n,
       gasLimit: read('tx_gas_limit') ?? BigInt(TX_GAS_LIMIT_DEFAULT),
     })

@@ -464,6 +464,9 @@ describe('what a real node refused', () => {
   /** What the pool sees of the recorded chain. */
   const recorded = (height: number): TxPoolComponents['chain'] => ({
     height: () => height,
+    systemConfig: () => undefined,
+    membership: () => ({ sealers: [], workingSealers: [], sealersInRowOrder: [], observers: [] }),
+    accountOf: () => ({ nonce: 0n, balance: 0n }),
     nonces: (number) => (number === file.usedNonce.block ? [file.usedNonce.nonce] : []),
     onCommit: () => () => {},
   })
@@ -485,8 +488,8 @@ describe('the transactions of a proposal', () => {
     const [known, rival] = [transaction({ nonce: 1n }), transaction({ nonce: 1n, gas: 5n })]
     pool.submit(known)
     const limits = [transaction({ blockLimit: 1n }), transaction({ blockLimit: 1000n })]
-    expect(pool.checkProposal?.([known, ...limits])).toBeUndefined()
-    expect(pool.checkProposal?.([rival])).toBeUndefined()
+    expect(pool.checkProposal([known, ...limits])).toBeUndefined()
+    expect(pool.checkProposal([rival])).toBeUndefined()
   })
 
   it('are refused with the first one that breaks a rule', async () => {
@@ -505,17 +508,15 @@ describe('the transactions of a proposal', () => {
       [transaction({ groupId: 9n }), 'InvalidGroupId'],
       [transaction({ data: new Uint8Array(8_000_000) }), 'TransactionTooLong'],
     ] as const) {
-      expect(pool.checkProposal?.([first, wrong])).toMatch(
-        new RegExp(`${wrong.hashText}.*${reason}`),
-      )
+      expect(pool.checkProposal([first, wrong])).toMatch(new RegExp(`${wrong.hashText}.*${reason}`))
     }
   })
 
   it('are refused when no peer could download their block', () => {
     const pool = poolWith()
     const large = Array.from({ length: 5 }, () => transaction({ data: new Uint8Array(7_000_000) }))
-    expect(pool.checkProposal?.(large.slice(1))).toBeUndefined()
-    expect(pool.checkProposal?.(large)).toContain('35000000 bytes')
+    expect(pool.checkProposal(large.slice(1))).toBeUndefined()
+    expect(pool.checkProposal(large)).toContain('35000000 bytes')
   })
 
   it('are refused with padding that no signature covers, as in the pool', () => {
@@ -528,7 +529,7 @@ describe('the transactions of a proposal', () => {
       suite,
     )
     expect(padded.hashText).toBe(one.hashText)
-    expect(pool.checkProposal?.([padded])).toContain('unsigned items')
+    expect(pool.checkProposal([padded])).toContain('unsigned items')
     expect(pool.import(padded, PEER).status).toBe(10_006)
     expect(pool.import(one, PEER)).toBe(PoolResult.imported)
   })
@@ -536,7 +537,7 @@ describe('the transactions of a proposal', () => {
   it('may have other ids in the rotation of a sealer, and nothing else', () => {
     const pool = poolWith()
     const [rotation, expired] = [transaction({ groupId: 9n }), transaction({ blockLimit: 0n })]
-    expect(pool.checkProposal?.([rotation], rotation)).toBeUndefined()
-    expect(pool.checkProposal?.([expired], expired)).toContain('BlockLimitCheckFailed')
+    expect(pool.checkProposal([rotation], rotation)).toBeUndefined()
+    expect(pool.checkProposal([expired], expired)).toContain('BlockLimitCheckFailed')
   })
 })

@@ -6,7 +6,6 @@ import type { VersionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/ini'
 import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
 import type { NewGroup } from '@bcos-ts/protocol/ports'
-import { completeConfig, type NodeConfigInit } from '../config/complete-config.ts'
 import { parseGroupConfig } from '../config/group-config.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { ConfigUnreadableError, InvalidGroupFileError } from '../errors.ts'
@@ -25,16 +24,13 @@ export function settingsOfNewGroup(configFolder: string): string {
 }
 
 /** The groups of a node's folder. */
-export function groupRegistryOf(
-  { folder, config }: Omit<NodeFiles, 'config'> & { readonly config: NodeConfigInit },
-  cores?: number,
-): FileGroupRegistry {
+export function groupRegistryOf({ folder, config }: NodeFiles, cores?: number): FileGroupRegistry {
   return new FileGroupRegistry(
     {
       config: resolve(folder, config.group.configPath),
       data: resolve(folder, config.group.dataPath),
     },
-    completeConfig(config).rules,
+    config.rules,
     cores,
   )
 }

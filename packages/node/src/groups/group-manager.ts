@@ -38,6 +38,8 @@ import { isTakenOver, outageOf, whyNotReady } from './outage.ts'
 export interface ManagedGroup extends Group {
   /** The pending transactions of a group on another thread. */
   readonly handOver?: () => Promise<readonly Transaction[]>
+  /** Gives them to the pool on that thread, after the group has opened again. */
+  readonly takeOver?: (transactions: readonly Transaction[], from: NodeId) => void
 }
 
 /** Where a manager finds its groups, and how it opens one. */
@@ -245,8 +247,9 @@ export class GroupManager implements GroupManagement, Startable {
       } finally {
         this.#reopening.delete(groupId)
       }
-      const pool = this.group(groupId)?.pool
-      for (const transaction of transactions) pool?.import(transaction, this.#init.self)
+      const next = this.group(groupId)
+      if (next?.takeOver !== undefined) next.takeOver(transactions, this.#init.self)
+      else for (const transaction of transactions) next?.pool.import(transaction, this.#init.self)
       return {
         code: GroupCode.success,
         message: 'The data can be written again: the group continues',

@@ -15,7 +15,6 @@ import {
   createTxPool,
   type Group,
   type GroupInit,
-  type MeasuringPeerClock,
   type PeerClock,
   type RunningTxPool,
   type SynchronizerComponents,
@@ -23,7 +22,6 @@ import {
 } from '@bcos-ts/ledger'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import { completeSync, cppSealersOf, isHeadInDoubt } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, Synchronizer, TableStorage } from '@bcos-ts/protocol/ports'
 import { stateHashOf } from '../chain-crypto.ts'
 import { whyNot } from '../parts/features.ts'
@@ -37,7 +35,7 @@ import { type OpenStorage, prefetchNonces } from './open-storage.ts'
 export function createClock(
   { settings, components }: GroupContext,
   { chain }: Pick<Execution, 'chain'>,
-): MeasuringPeerClock {
+): PeerClock {
   const { clock, self, logger } = components
   const { statusHasTime } = settings.genesis.rules ?? DEFAULT_RULES
   // In formats whose status has no time, no member could confirm the clock of the only sealer.
@@ -63,7 +61,6 @@ export function createPool(
   const standingOf = shares ? executor.standingOf.bind(executor) : undefined
   const prefetch = prefetcher?.admission({ suite, chain, standingOf })
   if (prefetcher !== undefined) prefetchNonces(prefetcher, chain.height())
-  let completed: ReturnType<typeof completeSync> | undefined
   return createTxPool(
     {
       chainId,
@@ -85,9 +82,9 @@ export function createPool(
       standingOf,
       leastGas,
       prefetch,
-      hasCppMembers: () => (completed ??= completeSync(sync())).hasCppMembers(),
-      cppSealers: () => cppSealersOf(sync()),
-      isHeadInDoubt: (hash) => isHeadInDoubt(sync(), hash),
+      hasCppMembers: () => sync().hasCppMembers(),
+      cppSealers: () => sync().cppSealers(),
+      isHeadInDoubt: (hash) => sync().isHeadInDoubt(hash),
       isBehind: () => {
         const { peers, knownHighestNumber } = sync().status()
         return peers.length === 0 || knownHighestNumber > chain.height()

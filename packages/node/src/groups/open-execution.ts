@@ -2,7 +2,6 @@ import { performance } from 'node:perf_hooks'
 import { warnOfOpenPermissions } from '@bcos-ts/chain-data'
 import { assertNoCppNode, continueCppNode } from '@bcos-ts/chain-data/internal'
 import { warningOfSharedTables } from '@bcos-ts/precompiled/internal'
-import { completeExecutor } from '@bcos-ts/protocol/internal/parts'
 import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
 import { TransactionTimes } from '@bcos-ts/telemetry'
 import { laneClocks } from '@bcos-ts/workers'
@@ -15,7 +14,7 @@ export interface Execution extends Pick<Chain, 'batching'> {
   /** What traces and calls at past blocks read. */
   readonly inspected: Chain['inspected']
   /** Executes the next block, and notes in `times` when it did. */
-  readonly executor: ReturnType<typeof completeExecutor<BlockExecutor>>
+  readonly executor: BlockExecutor
   /** The same executor without the notes, for trial runs that only load rows. */
   readonly untimedExecutor: BlockExecutor
   readonly times: TransactionTimes
@@ -67,6 +66,6 @@ export async function openExecution(
   warnOfOpenPermissions(storage, genesis, logger)
   // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
   const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
-  const executor = completeExecutor(times.timed(untimedExecutor))
+  const executor = times.timed(untimedExecutor)
   return { chain: store, executor, untimedExecutor, times, inspected, batching }
 }

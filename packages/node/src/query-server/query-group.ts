@@ -1,6 +1,7 @@
 import { assert, type Logger, type Startable, systemTimers } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { TransactionStatus } from '@bcos-ts/protocol'
+import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type {
   CallRequest,
@@ -144,22 +145,23 @@ export class QueryGroup implements GroupService, Startable {
     size: () => 0,
     pending: () => [],
     fetch: () => [],
+    prefetch: () => {},
+    dueBytes: () => 0,
+    nextNonce: (account) => this.chain.accountOf(account).nonce,
     removeMined: () => {},
+    checkProposal: () => REFUSED.reason,
+    dropForWork: () => {},
+    dropUnsent: () => {},
+    hasCppMembers: () => false,
+    noteHazard: () => {},
+    disputedHazards: () => [],
+    onDroppedForWork: () => () => {},
+    workRefusalOf: () => undefined,
     onAdded: () => () => {},
   }
 
-  readonly sync: Synchronizer = {
-    start: () => {},
-    stop: () => {},
-    status: () => ({
-      isSyncing: false,
-      knownHighestNumber: this.chain.height(),
-      knownLatestHash: this.chain.headHash(),
-      peers: [],
-    }),
-    isSyncing: () => false,
-    isFarBehind: () => false,
-    hasten: () => {},
+  get sync(): Synchronizer {
+    return syncWithoutPeers(this.chain)
   }
 
   get consensus(): ConsensusEngine {

@@ -245,7 +245,7 @@ describe('tx_execute.evm=ethereumjs', () => {
         const transaction = ethereumTransaction(POOR, { to, data, nonce: nonce++ })
         groups[0]!.pool.submit(transaction)
         await until('both nodes have it', () =>
-          groups.every(({ chain }) => chain.accountOf!(POOR.address).nonce === nonce),
+          groups.every(({ chain }) => chain.accountOf(POOR.address).nonce === nonce),
         )
         const { result } = await cluster.nodes[1]!.ask(
           'getTransactionReceipt',

@@ -270,11 +270,11 @@ export class Group {
   }
 
   nonceOf(address: Address): bigint {
-    return this.store.accountOf!(address).nonce
+    return this.store.accountOf(address).nonce
   }
 
   balanceOf(address: Address): bigint {
-    return this.store.accountOf!(address).balance
+    return this.store.accountOf(address).balance
   }
 
   async tableNames(): Promise<ReadonlySet<string>> {

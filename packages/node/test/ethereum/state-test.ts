@@ -90,6 +90,10 @@ const NO_NATIVE: NativeContracts = {
     criticalFields: () => undefined,
     openConflicts: () => {},
     usesObjects: () => false,
+    administers: () => false,
+    successorCall: () => undefined,
+    retirementOf: () => undefined,
+    isBarred: () => false,
   }),
 }
 

@@ -3,7 +3,6 @@ import { fromHex } from '@bcos-ts/common'
 import { completeProposal } from '@bcos-ts/consensus/wire'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'
 import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
 import { effectivePrice } from '../../../rpc/src/ethereum/listed-block.ts'
@@ -25,7 +24,11 @@ const open = (): Promise<Group> => Group.open({ extensions: ['work_receipts'] })
 
 /** The executions of a PBFT sealer that signs nothing. */
 function sealerOf({ base }: Group, dropped: string[]): Executions {
-  const pool = completePool({ dropForWork: (hash: string) => void dropped.push(hash) })
+  const pool = {
+    dropForWork: (hash: string) => void dropped.push(hash),
+    hasCppMembers: () => false,
+    disputedHazards: () => [],
+  }
   const init: Omit<ExecutionsInit, 'signer'> = { suite, executor: base.chain.executor, pool }
   return new Executions(init as ExecutionsInit)
 }
@@ -62,7 +65,7 @@ describe('a transaction above the limit of work', () => {
     const proposal = group.proposal([group.eth(BOB, BLAKE)])
     const { block, hash } = executor.execute(proposal, { isWorkLimited: true })
     expect(executor.execute(block).hash).toEqual(hash)
-    expect(executor.trace?.(block).executed.hash).toEqual(hash)
+    expect(executor.trace(block).executed.hash).toEqual(hash)
     expect(sealerOf(group, []).take(completeProposal(proposal, suite))?.hash).toEqual(hash)
   })
 

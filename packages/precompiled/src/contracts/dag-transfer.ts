@@ -5,8 +5,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, userTable } from '@bcos-ts/protocol'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { type CompleteTable, completeTable } from '@bcos-ts/protocol/internal/parts'
-import { NOT_AUTHORIZED, type TableDefinition } from '@bcos-ts/protocol/ports'
+import { NOT_AUTHORIZED, type Table, type TableDefinition } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
@@ -26,29 +25,21 @@ const DEFINITION: TableDefinition = {
 const OLDER_DEFINITION: TableDefinition = { ...DEFINITION, name: '_dag_transfer_' }
 
 /** The table of balances. Created at first use. */
-function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): CompleteTable {
-  return completeTable(
-    ownTable(tables, rules.hasShortTableNames ? DEFINITION : OLDER_DEFINITION),
-    tables,
-  )
+function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): Table {
+  return ownTable(tables, rules.hasShortTableNames ? DEFINITION : OLDER_DEFINITION)
 }
 
 /** Uses the first row of a user. Any application can write this table, so the text may be invalid. */
-function balanceOf(table: CompleteTable, user: ByteText): bigint | undefined {
+function balanceOf(table: Table, user: ByteText): bigint | undefined {
   const row = table.first(user)
   return row === undefined ? undefined : (parseAssigned(fieldOf(row, BALANCE)) ?? refuse())
 }
 
-function add(
-  { tables, origin }: NativeFrame,
-  table: CompleteTable,
-  user: ByteText,
-  balance: bigint,
-) {
+function add({ tables, origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
   return table.insert(user, newRow(tables, { user_balance: String(balance) }), origin)
 }
 
-function set({ origin }: NativeFrame, table: CompleteTable, user: ByteText, balance: bigint) {
+function set({ origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
   return table.updateField(user, BALANCE, String(balance), origin)
 }
 

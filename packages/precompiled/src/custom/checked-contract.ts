@@ -6,7 +6,6 @@ import { tableObjects } from '../contracts/table-objects.ts'
 import type {
   FunctionTable,
   NativeContract,
-  NativeFrameInit,
   NativeFunction,
   NativeObject,
   NativeFrame,
@@ -99,7 +98,7 @@ function attempt<T>(run: () => T): T | undefined {
   }
 }
 
-function runChecked<TFrame extends NativeFrameInit<unknown>, T>(
+function runChecked<TFrame extends NativeFrame<unknown>, T>(
   place: string,
   frame: TFrame,
   run: (guarded: TFrame) => T,
@@ -116,13 +115,13 @@ function runChecked<TFrame extends NativeFrameInit<unknown>, T>(
   }
 }
 
-function guardedMembers(frame: NativeFrameInit<unknown>): Partial<NativeFrame> {
+function guardedMembers(frame: NativeFrame<unknown>): Partial<NativeFrame> {
   const { emitLog, balances, mayWork, noteWork, objects } = frame
   const guard = TableGuard.of(frame.tables)
   return {
     tables: guard.tables,
     parentHash: new Uint8Array(frame.parentHash),
-    mayWork: (ms) => mayWork?.(asWork(ms)) ?? true,
+    mayWork: (ms) => mayWork(asWork(ms)),
     // Only proposals count this work, but a mistake must fail the call in every execution.
     noteWork: (ms) => {
       const work = asWork(ms)

@@ -2,7 +2,7 @@
  * The prices and the limit of work of defined contracts. They are part of the chain: never change a released one.
  * @module
  */
-import type { NativeFrameInit } from '../framework/declaration.ts'
+import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 
 export const GAS = { readByte: 1, writtenByte: 50, log: 375, topic: 375, loggedByte: 8 } as const
@@ -16,29 +16,27 @@ const CALL_MS_MAX = 1024
  * The frame with a limit for this call. A native contract pays its gas only after it has run, and not at all when it
  * fails. So this limit is what ends a loop whose length the caller has chosen.
  */
-export function withWorkLimit(frame: NativeFrameInit): NativeFrameInit {
+export function withWorkLimit(frame: NativeFrame): NativeFrame {
   let usedMs = 0
-  const mayWork = (ms: number): boolean =>
-    (usedMs += ms) <= CALL_MS_MAX && frame.mayWork?.(ms) !== false
+  const mayWork = (ms: number): boolean => (usedMs += ms) <= CALL_MS_MAX && frame.mayWork(ms)
   return { ...frame, mayWork }
 }
 
 /** Counts a read, a write or an event that handles so many bytes. */
-export function countStep(frame: NativeFrameInit, bytes: number): void {
+export function countStep(frame: NativeFrame, bytes: number): void {
   countMs(frame, WORK_MS.step + bytes * WORK_MS.byte)
 }
 
-export function countBytes(frame: NativeFrameInit, bytes: number): void {
+export function countBytes(frame: NativeFrame, bytes: number): void {
   countMs(frame, bytes * WORK_MS.byte)
 }
 
 /** Charges gas for the contract's own computation. */
-export function chargeGas(frame: NativeFrameInit, gas: number): void {
+export function chargeGas(frame: NativeFrame, gas: number): void {
   frame.gas.add(gas)
   countMs(frame, gas * WORK_MS.gas)
 }
 
-function countMs(frame: NativeFrameInit, ms: number): void {
-  if (frame.mayWork?.(ms) === false)
-    refuse('too much work for one transaction: split it into several')
+function countMs(frame: NativeFrame, ms: number): void {
+  if (!frame.mayWork(ms)) refuse('too much work for one transaction: split it into several')
 }

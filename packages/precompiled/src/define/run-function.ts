@@ -7,7 +7,7 @@ import type { Address } from '@bcos-ts/protocol'
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { assertGas, assertSynchronous } from '../custom/check-values.ts'
 import { failureOf, Mistake } from '../custom/mistake.ts'
-import type { NativeFrameInit, NativeFunction } from '../framework/declaration.ts'
+import type { NativeFrame, NativeFunction } from '../framework/declaration.ts'
 import { isFatal, refuse } from '../framework/refusal.ts'
 import { Codec } from './codec.ts'
 import type { EventCodec } from './events.ts'
@@ -41,7 +41,7 @@ export function definedFunction(
   const inputs = new Codec(abi.inputs)
   const outputs = new Codec(abi.outputs)
 
-  function answer(frame: NativeFrameInit, data: Uint8Array, access: Access): Uint8Array {
+  function answer(frame: NativeFrame, data: Uint8Array, access: Access): Uint8Array {
     if (frame.isDelegated === true && allowsDelegatedCalls !== true)
       refuse(`${place} refuses DELEGATECALL and CALLCODE: call it directly`)
     countStep(frame, data.length)
@@ -85,11 +85,11 @@ export function definedFunction(
       if (!(data instanceof Uint8Array)) refuse(`${place} needs a later release of the node`)
       const frame = withWorkLimit(given)
       let isRunning = true
-      const toRead = (): NativeFrameInit => {
+      const toRead = (): NativeFrame => {
         if (!isRunning) throw new Mistake('used its state after it had returned')
         return frame
       }
-      const toWrite = (): NativeFrameInit => {
+      const toWrite = (): NativeFrame => {
         if (abi.constant === true) throw new Mistake(`is ${abi.stateMutability}, but writes`)
         if (frame.isStatic === true && allowsStaticWrites !== true)
           refuse(`${place} cannot write in a static call`)
@@ -128,7 +128,7 @@ function callOf(contract: ContractParts, access: Access): object {
 
 function emit(
   { address, events }: ContractParts,
-  frame: NativeFrameInit,
+  frame: NativeFrame,
   name: string,
   values: readonly unknown[],
 ): void {

@@ -8,7 +8,7 @@ import { ResultCode } from '@bcos-ts/protocol'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { newRow, ownTable, putRow } from '../contracts/rows.ts'
 import { Mistake } from '../custom/mistake.ts'
-import type { NativeFrameInit } from '../framework/declaration.ts'
+import type { NativeFrame } from '../framework/declaration.ts'
 import { Codec } from './codec.ts'
 import { countBytes, countStep, GAS } from './meter.ts'
 import { assertName, parseVariable } from './parse.ts'
@@ -16,8 +16,8 @@ import type { Variable } from './types.ts'
 
 /** Gives the frame of a running call, or fails the call if it may not do this. */
 export interface Access {
-  toRead(): NativeFrameInit
-  toWrite(): NativeFrameInit
+  toRead(): NativeFrame
+  toWrite(): NativeFrame
 }
 
 /** Keys and values are hexadecimal text and keys are short, so that they fit into the columns of every SQL engine. */
@@ -59,7 +59,7 @@ export class StateVariable {
     throw new Mistake(`found a value of another type in ${this.name}`)
   }
 
-  #rowKey(frame: NativeFrameInit, keys: readonly unknown[]): string {
+  #rowKey(frame: NativeFrame, keys: readonly unknown[]): string {
     if (this.#keys === undefined && keys.length === 0) return this.name
     const data = this.#keys?.encode(keys)
     if (data === undefined)
@@ -69,7 +69,7 @@ export class StateVariable {
     return `${this.name}:${toHex(frame.suite.hash(data))}`
   }
 
-  #read(frame: NativeFrameInit, keys: readonly unknown[]): string {
+  #read(frame: NativeFrame, keys: readonly unknown[]): string {
     const key = this.#rowKey(frame, keys)
     const stored = frame.tables.open(this.#table.name)?.select(key)[0]?.get('value') ?? ''
     countStep(frame, stored.length / 2)
@@ -78,7 +78,7 @@ export class StateVariable {
     return stored
   }
 
-  #write(frame: NativeFrameInit, keys: readonly unknown[], value: string): void {
+  #write(frame: NativeFrame, keys: readonly unknown[], value: string): void {
     const { tables, gas } = frame
     const key = this.#rowKey(frame, keys)
     countStep(frame, value.length / 2)

@@ -4,12 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import {
-  type Address,
-  DEFAULT_RULES,
-  type ExtensionName,
-  type VersionRules,
-} from '@bcos-ts/protocol'
+import type { Address, ExtensionName, VersionRules } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
@@ -60,13 +55,6 @@ export interface NativeFrame<TSelf = undefined> {
   readonly noteCppCrash?: NativeCall['noteCppCrash']
   readonly objects: NativeObjects
 }
-
-/**
- * A frame from a program that calls a function itself, as a test of a contract does. By default the rules are those of
- * 2.9, and work has no limit.
- */
-export type NativeFrameInit<TSelf = undefined> = Omit<NativeFrame<TSelf>, 'rules' | 'mayWork'> &
-  Partial<Pick<NativeFrame<TSelf>, 'rules' | 'mayWork'>>
 
 /** Objects that contracts return as addresses, such as open tables. */
 export interface NativeObjects {
@@ -150,7 +138,7 @@ export interface NativeFunction<TSelf = undefined> {
   /** Only built-in functions have it. */
   readonly administration?: Administration
   readonly criticalFields: ((args: readonly ArgumentValue[]) => readonly ByteText[]) | undefined
-  run(call: NativeFrameInit<TSelf>, args: readonly ArgumentValue[]): NativeResult
+  run(call: NativeFrame<TSelf>, args: readonly ArgumentValue[]): NativeResult
 }
 
 /** What a function of a native contract may return; the framework encodes it. */
@@ -216,7 +204,7 @@ export function functionsOf<TSelf>(): DeclareFunction<TSelf> {
       charges: details.charges ?? [],
       existsIn: details.existsIn,
       criticalFields: criticalFields && ((args) => criticalFields(...args)),
-      run: (call, args) => spread(run, isComplete(call) ? call : withDefaults(call), args),
+      run: (call, args) => spread(run, call, args),
     }
   }
 }
@@ -230,28 +218,6 @@ function spread<TSelf>(
   if (args.length === 0) return run(call)
   if (args.length === 1) return run(call, args[0]!)
   return args.length === 2 ? run(call, args[0]!, args[1]!) : run(call, ...args)
-}
-
-function isComplete<TSelf>(call: NativeFrameInit<TSelf>): call is NativeFrame<TSelf> {
-  return call.rules !== undefined && call.mayWork !== undefined
-}
-
-function withDefaults<TSelf>(call: NativeFrameInit<TSelf>): NativeFrame<TSelf> {
-  const { self, tables, suite, blockNumber, parentHash, origin, sender, gas, objects } = call
-  const { rules = DEFAULT_RULES, mayWork = () => true } = call
-  return {
-    self,
-    tables,
-    suite,
-    rules,
-    blockNumber,
-    parentHash,
-    origin,
-    sender,
-    gas,
-    mayWork,
-    objects,
-  }
 }
 
 interface ErasedDetails<TSelf> {

@@ -1,5 +1,4 @@
 import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol'
-import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
 import { isAdministrative } from '../closed-group/administration.ts'
 import { Gate } from '../closed-group/gate.ts'
@@ -51,7 +50,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
   return {
     open(context: NativeContext): NativeSession {
       // Contracts get the conditions of 2.x, also without an executor.
-      completeTables(context.tables).skipConditionChecks()
+      context.tables.skipConditionChecks()
       let dispatcher = dispatchers.get(context.suite)
       if (dispatcher === undefined) {
         dispatcher = new Dispatcher(context.suite, byAddress.values())

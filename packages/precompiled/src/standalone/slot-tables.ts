@@ -55,8 +55,10 @@ export function slotTables(address: Address, host: StandaloneHost): StateTables 
     accessList: [],
     isAuthorized: () => true,
     select,
+    first: (key) => select(key)[0],
     insert: write,
     update: write,
+    updateField: (key, _, value) => write(key, rowOf(value)),
     remove: (key) => write(key, rowOf('')),
   })
 

@@ -14,9 +14,8 @@ export interface AccountState {
   /**
    * Whether a contract creation may transfer an amount from the account. As in C++ nodes, an account of which a
    * rollback left only the table always may.
-   * @default depends on the balance
    */
-  canPay?(address: Address, amount: bigint): boolean
+  canPay(address: Address, amount: bigint): boolean
   /**
    * Writes the balance row again, reduced by an amount (default 0), as a contract creation does for its creator
    * (protocol/state §6).
@@ -43,8 +42,8 @@ export interface AccountState {
   /** SELFDESTRUCT at the end of a transaction: resets the account rows and keeps the storage. */
   kill(address: Address): void
   /** For overrides and development chains. Like `setCode` and `setStorage`, it creates the account when needed. */
-  setBalance?(address: Address, balance: bigint): void
-  setNonce?(address: Address, nonce: bigint): void
+  setBalance(address: Address, balance: bigint): void
+  setNonce(address: Address, nonce: bigint): void
   /** The same tables as a group with the extension `ethereum` sees them. Without it, only other groups can run. */
   ofEthereum?(): EthereumAccountState
 }
@@ -54,8 +53,6 @@ export interface AccountState {
  * all accounts, so `exists` says only whether there is a table for code and storage.
  */
 export interface EthereumAccountState extends AccountState {
-  setBalance(address: Address, balance: bigint): void
-  setNonce(address: Address, nonce: bigint): void
   /** Whether the account got its code before the extension was switched on. */
   isOlder(address: Address): boolean
 }

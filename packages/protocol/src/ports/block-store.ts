@@ -90,7 +90,7 @@ export interface BlockStore extends ChainHead {
   transactionCount(): TransactionCount
   codeOf(address: Address): Uint8Array
   /** Nonce and balance after the latest block. */
-  accountOf?(address: Address): AccountTotals
+  accountOf(address: Address): AccountTotals
   /**
    * Writes the next block in one batch. Resolves when it is durable. `proof` is stored with it and replaces the proof
    * of the previous block. Throws `LEDGER_NOT_NEXT_BLOCK` for another number or parent, without any change.
@@ -103,11 +103,10 @@ export interface BlockStore extends ChainHead {
   /**
    * The lowest block from which on all are present. After a snapshot, the blocks between block 0 and this one arrive in
    * the background, and reading them throws `LEDGER_BLOCK_PENDING`.
-   * @default 1
    */
-  firstBlock?(): number
+  firstBlock(): number
   /** Adds the blocks before the first one, in descending order. Throws `LEDGER_CORRUPT` for a block without a child. */
-  addOlder?(blocks: readonly OlderBlock[]): Promise<void>
+  addOlder(blocks: readonly OlderBlock[]): Promise<void>
   /** Proof for peers of this implementation that the last block was committed, if there is one. */
   commitProof(): Uint8Array | undefined
   /** Registers a listener for commits, in block order. The returned function removes it. */

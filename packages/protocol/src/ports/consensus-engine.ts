@@ -74,15 +74,20 @@ export interface SyncedBlockCheck {
     evidence: SyncedBlockEvidence,
   ): SyncedBlockVerdict
   /** Proof for peers of this implementation that the last block was committed, if known. */
-  commitProof?(hash: HashText): Uint8Array | undefined
+  commitProof(hash: HashText): Uint8Array | undefined
   /** Whether a node runs bcos-ts, according to its votes. Such nodes understand packets that 2.x does not have. */
-  isBcosTsPeer?(nodeId: NodeId): boolean
-  /** @deprecated Use {@link isBcosTsPeer}. */
-  isKin?(nodeId: NodeId): boolean
+  isBcosTsPeer(nodeId: NodeId): boolean
 }
 
-/** Decides the next block of a group, and checks downloaded ones. All nodes of a group run the same engine. */
-export interface ConsensusEngine extends Startable, SyncedBlockCheck {
+/**
+ * Decides the next block of a group, and checks downloaded ones. All nodes of a group run the same engine. An engine
+ * without proofs of commits leaves out `commitProof` and `isBcosTsPeer`.
+ */
+export interface ConsensusEngine
+  extends
+    Startable,
+    Pick<SyncedBlockCheck, 'checkSyncedBlock'>,
+    Partial<Omit<SyncedBlockCheck, 'checkSyncedBlock'>> {
   readonly type: 'pbft' | 'rpbft' | 'raft'
   /** Of an own engine. `type` is then that of the genesis file. */
   readonly name?: string | undefined

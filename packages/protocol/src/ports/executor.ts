@@ -2,7 +2,7 @@ import type { ByteText } from '@bcos-ts/common'
 import type { Block, BlockHeader } from '../block.ts'
 import type { Address } from '../primitives.ts'
 import type { Transaction } from '../transaction.ts'
-import type { Deadline, Patience } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
 import type { StateTables } from './state-tables.ts'
 
 /** An executed block and its changes. */
@@ -95,9 +95,6 @@ export interface SenderStanding {
   readonly fee?: bigint
 }
 
-/** @deprecated Use {@link SenderStanding}. */
-export type Standing = SenderStanding
-
 /**
  * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
  * went on. `indirectAdministration`: a contract has administered the group with the rights of the signer.
@@ -127,22 +124,22 @@ export interface BlockExecutor {
    */
   execute(block: Block, options?: ExecutionOptions): ExecutedBlock
   /** For a pool: a refusal if the sender may not write, or cannot pay in addition to the `reserved` fees. */
-  standingOf?(
+  standingOf(
     transaction: Transaction,
     sender: Address,
     reserved: bigint,
   ): SenderStanding | { readonly status: number; readonly reason: string }
   /** Executes serially and records the writes of each transaction. Slower, for reports. */
-  trace?(block: Block): BlockTrace
+  trace(block: Block): BlockTrace
   /** Which transactions can run at the same time, by the conflict keys that contracts declare now. */
-  segments?(block: Block): readonly BlockSegment[]
+  segments(block: Block): readonly BlockSegment[]
   /**
    * Executes on the state after the latest block, with the environment of that block. Errors of `deadline` are
    * rethrown.
    */
-  call(request: CallRequest, deadline?: Deadline | Patience): CallResult
+  call(request: CallRequest, deadline?: Deadline): CallResult
   /** Cheaper for many calls, each of which sees the writes of the earlier ones. Valid until one throws, or the turn ends. */
-  openCalls?(deadline?: Deadline): (request: CallRequest) => CallResult
+  openCalls(deadline?: Deadline): (request: CallRequest) => CallResult
 }
 
 /** Chain data that an executor reads in addition to its tables. */

@@ -1,8 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { DocumentService } from '../documents/ports.ts'
-import type { JsonObject } from '../json.ts'
 import type { HashText, NodeId } from '../primitives.ts'
-import type { Transaction } from '../transaction.ts'
 import type { Amop } from './amop.ts'
 import type { BlockStore, NodeRole } from './block-store.ts'
 import type { ChainIndex } from './chain-index.ts'
@@ -13,7 +11,7 @@ import type { P2pNetwork } from './network.ts'
 import type { StateInspector } from './state-inspector.ts'
 import type { Synchronizer } from './synchronizer.ts'
 import type { RowsOfKey } from './table-storage.ts'
-import type { ImportResult, SubmissionOutcome, TxPool } from './tx-pool.ts'
+import type { TxPool } from './tx-pool.ts'
 
 /** A running group, for its JSON-RPC methods. Other code uses its {@link GroupEntrance}, which also works across threads. */
 export interface GroupService {
@@ -27,9 +25,7 @@ export interface GroupService {
    * The same for clients. Long calls run outside of the consensus thread and are cancelled after a time limit with
    * `EXECUTOR_CALL_TOO_LONG`. The calls of different clients take turns.
    */
-  callAsync?(request: CallRequest, client?: string): CallResult | Promise<CallResult>
-  /** @deprecated Use {@link callAsync}. */
-  callApart?(request: CallRequest): CallResult | Promise<CallResult>
+  callAsync(request: CallRequest, client?: string): CallResult | Promise<CallResult>
   /** State, calls and traces at recent blocks. */
   readonly inspector?: StateInspector | undefined
   /** Transactions, events and tokens by address and time. */
@@ -64,29 +60,6 @@ export interface GroupService {
   timesOf?(hash: HashText): TransactionTimes | undefined
   /** Set by a group that runs on another thread. `entrance` of a node gives that of any group. */
   readonly entrance?: GroupEntrance | undefined
-  /** @deprecated Use `answer` of the entrance. */
-  handleInWorker?(request: string, sender: RequestSender): Promise<string>
-  /** @deprecated Use `answer` of the entrance. */
-  answerApart?(request: string, sender: ApartSender): Promise<string>
-  /** @deprecated Use `submit` of the entrance. */
-  submitInWorker?(submissions: readonly WorkerSubmission[]): Promise<readonly ImportResult[]>
-}
-
-/** @deprecated Use `GroupSubmission`. */
-export interface WorkerSubmission {
-  readonly transaction: Transaction
-  readonly onOutcome: ((outcome: SubmissionOutcome) => void) | undefined
-}
-
-/** The sender of a request that another thread answers. */
-export type RequestSender = ApartSender
-
-/** @deprecated Use {@link RequestSender}. */
-export interface ApartSender {
-  readonly refusals: 'now' | 'later'
-  readonly onReceipt?: ((receipt: JsonObject) => void) | undefined
-  /** Path of the URL, for the methods of Ethereum. */
-  readonly path?: string | undefined
 }
 
 /** Times of a transaction on one node, ms since 1970. Those of steps that have not happened yet are absent. */

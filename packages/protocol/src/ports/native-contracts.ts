@@ -107,16 +107,15 @@ export interface NativeSession {
   isNative(address: Address): boolean
   /**
    * Whether this call would use the rights of the origin to change settings, roles or permissions. It leaves no trace.
-   * Managing a contract that the transaction has created, which `isNew` tells, does not count. Without this method,
-   * contracts can make such calls in every group.
+   * Managing a contract that the transaction has created, which `isNew` tells, does not count.
    */
-  administers?(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean
+  administers(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean
   /** With `ownership`: the call in a transaction to 0x4012, if its signer is the successor of the account. */
-  successorCall?(origin: Address, input: Uint8Array): SuccessorCall | undefined
+  successorCall(origin: Address, input: Uint8Array): SuccessorCall | undefined
   /** With `ownership`: says that the account is retired, and names its successor. The text is part of the receipt. */
-  retirementOf?(account: Address): string | undefined
+  retirementOf(account: Address): string | undefined
   /** With `ownership`: whether the account is retired, or has lost its right to write. Its delegation then runs no code. */
-  isBarred?(account: Address): boolean
+  isBarred(account: Address): boolean
   /** Never throws because of its input. */
   call(call: NativeCall): NativeOutcome
   /**

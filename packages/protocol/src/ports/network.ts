@@ -46,7 +46,7 @@ export interface P2pNetwork extends Startable {
    * Whether a part of a message of this node has just arrived, and the rest has not. Its later messages wait behind that
    * one, so its silence is no failure. Without this method, large blocks on narrow links are sent more often.
    */
-  isReceiving?(nodeId: NodeId): boolean
+  isReceiving(nodeId: NodeId): boolean
   /**
    * Registers the only handler of a protocol id. Messages of one peer arrive in order. The returned function removes
    * it.

@@ -24,7 +24,7 @@ export interface ReportTable {
 
 /** A connection that is opened when it is needed, and again after an error. One call at a time. */
 export interface ReportDatabase {
-  /** Spreads tables that exist over the servers of a cluster. They stay usable when it fails. */
+  /** Spreads tables that exist over the servers of a cluster. They stay usable when it fails. Absent for servers without shards. */
   shard?(tables: readonly ReportTable[]): Promise<void>
   /** Creates the tables that do not exist. */
   create(tables: readonly ReportTable[]): Promise<void>
@@ -33,7 +33,7 @@ export interface ReportDatabase {
   /** Adds rows, or replaces those with their keys. Each has its values in the order of the columns. */
   write(table: ReportTable, rows: readonly (readonly ReportValue[])[]): Promise<void>
   /** Removes the rows that have all these values. */
-  remove?(table: ReportTable, values: Readonly<Record<string, string | number>>): Promise<void>
+  remove(table: ReportTable, values: Readonly<Record<string, string | number>>): Promise<void>
   /** Also ends a running call. */
   close(): Promise<void>
 }

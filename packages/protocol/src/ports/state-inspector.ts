@@ -128,7 +128,7 @@ export type TracerChoice =
  */
 export interface StateInspector {
   /** The same for one client. Long work of different clients takes turns. */
-  forClient?(client: string): StateInspector
+  forClient(client: string): StateInspector
   /** The oldest block whose state is known. */
   oldestBlock(): number
   /** Native contracts have one byte of code. */
@@ -142,7 +142,7 @@ export interface StateInspector {
     simulation: Simulation,
   ): Promise<SimulationResult & { readonly accessList: readonly AccessListEntry[] }>
   /** The results by block and position. */
-  simulateBlocks?(simulation: BlockSimulation): Promise<readonly (readonly SimulatedCall[])[]>
+  simulateBlocks(simulation: BlockSimulation): Promise<readonly (readonly SimulatedCall[])[]>
   /** The trace in geth's form. */
   traceCall(simulation: Simulation, tracer: TracerChoice): Promise<JsonObject>
   /** Executes a block again. Returns the trace of each transaction by position, or only that of position `only`. */

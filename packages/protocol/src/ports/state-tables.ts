@@ -58,10 +58,10 @@ export interface Table {
   /** Sets the given fields in every matching row. */
   update(key: ByteText, values: Entry, write: { condition?: Condition; writer: Writer }): number
   remove(key: ByteText, write: { condition?: Condition; writer: Writer }): number
-  /** The same as `select(key)[0]`, but cheaper. Read it before the next write. Optional. */
-  first?(key: ByteText): Pick<Entry, 'get'> | undefined
-  /** The same as `update` with one field and without a condition, but cheaper. Optional. */
-  updateField?(key: ByteText, field: string, value: ByteText, writer: Writer): number
+  /** The same as `select(key)[0]`, but cheaper. Read it before the next write. */
+  first(key: ByteText): Pick<Entry, 'get'> | undefined
+  /** The same as `update` with one field and without a condition, but cheaper. */
+  updateField(key: ByteText, field: string, value: ByteText, writer: Writer): number
 }
 
 /** Part of one table in the state hash, to compare two nodes row by row. */
@@ -108,16 +108,16 @@ export interface StateTables {
   committedRows(table: string, key: ByteText): readonly StoredRow[]
   /**
    * Last account gas that this block wrote. It takes precedence over the rows of the accounts and ignores rollbacks, as
-   * in C++ nodes. Optional.
+   * in C++ nodes.
    */
   readonly accountGas?: Map<Address, bigint>
 
   /** Reports all later work to this meter. */
-  reportTo?(meter: TableMeter): void
+  reportTo(meter: TableMeter): void
   /** Accepts conditions and options of writes in any form. Only for a committed block that was executed without these checks. */
-  skipArgumentChecks?(): void
-  /** From now on, conditions, entries and rollbacks have all oddities of 2.x (protocol/tables §5), as contracts need. Optional. */
-  skipConditionChecks?(): void
+  skipArgumentChecks(): void
+  /** From now on, conditions, entries and rollbacks have all oddities of 2.x (protocol/tables §5), as contracts need. */
+  skipConditionChecks(): void
 
   /** The result is valid until the end of the transaction, or until a rollback to an earlier savepoint. */
   savepoint(): number
@@ -127,27 +127,27 @@ export interface StateTables {
    * The same, and closes the tables whose creation is reverted, which `rollback` leaves open until the end of the block.
    * Groups with the extension `ethereum` need it.
    */
-  undo?(savepoint: number): void
+  undo(savepoint: number): void
   /** Discards rollback information. Called after each transaction. */
   endTransaction(): void
 
   /** The state root: a hash over the tables that this block has written (protocol/state §4); zero without any. */
   stateRoot(): Uint8Array
   hashedTables(): readonly HashedTable[]
-  /** The same by row, also after {@link finish}. Optional. */
+  /** The same by row, also after {@link finish}. Absent for an executor that keeps its state elsewhere. */
   hashedRows?(): readonly HashedRows[]
   /**
    * Sets the only row of many keys in a system table outside of the state root, more cheaply than insertions with
    * `replacesKey`. The rows appear only in {@link finish}, so the table must not be used afterwards. The tables keep the
-   * maps. Returns `false`, and writes nothing, if the block has opened the table. Optional.
+   * maps. Returns `false`, and writes nothing, if the block has opened the table.
    */
-  putAll?(table: string, rows: ReadonlyMap<ByteText, Map<string, ByteText>>): boolean
+  putAll(table: string, rows: ReadonlyMap<ByteText, Map<string, ByteText>>): boolean
   /**
    * Keeps ids free for rows that the caller adds to the batch itself: the given number for each of these tables, which `putAll`
    * would accept. {@link finish} fills the result with the first id of each. `undefined`, and nothing is reserved, if the rows
-   * must go through the tables. Optional.
+   * must go through the tables.
    */
-  reserveIds?(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> | undefined
+  reserveIds(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> | undefined
   /**
    * Assigns ids to new rows and returns all writes. Throws `STORAGE_BLOCK_GAP` for a number that skips a block. Later
    * changes, and a second call, throw `STATE_FINISHED`.
@@ -249,7 +249,7 @@ export interface TableMeter {
   /** So much text must be hashed and stored. */
   write(bytes: number): void
   /** A table is created, as for each new contract. */
-  create?(): void
+  create(): void
   /** A committed row is both changed and inserted under another key, which ends a C++ node (protocol/tables §9). */
-  noteCppCrash?(): void
+  noteCppCrash(): void
 }

@@ -35,36 +35,34 @@ export interface Synchronizer extends Startable {
   /** More than 20 blocks behind: consensus pauses, and clients are refused (protocol/synchronisation §5). */
   isFarBehind(): boolean
   /** Whether a member must be taken for a C++ node (protocol/shares §7). */
-  hasCppMembers?(): boolean
+  hasCppMembers(): boolean
   /** The same for the sealers. */
-  cppSealers?(): CppSealers
+  cppSealers(): CppSealers
   /** Beside C++ members: whether a verdict on a pending transaction could rest on a head that peers have passed. */
-  isHeadInDoubt?(transaction: HashText): boolean
+  isHeadInDoubt(transaction: HashText): boolean
   /**
    * A quorum signed the next block, but its execution has another result on this node. The group makes no progress here
    * until a matching block arrives or the node restarts.
    */
-  difference?(): ExecutionDifference | undefined
+  difference(): ExecutionDifference | undefined
   /**
    * The proof that the group has committed the newest block, which has this hash. A node that lacks the proof asks its
    * peers, so a later call may return it.
    */
-  commitProof?(hash: HashText): Uint8Array | undefined
+  commitProof(hash: HashText): Uint8Array | undefined
   /**
    * Moves received transactions whose signatures are not checked yet into the pool first, and sends those of clients
    * that gossip still collects.
    */
-  prioritize?(transactions: readonly HashText[]): void
+  prioritize(transactions: readonly HashText[]): void
   /**
    * Consensus waits for this write, and may already have the next block. No download begins meanwhile. Returns a promise
    * that ends as `write` does.
    */
-  yieldTo?(write: Promise<void>): Promise<void>
-  /** @deprecated Use {@link prioritize}. It stays required, because custom engines call it without a check. */
-  hasten(transactions: readonly HashText[]): void
+  yieldTo(write: Promise<void>): Promise<void>
   /**
    * Resolves with `true` when f + 1 sealers, and at least two, have a transaction of this node's pool, or when a block
    * contains it. The failure of this node then does not lose it. Resolves with `false` after the time limit.
    */
-  whenHeld?(transaction: HashText, timeoutMs: number): Promise<boolean>
+  whenHeld(transaction: HashText, timeoutMs: number): Promise<boolean>
 }

@@ -70,15 +70,15 @@ export interface TxPool {
   /** Imports a transaction of a peer. */
   import(transaction: Transaction, from: NodeId): ImportResult
   /** Announces transactions that are submitted or imported next, so that a database server is asked once for all senders. */
-  prefetch?(transactions: readonly Transaction[]): void
+  prefetch(transactions: readonly Transaction[]): void
   has(hash: HashText): boolean
   get(hash: HashText): Transaction | undefined
   /** Without Ethereum transactions that wait for an earlier nonce. */
   size(): number
   /** The bytes that count for the limit of the pool; 0 while it has only transactions that a leader holds back on purpose. */
-  dueBytes?(): number
+  dueBytes(): number
   /** The nonce for the next Ethereum transaction of an account: its counter, and those that wait without a gap. */
-  nextNonce?(account: Address): bigint
+  nextNonce(account: Address): bigint
   /** Pending transactions in order of arrival, at most `limit`. */
   pending(limit?: number): readonly Transaction[]
   /**
@@ -92,23 +92,23 @@ export interface TxPool {
    * The reason why these transactions must not be in the next block, or `undefined`. Does not check signatures.
    * `anyGroup` is one of them whose chain and group ids have no meaning.
    */
-  checkProposal?(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined
+  checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined
   /**
    * Removes a transaction that needs too much work, or has this hazard. Notifies its submitter, and refuses it when it
    * arrives later. If only reports of sealers are the reason, a refusal without a hazard ends with the pause of the sender.
    */
-  dropForWork?(hash: HashText, hazard?: Hazard, isReported?: boolean): void
+  dropForWork(hash: HashText, hazard?: Hazard, isReported?: boolean): void
   /** The same for a transaction that this node has sent to no peer, so that no C++ pool has it. */
-  dropUnsent?(hash: HashText, hazard?: Hazard): void
+  dropUnsent(hash: HashText, hazard?: Hazard): void
   /** While it is true, a leader tries every block, and no sealer signs one that would end a C++ node. */
-  hasCppMembers?(): boolean
+  hasCppMembers(): boolean
   /** Another sealer refuses this hazard. That alone drops nothing. */
-  noteHazard?(hash: HashText, hazard: Hazard): void
+  noteHazard(hash: HashText, hazard: Hazard): void
   /** The hazards that this proposal must not have, whatever the own settings, because other sealers keep refusing them. */
-  disputedHazards?(transactions: readonly Transaction[]): readonly Hazard[]
-  onDroppedForWork?(listener: (hash: HashText) => void): () => void
+  disputedHazards(transactions: readonly Transaction[]): readonly Hazard[]
+  onDroppedForWork(listener: (hash: HashText) => void): () => void
   /** The reason why a transaction was removed, if `dropForWork` did it. */
-  workRefusalOf?(hash: HashText): ImportResult | undefined
+  workRefusalOf(hash: HashText): ImportResult | undefined
   /** Registers a listener for added transactions. `from` is the peer that sent it; `undefined` for a client. */
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void
 }

@@ -2,7 +2,7 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Address } from '../primitives.ts'
 import type { LogEntry } from '../receipt.ts'
 import type { VersionRules } from '../version.ts'
-import type { Deadline, Patience } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
 
 /** The instruction that starts a new frame. */
 export type CallKind = 'call' | 'callcode' | 'delegatecall' | 'staticcall' | 'create' | 'create2'
@@ -86,7 +86,7 @@ export interface VmStep {
   readonly returnData: Uint8Array
 }
 
-/** Learns what only the machine knows. */
+/** Learns what only the machine knows. A tracer has the methods for what it wants to learn. */
 export interface VmTracer {
   /** A call or creation that starts no frame, because of its value or its depth. */
   skipped?(message: VmMessage): void
@@ -105,8 +105,6 @@ export interface VmHost {
   readonly refund?: number
   /** Only for read-only calls. */
   readonly deadline?: Deadline | undefined
-  /** @deprecated Use {@link deadline}. */
-  readonly patience?: Patience | undefined
   /**
    * Counts work for the limit of proposals; throws to stop the code. A frame reports the gas of its own instructions, at
    * intervals and before each turn ends. The sum must not depend on the intervals.
@@ -199,8 +197,8 @@ export interface VmCode {
 export interface EthereumContracts {
   has(address: Address): boolean
   gas(address: Address, input: Uint8Array): bigint
-  /** The real cost of a call, in gas of ordinary instructions. @default its gas */
-  work?(address: Address, input: Uint8Array): number
+  /** The real cost of a call, in gas of ordinary instructions. */
+  work(address: Address, input: Uint8Array): number
   /** `undefined` for a failure. */
   run(address: Address, input: Uint8Array): Uint8Array | undefined
   /** The contracts of a format version. Absent when they are the same for all. */

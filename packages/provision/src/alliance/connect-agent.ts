@@ -4,7 +4,7 @@ import type { ControlAddress } from '@bcos-ts/alliance/agent'
 import { filesOf, readJson } from './settings.ts'
 
 /** Returns a client for the control interface of the agent in `folder`. Throws `ALLIANCE_NO_AGENT`. */
-export function connectAgent(folder: string): Required<AllianceControl> {
+export function connectAgent(folder: string): AllianceControl {
   const { control } = filesOf(folder)
   if (!existsSync(control) || readFileSync(control, 'utf8') === '') throw new NoAgentError(folder)
   const { port, token } = readJson<ControlAddress>(control)

@@ -27,8 +27,6 @@ export interface ChainPlan {
   /** All files to write. Folders are implied by their paths. */
   readonly files: readonly PlannedFile[]
   readonly nodes: readonly PlannedNode[]
-  /** @deprecated Always empty. */
-  readonly warnings: readonly string[]
 }
 
 /** A node of the new chain: its address and folder, and its keys. */
@@ -60,7 +58,6 @@ export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
   return {
     files: [...authorityTree(authorities), ...hosts.flat()],
     nodes: members.map(plannedNode),
-    warnings: [],
   }
 }
 

@@ -3,8 +3,8 @@
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import type { Declaration, CompleteServices } from '../method.ts'
 import type { Turns } from '../turns.ts'
@@ -33,7 +33,7 @@ export interface EthereumOptions {
 }
 
 export interface Context extends CompleteServices {
-  readonly group: CompleteGroup
+  readonly group: GroupService
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns

@@ -4,8 +4,8 @@
  */
 import { randomBytes } from 'node:crypto'
 import { bytesToBigInt, type Clock, SteadyClock, to0x } from '@bcos-ts/common'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Release } from '../clients/registrations.ts'
 import { quantity } from '../views/format.ts'
 import { BloomIndex } from './bloom-index.ts'
@@ -175,7 +175,7 @@ export class Filters {
     return this.#filters.delete(id)
   }
 
-  #listen(group: CompleteGroup): void {
+  #listen(group: GroupService): void {
     this.#stopListening ??= group.pool.onAdded((transaction) => {
       if (!isListedPending(group, transaction)) return
       if (this.#arrivals.push(transaction.hashText) < 2 * ARRIVALS_KEPT) return

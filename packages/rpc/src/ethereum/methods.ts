@@ -1,7 +1,6 @@
 import type { Clock } from '@bcos-ts/common'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { ParsedRequest } from '@bcos-ts/protocol/ports'
+import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import type {
@@ -100,7 +99,7 @@ export class EthereumMethods {
   }
 
   /** A group that has failed and will continue keeps `/`: its clients must not see another chain. */
-  groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): CompleteGroup {
+  groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): GroupService {
     const { node } = this.#parts.services
     const named = (GROUP_PATH.exec(path) ?? NUMBER_PATH.exec(path))?.[1] ?? ''
     const isVisible = (id: number): boolean => groups?.has(id) ?? true
@@ -109,7 +108,7 @@ export class EthereumMethods {
         .groups()
         .map(({ id }) => id)
         .filter(isVisible)
-    const waiting = (): number[] => node.waitingGroups().filter(isVisible)
+    const waiting = (): number[] => node.waitingGroups?.().filter(isVisible) ?? []
     const id = named === '' ? Math.min(...ids(), ...waiting()) : named
     const group = /^\d{1,5}$/.test(String(id)) ? node.group(Number(id)) : undefined
     if (group !== undefined && isVisible(group.id)) return group
@@ -145,7 +144,7 @@ export class EthereumMethods {
 
   #builtIn(
     call: Call,
-    group: CompleteGroup,
+    group: GroupService,
     method: string,
     params: Params,
   ): JsonValue | Promise<JsonValue> {
@@ -166,7 +165,7 @@ export class EthereumMethods {
       .then(([answer]) => resultOf(answer!))
   }
 
-  #contextOf(call: Call, group: CompleteGroup): FilterContext {
+  #contextOf(call: Call, group: GroupService): FilterContext {
     const known = this.#contexts.get(call)
     if (known?.group === group) return known
     const { services, options, clock, turns, registrations } = this.#parts
@@ -176,7 +175,7 @@ export class EthereumMethods {
     return context
   }
 
-  #filtersOf({ id }: CompleteGroup): Filters {
+  #filtersOf({ id }: GroupService): Filters {
     const known = this.#filters.get(id)
     if (known !== undefined) return known
     const filters = new Filters(this.#parts.clock)

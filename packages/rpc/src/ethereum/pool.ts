@@ -4,8 +4,8 @@
  */
 import type { Transaction } from '@bcos-ts/protocol'
 import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 import { addressText, quantity } from '../views/format.ts'
 import type { Context, Methods } from './context.ts'
 import { overLimit } from './errors.ts'
@@ -16,7 +16,7 @@ import { pendingView } from './views.ts'
 /** Transactions in an answer of `txpool_content`. */
 const CONTENT_MAX = 10_000
 
-export function isListedPending({ chain }: CompleteGroup, transaction: Transaction): boolean {
+export function isListedPending({ chain }: GroupService, transaction: Transaction): boolean {
   return !isHeartbeat(transaction) || !hasExtension(chain)
 }
 

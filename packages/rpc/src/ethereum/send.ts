@@ -5,9 +5,8 @@
 import { isBcosError, systemTimers } from '@bcos-ts/common'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { GroupService, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import {
   type Call,
   groupOf,
@@ -27,9 +26,9 @@ const SYNC_MAX_MS = 60_000
 const STILL_PENDING = 4
 
 /** The extension is never switched off, and a read for each transaction would cost as much as decoding it. */
-const withExtension = new WeakSet<CompleteGroup>()
+const withExtension = new WeakSet<GroupService>()
 
-function groupWithExtension({ call, groupId }: SubmissionRequest): CompleteGroup {
+function groupWithExtension({ call, groupId }: SubmissionRequest): GroupService {
   const group = groupOf(call, groupId)
   if (withExtension.has(group)) return group
   if (!hasExtension(group.chain)) {

@@ -5,7 +5,6 @@
 import { to0x, utf8 } from '@bcos-ts/common'
 import { keccak256, standardSuite } from '@bcos-ts/crypto'
 import { logBloom, TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol'
-import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type { SimulatedCall, StateInspector } from '@bcos-ts/protocol/ports'
 import { addressText, quantity } from '../views/format.ts'
@@ -40,7 +39,7 @@ export async function simulateBlocks(
   const block = knownBlock(chain, tag)
   const parent = headerView(context, listedBlock(context, block))
   const blocks = planBlocks(request, chain, block, isHeadTag(tag) ? nextMs : 0n)
-  const results = await completeInspector(inspector).simulateBlocks({
+  const results = await inspector.simulateBlocks({
     block,
     blocks,
     logsPayments: flag('traceTransfers'),

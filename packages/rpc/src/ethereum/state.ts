@@ -5,7 +5,6 @@
 import { to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
-import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type {
   AccountTotals,
@@ -42,7 +41,7 @@ const OF_INSTRUCTIONS: ReadonlySet<number> = new Set([
 ])
 
 export function inspectorOf({ group, client = '' }: Context): StateInspector {
-  if (group.inspector !== undefined) return completeInspector(group.inspector).forClient(client)
+  if (group.inspector !== undefined) return group.inspector.forClient(client)
   throw refused(
     `the parts of group ${group.id} cannot inspect its state: use the method call of 2.x`,
   )
@@ -52,8 +51,8 @@ async function totalsOf(context: Context, [given, block]: Params): Promise<Accou
   const { chain } = context.group
   const address = readAddress(given, 'address')
   const number = knownBlock(chain, block)
-  const latest = number === chain.height() ? chain.accountOf?.(address) : undefined
-  return latest ?? inspectorOf(context).account(address, number)
+  if (number === chain.height()) return chain.accountOf(address)
+  return inspectorOf(context).account(address, number)
 }
 
 function nextTimestampOf({ options, clock, group }: Context): bigint {

@@ -145,5 +145,5 @@ export const getBlockHeaderByHash: Method = method(
 
 /** Wei of the coin of the extension `ethereum`. Only in this implementation. */
 export const getBalance: Method = method(['i', 's'], (call, [groupId, address]) =>
-  quantity(memberGroupOf(call, groupId).chain.accountOf?.(parseAddress(address)).balance ?? 0n),
+  quantity(memberGroupOf(call, groupId).chain.accountOf(parseAddress(address)).balance),
 )

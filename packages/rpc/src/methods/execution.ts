@@ -4,7 +4,6 @@
  */
 import { isBcosError, to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
-import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type { CallRequest, CallResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
@@ -55,7 +54,7 @@ export const callAtBlock: Method = method(
     const { from, to, data } = callRequest(request)
     if (inspector === undefined || block < 0 || block > chain.height()) return null
     try {
-      const ofClient = completeInspector(inspector).forClient(context.caller.client ?? '')
+      const ofClient = inspector.forClient(context.caller.client ?? '')
       const { status, output } = await ofClient.simulate({ block, from, to, data, value: 0n })
       return { output: to0x(output), status: quantity(status) }
     } catch (error) {

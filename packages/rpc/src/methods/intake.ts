@@ -6,8 +6,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
 import { type HashText, hashTextsOf, recoverSenders, type Transaction } from '@bcos-ts/protocol'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
-import type { GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
+import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
 import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
 
 /**
@@ -131,7 +130,7 @@ function decoded(
 
 /** Each group gets its transactions together. */
 function pass(slice: readonly Waiting[], transactions: readonly (Transaction | undefined)[]): void {
-  const byGroup = new Map<CompleteGroup, Checked[]>()
+  const byGroup = new Map<GroupService, Checked[]>()
   for (let i = 0; i < slice.length; i++) {
     const waiting = slice[i]!
     const { request } = waiting

@@ -3,11 +3,11 @@
  * @module
  */
 import { to0x, toHex } from '@bcos-ts/common'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import {
   type ConsensusStatus,
   type ExecutionDifference,
+  type GroupService,
   P2pModule,
   protocolIdOf,
   type SealerProgress,
@@ -24,12 +24,12 @@ export const getPbftView: Method = method(['i'], (call, [groupId]) => {
 })
 
 /** Number of connected group members. */
-function connectedMembers(call: Call, group: CompleteGroup): number {
+function connectedMembers(call: Call, group: GroupService): number {
   const { sealers, observers } = group.chain.membership()
   return [...sealers, ...observers].filter((id) => call.node.network.isConnected(id)).length
 }
 
-function commonStatus(call: Call, group: CompleteGroup, status: ConsensusStatus): JsonObject {
+function commonStatus(call: Call, group: GroupService, status: ConsensusStatus): JsonObject {
   const moduleId = group.consensus.type === 'raft' ? P2pModule.raft : P2pModule.pbft
   const sealers = status.sealers.map((id, index) => [`sealer.${index}`, id] as const)
   return {
@@ -89,7 +89,7 @@ function sealerView(sealer: SealerProgress): JsonObject {
 }
 
 /** Consensus is then inactive, whatever its engine. */
-function haltedView(call: Call, group: CompleteGroup, difference: ExecutionDifference): JsonObject {
+function haltedView(call: Call, group: GroupService, difference: ExecutionDifference): JsonObject {
   const { height, expectedHash, file, row, receipt } = difference
   const places = [
     ...(row === null ? [] : [`first row that differs: ${row.table}[${row.key}]`]),
@@ -151,7 +151,7 @@ export const getConsensusProgress: Method = method(['i'], (call, [groupId]): Jso
     proposal: progress.proposal ?? null,
     patienceMs: progress.patienceMs ?? null,
     pendingTransactions: group.pool.size(),
-    clockOffsetMs: group.clockOffsetMs() ?? null,
+    clockOffsetMs: group.clockOffsetMs?.() ?? null,
     sealers: progress.sealers.map(sealerView),
   }
 })
@@ -162,7 +162,7 @@ export const getConsensusProgress: Method = method(['i'], (call, [groupId]): Jso
  */
 export const getBlockLanes: Method = method(['i', 's'], (call, [groupId, number]): JsonValue => {
   const group = activeGroupOf(call, groupId)
-  const segments = group.segments(existingNumber(group.chain, number))
+  const segments = group.segments?.(existingNumber(group.chain, number))
   return segments?.map(({ start, end, units = null }) => ({ start, end, units })) ?? null
 })
 

@@ -20,7 +20,7 @@ const POSITION = /^(\d{1,9}):(.*)$/s
 export const getTables: Method = method(['i', 's', 'i'], async (call, [groupId, after, count]) => {
   const prefix = userTable('', call.rules)
   const from = prefix + utf8ToText(after)
-  const keys = memberGroupOf(call, groupId).rowsOf(SystemTableName.tables, from)
+  const keys = memberGroupOf(call, groupId).rowsOf?.(SystemTableName.tables, from)
   if (keys === undefined) return null
   const tables: JsonObject[] = []
   const countMax = pageSize(count)
@@ -49,7 +49,7 @@ export const getTableRows: Method = method(
   async (call, [groupId, name, position, count]) => {
     const [, skipped = '0', key = ''] = POSITION.exec(position) ?? []
     const table = userTable(utf8ToText(name), call.rules)
-    const keys = memberGroupOf(call, groupId).rowsOf(table, key)
+    const keys = memberGroupOf(call, groupId).rowsOf?.(table, key)
     return keys === undefined
       ? null
       : readPage(keys, { key, skipped: Number(skipped), countMax: pageSize(count) })

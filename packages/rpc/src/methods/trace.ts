@@ -1,5 +1,4 @@
 import { isBcosError } from '@bcos-ts/common'
-import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import { memberGroupOf, method, type Method } from '../method.ts'
 import { parseHash } from '../params.ts'
 
@@ -14,7 +13,7 @@ export const getTransactionTrace: Method = method(['i', 's'], async (call, [grou
   if (inspector === undefined) return { oldestBlock: chain.height() + 1 }
   try {
     const tracer = { name: 'callTracer', withRows: true } as const
-    const ofClient = completeInspector(inspector).forClient(call.caller.client ?? '')
+    const ofClient = inspector.forClient(call.caller.client ?? '')
     const traces = await ofClient.traceBlock(mined.blockNumber, tracer, mined.index)
     const { rows = [], ...frame } = traces.at(-1) ?? {}
     return { call: frame, rows }

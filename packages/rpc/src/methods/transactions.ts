@@ -5,9 +5,8 @@
 import { deflateSync } from 'node:zlib'
 import { to0x, utf8 } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
-import type { BlockStore } from '@bcos-ts/protocol/ports'
+import type { BlockStore, GroupService } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import {
   activeGroupOf,
@@ -118,7 +117,7 @@ interface Range {
   readonly isCompressed: boolean
 }
 
-function batchReceipts(call: Call, group: CompleteGroup, number: number, range: Range): JsonValue {
+function batchReceipts(call: Call, group: GroupService, number: number, range: Range): JsonValue {
   const { block, hash } = blockAt(group.chain, number)
   const from = parseIndex(range.from)
   const total = block.receipts.length
@@ -182,7 +181,7 @@ export const getBatchReceiptsByBlockHashAndRange: Method = method(
  * for others.
  */
 export const getTransactionTimes: Method = method(['i', 's'], (call, [groupId, hash]) => {
-  const times = memberGroupOf(call, groupId).timesOf(parseHash(hash))
+  const times = memberGroupOf(call, groupId).timesOf?.(parseHash(hash))
   if (times === undefined) return null
   return {
     nodeId: call.node.nodeId,

@@ -16,14 +16,6 @@ export interface RecordEngine {
   readonly gcm: GcmEngine
 }
 
-/** A {@link RecordEngine} from a program. The default engine supplies what is left out. */
-export type RecordEngineInit = Omit<RecordEngine, 'hash' | 'gcm'> &
-  Partial<Pick<RecordEngine, 'hash' | 'gcm'>>
-
-/** Some programs leave out `hash` and `gcm`, and others read them unchecked. Only `any` allows both. */
-// oxlint-disable-next-line typescript/no-explicit-any
-export type UncheckedRecordEngine = Omit<RecordEngine, 'hash' | 'gcm'> & { hash?: any; gcm?: any }
-
 /** SM2 for the handshake. */
 export interface HandshakeEngine {
   sign(message: Uint8Array, keys: Sm2KeyPair): Uint8Array

@@ -13,7 +13,7 @@ import {
 } from 'node:crypto'
 import { nodeSm4Gcm, opensslSm2, opensslSm2Multiplier } from '@bcos-ts/crypto/node'
 import { type Sm4CbcDecryption, wasmSm2, wasmSm4CbcDecryption } from '@bcos-ts/crypto/wasm'
-import type { HandshakeEngine, RecordEngine, RecordEngineInit } from './engine-ports.ts'
+import type { HandshakeEngine, RecordEngine } from './engine-ports.ts'
 import { portableEngine, portableHandshakeEngine } from './portable-engine.ts'
 
 function once<T>(create: () => T): () => T {
@@ -58,23 +58,6 @@ const openssl: RecordEngine = {
 
 export const fastestEngine: RecordEngine =
   getHashes().includes('sm3') && getCiphers().includes('sm4-cbc') ? openssl : portableEngine
-
-export function completeEngine(given: RecordEngineInit): RecordEngine {
-  if (isComplete(given)) return given
-  return {
-    hash: (bytes) => given.hash?.(bytes) ?? fastestEngine.hash(bytes),
-    hmac: (key, ...parts) => given.hmac(key, ...parts),
-    encryptCbc: (key, iv, plain) => given.encryptCbc(key, iv, plain),
-    decryptCbc: (key, iv, cipherText) => given.decryptCbc(key, iv, cipherText),
-    get gcm() {
-      return given.gcm ?? fastestEngine.gcm
-    },
-  }
-}
-
-/** Does not read `gcm`, which loads an engine at first use. */
-const isComplete = (engine: RecordEngineInit): engine is RecordEngine =>
-  'hash' in engine && 'gcm' in engine
 
 export const fastestHandshakeEngine: () => HandshakeEngine = once(() => {
   const native = opensslSm2()

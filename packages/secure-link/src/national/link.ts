@@ -17,8 +17,8 @@ import { LinkFailedError } from '../failure.ts'
 import { Alert, alertOfPeer, isAboutCertificates, refusal, unexpected } from './alert.ts'
 import { ClientHandshake } from './client-handshake.ts'
 import { faultOfOwn, type LinkCredentials } from './credentials.ts'
-import type { HandshakeEngine, RecordEngine, UncheckedRecordEngine } from './engine-ports.ts'
-import { completeEngine, fastestEngine, fastestHandshakeEngine } from './engine.ts'
+import type { HandshakeEngine, RecordEngine } from './engine-ports.ts'
+import { fastestEngine, fastestHandshakeEngine } from './engine.ts'
 import type { HandshakeOutput, HandshakeSettings } from './handshake.ts'
 import { MessageReader } from './messages.ts'
 import type { NationalPeer } from './peer.ts'
@@ -65,7 +65,7 @@ export interface NationalLinkInit {
   /** Server: whether clients need a certificate. Suites with ECDHE always require one. @default 'required' */
   readonly clientCertificate?: 'required' | 'optional' | 'none'
   /** @default OpenSSL if it supports SM3 and SM4 */
-  readonly engine?: RecordEngine | UncheckedRecordEngine
+  readonly engine?: RecordEngine
   /** SM2 for the handshake. @default OpenSSL and WebAssembly where they exist */
   readonly sm2?: HandshakeEngine
 }
@@ -283,7 +283,7 @@ function settingsOf(init: NationalLinkInit): HandshakeSettings {
     credentials,
     random: init.random ?? systemRandom,
     clock: init.clock ?? systemClock,
-    records: completeEngine(init.engine ?? fastestEngine),
+    records: init.engine ?? fastestEngine,
     sm2: init.sm2 ?? fastestHandshakeEngine(),
     trustsAnybody: init.trustsAnybody ?? false,
     host: init.host,

@@ -28,6 +28,10 @@ function smuggling(
       import: (transaction, from) => pool.import(transaction, from),
       size: () => pool.size(),
       onAdded: (listener) => pool.onAdded(listener),
+      checkProposal: () => undefined,
+      dropForWork: () => {},
+      hasCppMembers: () => false,
+      disputedHazards: () => [],
       fetch: (limit, except, bytesMax) => {
         const honest = pool.fetch(limit, except, bytesMax)
         const smuggled = honest.length === 0 ? undefined : extra(honest)

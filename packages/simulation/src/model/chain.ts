@@ -17,6 +17,7 @@ import {
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import {
+  type AccountTotals,
   type BlockCommitted,
   type BlockStore,
   type CryptoSuite,
@@ -37,9 +38,6 @@ export type MembershipSchedule = (height: number) => {
   /** rPBFT: the working sealers; otherwise all. */
   readonly workingSealers?: readonly NodeId[]
 }
-
-/** @deprecated Use {@link MembershipSchedule}. */
-export type Membering = MembershipSchedule
 
 /** Committee settings of an rPBFT chain. */
 export interface ModelEpoch {
@@ -295,6 +293,18 @@ export class ModelChain implements BlockStore {
       throw new BcosError('EXECUTOR_WORK_LIMIT', `transaction ${index} never ends`, { details })
     }
     return executeModel(this.head(), block, this.#init.suite)
+  }
+
+  accountOf(): AccountTotals {
+    return { nonce: 0n, balance: 0n }
+  }
+
+  firstBlock(): number {
+    return 1
+  }
+
+  addOlder(): Promise<void> {
+    return Promise.reject(new RangeError('this chain has all of its blocks'))
   }
 
   commitProof(): Uint8Array | undefined {

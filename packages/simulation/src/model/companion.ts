@@ -42,7 +42,7 @@ export interface CompanionInit {
   /** The engine, after its creation. */
   engine(): Pick<
     ConsensusEngine,
-    'checkSyncedBlock' | 'commitProof' | 'isBcosTsPeer' | 'isKin' | 'onBlockCommitted'
+    'checkSyncedBlock' | 'commitProof' | 'isBcosTsPeer' | 'onBlockCommitted'
   >
   execute(block: Block): ExecutedBlock
 }

@@ -1,8 +1,11 @@
+import type { PbftHost } from '@bcos-ts/consensus'
 import type { Block, HashText, NodeId, Transaction } from '@bcos-ts/protocol'
-import type { ImportResult, TxPool } from '@bcos-ts/protocol/ports'
+import type { ImportResult } from '@bcos-ts/protocol/ports'
 
-/** Pending transactions in order of arrival. Mined ones are refused. */
-export class ModelPool implements Pick<TxPool, 'get' | 'import' | 'fetch' | 'size' | 'onAdded'> {
+type EnginePool = PbftHost['pool']
+
+/** Pending transactions in order of arrival. Mined ones are refused. It trusts every proposal. */
+export class ModelPool implements EnginePool {
   readonly #waiting = new Map<HashText, Transaction>()
   readonly #mined = new Set<HashText>()
   readonly #listeners = new Set<(transaction: Transaction, from: NodeId | undefined) => void>()
@@ -37,6 +40,11 @@ export class ModelPool implements Pick<TxPool, 'get' | 'import' | 'fetch' | 'siz
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)
   }
+
+  readonly checkProposal = (): undefined => undefined
+  readonly dropForWork = (): void => {}
+  readonly hasCppMembers = (): boolean => false
+  readonly disputedHazards = (): readonly [] => []
 
   removeMined(block: Block): void {
     for (const { hashText } of block.transactions) {

@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import {
   type BlockCommitter,
   type CommitBlock,
@@ -46,7 +47,12 @@ export class ShippingLedger implements Companion {
       },
       {
         ...shared,
-        executor: { execute: (block) => init.execute(block) },
+        executor: {
+          execute: (block) => init.execute(block),
+          trace: () => {
+            throw new InvalidArgumentError('block', 'must have rows, which a simulated one lacks')
+          },
+        },
         pool: this.pool,
         committer: this.#committer,
         consensus: {

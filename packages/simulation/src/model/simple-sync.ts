@@ -47,7 +47,9 @@ export class SimpleSync implements Companion {
     const { chain } = init
     this.commit = (executed, signatures, proof) => chain.commit(executed, signatures, proof)
     this.sync = {
-      hasten: () => {},
+      prioritize: () => {},
+      difference: () => undefined,
+      yieldTo: (write) => write,
       isSyncing: () => this.#isSyncing(),
       isFarBehind: () => this.#known() - chain.height() > FAR_BEHIND_BLOCKS,
       status: () => ({

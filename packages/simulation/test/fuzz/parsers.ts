@@ -17,7 +17,7 @@ import { certificatesFromPem, parseCertificate } from '@bcos-ts/crypto/certifica
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { decodeSyncPacket } from '@bcos-ts/ledger'
 import { FrameDecoder, parseEndpoint } from '@bcos-ts/network'
-import { parseGenesisFile, parseGroupConfig, parseNodeConfig } from '@bcos-ts/node'
+import { parseGroupConfig, parseNodeConfig } from '@bcos-ts/node'
 import {
   decodeBlock,
   decodeList,
@@ -27,6 +27,7 @@ import {
 } from '@bcos-ts/protocol'
 import { decodeAbi, parseAbi, parseAbiType } from '@bcos-ts/protocol/abi'
 import { ChannelFrameDecoder, splitTopic } from '@bcos-ts/protocol/channel'
+import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { decodeManifest } from '@bcos-ts/protocol/internal/documents'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'

@@ -1,6 +1,6 @@
 import { bytesToText, type ByteText, textToBytes, toHex, whenLoaded } from '@bcos-ts/common'
 import { decodeList, encodeList, SystemTableName } from '@bcos-ts/protocol'
-import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
+import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '../errors.ts'
 import type { BlockArchive } from './block-archive.ts'
@@ -49,9 +49,9 @@ export function archivedSnapshot(
     committedBlock: () => inner.committedBlock(),
     ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
     ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
-    scanWithoutArchive: () => completeSnapshot(inner).scanWithoutArchive(),
+    scanWithoutArchive: () => inner.scanWithoutArchive?.() ?? inner.scan(),
     scanWithout: (tables, since) => {
-      const scan = () => completeSnapshot(inner).scanWithout(tables, since)
+      const scan = () => scanWithout(inner, tables, since)
       if (tables.includes(BLOCKS)) return scan()
       return archivedReader({ select: inner.select.bind(inner), scan }, archive, after).scan()
     },

@@ -21,12 +21,8 @@ export interface BlockFileStoreInit {
   readonly cipher?: StoreCipher | undefined
   /** Another thread writes and checks the files. @default false */
   readonly isSecondary?: boolean
-  /** @deprecated Use {@link isSecondary}. */
-  readonly isGuest?: boolean
   /** Size from which the next block starts a new file. @default 67_108_864 */
   readonly blockFileBytes?: number
-  /** @deprecated Use `blockFileBytes`. */
-  readonly fileBytes?: number
   /** Receives messages about damaged files. @default silent */
   readonly logger?: Logger | undefined
 }
@@ -72,13 +68,13 @@ class FiledBlocks implements BlockFileStore {
     this.#inner = inner
     this.#init = init
     this.#folder = new BlockFolder(init.path)
-    const fileBytes = init.blockFileBytes ?? init.fileBytes ?? FILE_BYTES_DEFAULT
+    const fileBytes = init.blockFileBytes ?? FILE_BYTES_DEFAULT
     this.#writer = new BlockWriter({ store: inner, folder: this.#folder, fileBytes })
   }
 
   async start(): Promise<void> {
     await this.#inner.start()
-    if ((this.#init.isSecondary ?? this.#init.isGuest) === true) return
+    if (this.#init.isSecondary === true) return
     try {
       const files = filesOf(this.#inner)
       for (const valid of files) {

@@ -43,8 +43,6 @@ export interface LevelByteStoreInit {
    * @default false
    */
   readonly isSecondary?: boolean
-  /** @deprecated Use {@link isSecondary}. */
-  readonly isGuest?: boolean
   /**
    * Maximum number of open files of 2 MiB. Each uses about 80 KiB for its index and its filter. Its pages that were read
    * count as resident too, although the system can drop them.
@@ -91,8 +89,7 @@ export function createStrictLevelStore(init: LevelByteStoreInit): LevelByteStore
   return new LevelFolder(init, true, new StrictFolder(init.path))
 }
 
-const isSecondaryStore = (init: LevelByteStoreInit): boolean =>
-  init.isSecondary ?? init.isGuest ?? false
+const isSecondaryStore = (init: LevelByteStoreInit): boolean => init.isSecondary ?? false
 
 /** Bytes in a LevelDB database on the local disk. */
 export interface LevelByteStore extends ByteStore {

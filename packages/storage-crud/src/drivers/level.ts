@@ -57,7 +57,7 @@ export {
 
 /** Options of the caller. */
 export interface LevelStorageInit
-  extends Omit<LevelByteStoreInit, 'isSecondary' | 'isGuest'>, Pick<StoragePlace, 'writer'> {
+  extends Omit<LevelByteStoreInit, 'isSecondary'>, Pick<StoragePlace, 'writer'> {
   /**
    * RocksDB needs Node.js 22.18, and ignores the sizes of caches and buffers. A database keeps the library that has created it.
    * @default 'leveldb'

@@ -35,7 +35,7 @@ export interface LevelWriter {
 
 /** Writes to a database that another thread has opened with `writer`. Return it from `serveThread`. */
 export async function serveLevelWriter(
-  init: Omit<BlockFileStoreInit, 'isSecondary' | 'isGuest'>,
+  init: Omit<BlockFileStoreInit, 'isSecondary'>,
 ): Promise<Served<LevelWriter>> {
   const level = createSecondaryStore({ path: init.path })
   const store = withLayers(level, { ...init, isSecondary: true })

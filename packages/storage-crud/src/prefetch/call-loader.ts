@@ -1,6 +1,5 @@
 import { type Clock, sleep, systemTimers } from '@bcos-ts/common'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
-import { completeExecutor } from '@bcos-ts/protocol/internal/parts'
 import {
   type BlockExecutor,
   type CallRequest,
@@ -106,7 +105,7 @@ export class CallLoader {
       checks = 0
       const keys = this.#rows.missedBy(() => {
         try {
-          call ??= completeExecutor(executor).openCalls(deadline)
+          call ??= executor.openCalls(deadline)
           call({ from, to: one.to, value: one.value, data: one.data })
         } catch {
           call = undefined

@@ -48,7 +48,7 @@ it('reads the rows of many senders in a few round trips, and shows none of them 
     BigInt(tables.open(`c_${sender}`)?.select('gas')[0]?.get('value') ?? 0)
   const prefetch = prefetcher.admission({
     suite,
-    chain: {},
+    chain: { accountOf: () => ({ nonce: 0n, balance: 0n }) },
     standingOf: (_, sender) => ({ fee: gasOf(sender) }),
   })
   prefetch(senders.map(sentBy))

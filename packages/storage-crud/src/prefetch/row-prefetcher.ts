@@ -182,7 +182,7 @@ export class RowPrefetcher implements TableStorage {
           one.isSenderKnown && one.to !== GROUP_MEMBERS_ADDRESS ? one.sender(suite) : undefined
         if (sender === undefined || lookups.has(sender)) continue
         lookups.set(sender, () => {
-          if (one.ethereum !== undefined) chain.accountOf?.(sender)
+          if (one.ethereum !== undefined) chain.accountOf(sender)
           standingOf?.(one, sender, 0n)
         })
       }

@@ -57,12 +57,8 @@ export interface ServerStorageInit extends DatabaseAddress {
   readonly logger?: Logger
   /** Time for the server to become ready at the start. @default 60_000 */
   readonly startTimeoutMs?: number
-  /** @deprecated Use {@link startTimeoutMs}. */
-  readonly startPatienceMs?: number
   /** Time during which a write is repeated, before it fails with `STORAGE_UNAVAILABLE`. @default 15_000 */
   readonly retryMs?: number
-  /** @deprecated Use {@link retryMs}. */
-  readonly patienceMs?: number
   /** Called when a block cannot be written, another process has taken over the database, or it has lost blocks. */
   readonly onWriteFailure?: (error: Error) => void
   /** A local file that notes the height, so that a database that has lost blocks is noticed after a restart too. */
@@ -105,8 +101,8 @@ export function createServerStorage(
     address: addressIn(init),
     version: rules.supported,
     owner,
-    startTimeoutMs: init.startTimeoutMs ?? init.startPatienceMs ?? START_TIMEOUT_MS,
-    retryMs: init.retryMs ?? init.patienceMs ?? RETRY_FOR_MS,
+    startTimeoutMs: init.startTimeoutMs ?? START_TIMEOUT_MS,
+    retryMs: init.retryMs ?? RETRY_FOR_MS,
   }
   const onLost = init.onWriteFailure ?? (() => {})
   const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })

@@ -16,8 +16,6 @@ export interface ServerViewInit extends DatabaseAddress {
   readonly logger?: Logger
   /** Time for the server to become ready at the start. @default 60_000 */
   readonly startTimeoutMs?: number
-  /** @deprecated Use {@link startTimeoutMs}. */
-  readonly startPatienceMs?: number
   /** Number of keys whose rows are kept in memory until the next block. @default 100_000 */
   readonly keysMax?: number
   /** Module of the thread with the connection. @default the one of the system's package */
@@ -45,7 +43,7 @@ export function createServerView(
     address: addressIn(init),
     version: rules.supported,
     owner: '',
-    startTimeoutMs: init.startTimeoutMs ?? init.startPatienceMs ?? START_TIMEOUT_MS,
+    startTimeoutMs: init.startTimeoutMs ?? START_TIMEOUT_MS,
     retryMs: 0,
   }
   const { threadFile = ownThreadFile } = init

@@ -9,7 +9,6 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { cellsOf, type CellSource, type LentCells } from '@bcos-ts/protocol/internal/cells'
-import { completeMeter } from '@bcos-ts/protocol/internal/parts'
 import {
   type Condition,
   type Effects,
@@ -198,7 +197,7 @@ export class BlockTables implements EditableTables {
   }
 
   reportTo(meter: TableMeter): void {
-    this.#log.meter = completeMeter(meter)
+    this.#log.meter = meter
   }
 
   savepoint(): number {

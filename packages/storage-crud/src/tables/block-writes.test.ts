@@ -26,7 +26,7 @@ function busyTables(): StateTables {
 it('writes the same rows and ids for putAll as for insertions', () => {
   const [inserted, put] = [busyTables(), busyTables()]
   insert(inserted, Name.txHashToBlock)
-  expect(put.putAll?.(Name.txHashToBlock, rows())).toBe(true)
+  expect(put.putAll(Name.txHashToBlock, rows())).toBe(true)
   expect(put.finish(1)).toEqual(inserted.finish(1))
 })
 
@@ -34,7 +34,7 @@ it('leaves open tables and tables of the state to insertions', () => {
   const tables = busyTables()
   tables.open(Name.txHashToBlock)
   for (const table of [Name.txHashToBlock, Name.config, 'u_goods', 'u_missing']) {
-    expect(tables.putAll?.(table, rows())).toBe(false)
+    expect(tables.putAll(table, rows())).toBe(false)
   }
   expect(tables.finish(1)).toEqual(busyTables().finish(1))
 })

@@ -44,7 +44,7 @@ function endTransaction(tables: EditableTables): void {
 
 function run(tables: EditableTables, { action, key, value, ...rest }: Step, usesCells: boolean) {
   const { name, keyField, valueFields: field } = rest.table
-  tables.skipConditionChecks!()
+  tables.skipConditionChecks()
   const table = tables.open(name)!
   const entry = tables.newEntry()
   entry.set(field, value)
@@ -67,9 +67,9 @@ function run(tables: EditableTables, { action, key, value, ...rest }: Step, uses
     editHeld: () => held?.set(field, value),
     updateFromHeld: () => held && table.update(key, held),
     insertHeld: () => held && table.insert(key, held),
-    read: () => (usesCells ? table.first!(key) : table.select(key)[0])?.get(field),
+    read: () => (usesCells ? table.first(key) : table.select(key)[0])?.get(field),
     write: () =>
-      usesCells ? table.updateField!(key, field, value, undefined) : table.update(key, entry),
+      usesCells ? table.updateField(key, field, value, undefined) : table.update(key, entry),
     select: () => table.select(key).map((row) => row.fields()),
     insert: () => table.insert(key, entry),
     remove: () => table.remove(key),
@@ -118,7 +118,13 @@ async function observe(storage: TableStorage, blocks: readonly Step[][], usesCel
     const tables = createBlockTables({ storage, hash })
     // Tables that record their accesses have no plain cells.
     if (!usesCells) tables.track()
-    tables.reportTo!({ read: note, search: note, write: note })
+    tables.reportTo({
+      read: note,
+      search: note,
+      write: note,
+      create: () => {},
+      noteCppCrash: () => {},
+    })
     for (const one of steps) note(run(tables, one, usesCells))
     note(tables.stateRoot())
     const batch = tables.finish(tables.parentNumber + 1)

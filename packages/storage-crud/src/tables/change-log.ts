@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { type CompleteMeter } from '@bcos-ts/protocol/internal/parts'
+import type { TableMeter } from '@bcos-ts/protocol/ports'
 import { FinishedTablesError, StaleSavepointError } from '../errors.ts'
 import { type Cell, Use } from './cell.ts'
 import { Row } from './row.ts'
@@ -28,7 +28,7 @@ export class ChangeLog {
   touches: Touches | undefined
   /** One row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
   hasSharedRows = false
-  meter: CompleteMeter | undefined
+  meter: TableMeter | undefined
   /** Number of rollbacks so far. */
   rollbacks = 0
   /** Whether the current accesses only add to a sum. */

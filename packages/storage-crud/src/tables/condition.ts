@@ -65,7 +65,6 @@ export class TableCondition implements Condition, Matcher {
   #key: ByteText = ''
   readonly #rules: VersionRules
   readonly #checksArguments: boolean
-  readonly #checks: Checks
   /** The comparisons of a program, without those that it has replaced. Contracts have no list. */
   #given: readonly Given[] | undefined
   #offset = -1
@@ -74,14 +73,8 @@ export class TableCondition implements Condition, Matcher {
 
   constructor(rules: VersionRules, checks: Checks) {
     this.#checksArguments = checks.checksArguments
-    this.#checks = checks
     this.#rules = rules
     this.#given = checks.servesProgram ? [] : undefined
-  }
-
-  /** The same as `skipConditionChecks` of its tables, for `completeTables`. */
-  skipChecksOfTables(): void {
-    this.#checks.servesProgram = false
   }
 
   /** Returns the condition, because JavaScript would pass `undefined` for `newCondition().eq(…)`, which means all rows. */

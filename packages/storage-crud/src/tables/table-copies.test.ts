@@ -16,7 +16,7 @@ const read =
 const write =
   (name: string, key = 'k', field = 'value'): Action =>
   (tables) =>
-    tables.open(name)!.updateField!(key, field, '1', undefined)
+    tables.open(name)!.updateField(key, field, '1', undefined)
 const insert =
   (name: string, key: string): Action =>
   (tables) =>

@@ -2,7 +2,6 @@ import { createMetrics, type Metrics, recorderById, recorderOf } from '@bcos-ts/
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { Gauge } from 'prom-client'
 import { describe, expect, it } from 'vitest'
-import { metricsText } from '../deprecated.ts'
 import { recordBlocks } from './block-metrics.ts'
 import { applyMetricChanges, MetricsBuffer } from './metrics-buffer.ts'
 import { PrometheusMetrics, scrapeMetrics } from './prometheus.ts'
@@ -79,12 +78,11 @@ describe.each([
   ['without labels', createMetrics, LINES],
   ['with labels', () => new PrometheusMetrics(), [...LINES, ...HISTOGRAMS]],
 ])('metrics %s', (_, create, lines) => {
-  it('have a snapshot and both kinds of text, which scraping does not change', async () => {
+  it('have a snapshot and a text, which scraping does not change', async () => {
     const metrics = create()
     work(metrics)
     await scraped(metrics)
     expect(await scraped(metrics)).toEqual(expect.arrayContaining(lines))
-    expect(metricsText(node, metrics).split('\n')).toEqual(expect.arrayContaining(LINES))
     expect(metrics.snapshot()).toEqual(SNAPSHOT)
   })
 

@@ -1,7 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import type { Series } from '@bcos-ts/common'
-import { type CompleteGroup, completeNode } from '@bcos-ts/protocol/internal/parts'
-import { type NodeService, P2pModule } from '@bcos-ts/protocol/ports'
+import { type GroupService, type NodeService, P2pModule } from '@bcos-ts/protocol/ports'
 import { whyStopped } from '../health.ts'
 
 /** The present value of a counter or gauge. */
@@ -12,8 +11,7 @@ type Snapshot = Readonly<Record<string, number>>
 const SDK_KINDS = ['rpc', 'register', 'unregister', 'receipt', 'event']
 
 /** What is read from a node and its process when it is asked for. */
-export function samplesOfNode(given: NodeService, snapshot: Snapshot): readonly Sample[] {
-  const node = completeNode(given)
+export function samplesOfNode(node: NodeService, snapshot: Snapshot): readonly Sample[] {
   const { user, system } = process.cpuUsage()
   return [
     ...node.groups().flatMap(samplesOfGroup),
@@ -26,9 +24,8 @@ export function samplesOfNode(given: NodeService, snapshot: Snapshot): readonly 
 }
 
 /** Also for groups that are closed after a failure, which have no other series. */
-export function samplesOfHealth(given: NodeService): readonly Sample[] {
-  const node = completeNode(given)
-  const waiting = node.waitingGroups()
+export function samplesOfHealth(node: NodeService): readonly Sample[] {
+  const waiting = node.waitingGroups?.() ?? []
   const running = node.groups().filter(({ id }) => !waiting.includes(id))
   return [
     ...waiting.map((group): Sample => ['bcos_group_stopped', 1, { group }]),
@@ -37,15 +34,15 @@ export function samplesOfHealth(given: NodeService): readonly Sample[] {
       return ['bcos_group_stopped', Number(isStopped), { group: one.id }]
     }),
     ...running.flatMap(({ id: group }): readonly Sample[] => {
-      const stall = node.stallOf(group)
+      const stall = node.stallOf?.(group)
       return stall ? [['bcos_stall_seconds', stall.seconds, { group, cause: stall.cause }]] : []
     }),
   ]
 }
 
-function samplesOfGroup(group: CompleteGroup): readonly Sample[] {
+function samplesOfGroup(group: GroupService): readonly Sample[] {
   const { id, chain, pool, consensus, sync } = group
-  const offsetMs = group.clockOffsetMs()
+  const offsetMs = group.clockOffsetMs?.()
   const labels = { group: id }
   const height = chain.height()
   const { view, silentSeconds = {} } = consensus.status()

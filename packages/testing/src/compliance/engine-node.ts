@@ -62,13 +62,24 @@ export interface EngineTestHost {
   readonly executor: Pick<BlockExecutor, 'execute'>
   readonly pool: Pick<
     TxPool,
-    'get' | 'import' | 'fetch' | 'size' | 'onAdded' | 'checkProposal' | 'dropForWork'
+    | 'get'
+    | 'import'
+    | 'fetch'
+    | 'size'
+    | 'onAdded'
+    | 'checkProposal'
+    | 'dropForWork'
+    | 'hasCppMembers'
+    | 'disputedHazards'
   >
   readonly network: Pick<
     P2pNetwork,
-    'isConnected' | 'send' | 'multicast' | 'register' | 'onConnection'
+    'isConnected' | 'isReceiving' | 'send' | 'multicast' | 'register' | 'onConnection'
   >
-  readonly sync: Pick<Synchronizer, 'isSyncing' | 'isFarBehind' | 'status' | 'hasten'>
+  readonly sync: Pick<
+    Synchronizer,
+    'isSyncing' | 'isFarBehind' | 'status' | 'prioritize' | 'difference' | 'yieldTo'
+  >
   readonly votes: { persist(record: Uint8Array): Promise<void>; restore(): readonly Uint8Array[] }
   onFailure(error: Error): void
 }
@@ -212,9 +223,12 @@ export class EngineNode {
         checkProposal: (transactions) =>
           transactions.some((one) => this.#mined.has(one.hashText)) ? 'already mined' : undefined,
         dropForWork: (hash) => void this.#waiting.delete(hash),
+        hasCppMembers: () => false,
+        disputedHazards: () => [],
       },
       network: {
         isConnected: (id) => this.#peer(id) !== undefined,
+        isReceiving: () => false,
         send,
         multicast: (to, message) => {
           for (const id of to) send(id, message)
@@ -234,7 +248,9 @@ export class EngineNode {
           knownLatestHash: this.head.hash,
           peers: [],
         }),
-        hasten: () => {},
+        prioritize: () => {},
+        difference: () => undefined,
+        yieldTo: (write) => write,
       },
       votes: {
         persist: (record) => disk().then(() => void (votes = [record])),

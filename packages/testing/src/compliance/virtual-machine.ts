@@ -244,7 +244,7 @@ export function describeVirtualMachine(
       const deadline = createDeadline(GAS / 10, () => {
         if (++checks === 3) throw late
       })
-      const frame = open().start(LOOP, { gas: 100 * GAS }, { deadline, patience: deadline })
+      const frame = open().start(LOOP, { gas: 100 * GAS }, { deadline })
       expect(() => frame.run()).toThrow(late)
     })
 

@@ -1,9 +1,5 @@
-import {
-  type CompleteControl,
-  readAccountInGroup,
-  type WebCall,
-  webCallOf,
-} from '@bcos-ts/alliance/internal'
+import type { AllianceControl } from '@bcos-ts/alliance'
+import { readAccountInGroup, type WebCall, webCallOf } from '@bcos-ts/alliance/internal'
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
@@ -27,7 +23,7 @@ const REGISTER_KEY: WebCall = {
 export async function forwardCall(
   exchange: Exchange,
   caller: Caller,
-  connect: () => CompleteControl,
+  connect: () => AllianceControl,
 ): Promise<void> {
   const answer = async (request: Input): Promise<void> => {
     const method = request.text('method')

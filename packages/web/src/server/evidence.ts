@@ -1,4 +1,4 @@
-import type { CompleteControl } from '@bcos-ts/alliance/internal'
+import type { AllianceControl } from '@bcos-ts/alliance'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { createEvidence } from '@bcos-ts/sdk'
 import type { Route } from './caller.ts'
@@ -12,7 +12,7 @@ const SUCCESSOR_WAIT_MS = 2000
 /** Makes evidence for `{ group, hash, abi }`. The ABI is that of the called contract as JSON text, or empty. */
 export function evidenceRoute(
   node: NodeProxy,
-  alliance: (() => CompleteControl) | undefined,
+  alliance: (() => AllianceControl) | undefined,
 ): Route {
   return (exchange, caller) =>
     answerInput(exchange, async (input) => {
@@ -32,7 +32,7 @@ export function evidenceRoute(
 
 /** The organisations of the nodes, and of a sender that has a name. Evidence is complete without them. */
 async function namesOf(
-  alliance: (() => CompleteControl) | undefined,
+  alliance: (() => AllianceControl) | undefined,
   sender: string,
   group: number,
 ): Promise<Readonly<Record<string, string>>> {

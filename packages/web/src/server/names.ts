@@ -4,8 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
-import type { CompleteControl } from '@bcos-ts/alliance/internal'
+import type { AllianceControl, AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
 import { isBcosError, recordOf } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/audit'
@@ -31,7 +30,7 @@ interface OwnName {
 
 export async function nameRoutes(
   folder: string | undefined,
-  alliance: (() => CompleteControl) | undefined,
+  alliance: (() => AllianceControl) | undefined,
 ): Promise<readonly DeclaredRoute[]> {
   const file = folder && join(folder, 'names.json')
   let own = await readNames(file)

@@ -2,7 +2,7 @@
  * Connects the web console to the service of the member, and tells that who calls.
  * @module
  */
-import type { CompleteControl } from '@bcos-ts/alliance/internal'
+import type { AllianceControl } from '@bcos-ts/alliance'
 import type { Clock } from '@bcos-ts/common'
 import type { Actor, ServiceInit } from '@bcos-ts/service'
 import {
@@ -98,7 +98,7 @@ export class MemberService {
   }
 
   /** The agent as this caller may use it: under an approval rule, its votes need a second person. */
-  controlFor({ user }: Caller, control: CompleteControl): CompleteControl {
+  controlFor({ user }: Caller, control: AllianceControl): AllianceControl {
     const gateway = this.gateway()
     if (gateway === undefined || user === undefined) return control
     return withSecondPerson(control, (describe) =>

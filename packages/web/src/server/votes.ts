@@ -4,11 +4,11 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import { RefusedError } from '@bcos-ts/alliance'
-import type { CompleteControl } from '@bcos-ts/alliance/internal'
+import { type AllianceControl, RefusedError } from '@bcos-ts/alliance'
 import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { decodeAbi, nativeAbi, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { Vote } from '@bcos-ts/service/internal'
 
 const SELECTOR_BYTES = 4
@@ -19,9 +19,9 @@ function gone(): never {
 
 /** A control whose votes first pass `assertAllowed`. Declining needs no second person. */
 export function withSecondPerson(
-  control: CompleteControl,
+  control: AllianceControl,
   assertAllowed: (describe: () => Promise<Omit<Vote, 'knownActors'>>) => Promise<void>,
-): CompleteControl {
+): AllianceControl {
   const allow = (
     content: unknown,
     describe: () => Promise<string> | string,
@@ -32,7 +32,7 @@ export function withSecondPerson(
       text: await describe(),
       isRepeatable,
     }))
-  const guarded: Partial<CompleteControl> = {
+  const guarded: Partial<AllianceControl> = {
     decide: async (input) => {
       const describe = async () =>
         ((await control.inbox()).items.find(({ id }) => id === input.id) ?? gone()).text
@@ -85,10 +85,10 @@ export function withSecondPerson(
       return control.revoke(input)
     },
   }
-  return { ...control, ...guarded }
+  return forwarding(control, guarded)
 }
 
-async function requestText(control: CompleteControl, request: string): Promise<string> {
+async function requestText(control: AllianceControl, request: string): Promise<string> {
   const { name, endpoint, isNewKey, isObserver } =
     (await control.view()).requests.find(({ id }) => id === request) ?? gone()
   const admission = `admit ${name} ${isObserver === true ? 'without' : 'with'} a vote`
@@ -97,7 +97,7 @@ async function requestText(control: CompleteControl, request: string): Promise<s
 
 /** What a key gains by its registration. A new key gains nothing of the member. Throws `ALLIANCE_REFUSED`. */
 async function powerOfKey(
-  control: CompleteControl,
+  control: AllianceControl,
   account: string,
   group: number | undefined,
 ): Promise<string | undefined> {

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
-import { type CompleteControl, completeControl } from '@bcos-ts/alliance/internal'
 import {
   type Clock,
   type RandomSource,
@@ -129,8 +128,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const passwords = userFile === undefined ? undefined : new PasswordFile(userFile, random)
   const log = await openLog(init.dataFolder, clock)
   const login = new Login({ clock, random, passwords })
-  const { alliance: connect, service: find, examine, dataFolder } = init
-  const alliance = connect && (() => completeControl(connect()))
+  const { alliance, service: find, examine, dataFolder } = init
   const oidc = await openOidc(init, clock, random)
   const origins = originsOf(init, oidc)
   const files = await StaticFiles.read()
@@ -310,7 +308,7 @@ interface Parts {
   readonly compiler: ServerCompiler
   readonly verifier: SourceVerifier
   readonly service: MemberService
-  readonly alliance: (() => CompleteControl) | undefined
+  readonly alliance: (() => AllianceControl) | undefined
   readonly init: Pick<WebConsoleInit, 'examine' | 'setup'>
 }
 

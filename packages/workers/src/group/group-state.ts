@@ -2,14 +2,11 @@
  * What the thread of a node knows of a group on another thread: the last state that the group has sent.
  * @module
  */
-import { TransactionStatus } from '@bcos-ts/protocol'
-import { completeGroup, completePool } from '@bcos-ts/protocol/internal/parts'
 import type {
   ConsensusEngine,
   ConsensusStatus,
   ExecutionDifference,
   GroupService,
-  ImportResult,
   Synchronizer,
   SyncStatus,
   TxPool,
@@ -18,7 +15,7 @@ import type {
 export interface GroupState {
   readonly engine: Pick<ConsensusEngine, 'type' | 'name'>
   readonly pendingCount: number
-  readonly dueBytes?: number
+  readonly dueBytes: number
   readonly consensus: ConsensusStatus
   readonly sync: SyncStatus
   readonly isFarBehind: boolean
@@ -31,7 +28,7 @@ export function stateOf(group: GroupService): GroupState {
   return {
     engine: { type: consensus.type, name: consensus.name },
     pendingCount: pool.size(),
-    dueBytes: completePool(pool).dueBytes(),
+    dueBytes: pool.dueBytes(),
     consensus: consensus.status(),
     sync: {
       ...status,
@@ -44,7 +41,7 @@ export function stateOf(group: GroupService): GroupState {
       })),
     },
     isFarBehind: sync.isFarBehind(),
-    clockOffsetMs: completeGroup(group).clockOffsetMs(),
+    clockOffsetMs: group.clockOffsetMs?.(),
   }
 }
 
@@ -69,6 +66,7 @@ export function consensusView(state: () => GroupState): ConsensusEngine {
 export function syncView(
   state: () => GroupState,
   difference: () => ExecutionDifference | undefined,
+  refuse: () => never,
 ): Synchronizer {
   return {
     start: () => {},
@@ -77,28 +75,37 @@ export function syncView(
     isSyncing: () => state().sync.isSyncing,
     isFarBehind: () => state().isFarBehind,
     difference,
-    hasten: () => {},
+    hasCppMembers: refuse,
+    cppSealers: refuse,
+    isHeadInDoubt: refuse,
+    commitProof: refuse,
+    prioritize: refuse,
+    yieldTo: refuse,
+    whenHeld: refuse,
   }
 }
 
-/**
- * The pool accepts every transaction and passes it on. A refusal follows as the outcome `dropped`. The transactions
- * themselves are only on the other thread; JSON-RPC returns them.
- */
-export function poolView(
-  state: () => GroupState,
-  pass: Pick<TxPool, 'submit' | 'import' | 'dueBytes'>,
-): TxPool {
+/** Only the size of the pool is known. Its transactions are on the other thread, so all other methods refuse. */
+export function poolView(known: Pick<TxPool, 'size' | 'dueBytes'>, refuse: () => never): TxPool {
   return {
-    ...pass,
-    has: () => false,
-    get: () => undefined,
-    size: () => state().pendingCount,
-    pending: () => [],
-    fetch: () => [],
-    removeMined: () => {},
-    onAdded: () => () => {},
+    ...known,
+    submit: refuse,
+    import: refuse,
+    prefetch: refuse,
+    has: refuse,
+    get: refuse,
+    nextNonce: refuse,
+    pending: refuse,
+    fetch: refuse,
+    removeMined: refuse,
+    checkProposal: refuse,
+    dropForWork: refuse,
+    dropUnsent: refuse,
+    hasCppMembers: refuse,
+    noteHazard: refuse,
+    disputedHazards: refuse,
+    onDroppedForWork: refuse,
+    workRefusalOf: refuse,
+    onAdded: refuse,
   }
 }
-
-export const PASSED_ON: ImportResult = { status: TransactionStatus.none, reason: 'Success' }

@@ -5,40 +5,20 @@
 import type { LogLevel, LogRecord, PlainError } from '@bcos-ts/common'
 import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/crypto'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
 import type {
   ExecutionDifference,
   GroupEntrance,
   NodeService,
   P2pMessage,
   PeerInfo,
-  RequestSender,
 } from '@bcos-ts/protocol/ports'
 import type { MetricChanges } from '@bcos-ts/telemetry'
-import type { ListedSubmissions } from './deprecated.ts'
 import type { GroupState } from './group-state.ts'
 import type { ChainState } from './shared-chain.ts'
 import type { PackedOutcomes, PackedSubmissions, Refusals } from './submissions.ts'
 
 /** Properties of the node that do not change. */
 export type AboutNode = Pick<NodeService, 'nodeId' | 'version' | 'identity' | 'chainId' | 'engines'>
-
-/** JSON-RPC text for a group. */
-export interface GroupRequest {
-  readonly id: number
-  readonly text: string
-  readonly refusals: RequestSender['refusals']
-  readonly hasReceipts: boolean
-  readonly path?: RequestSender['path']
-}
-
-export interface SentReceipt {
-  /** Of the request. */
-  readonly id: number
-  readonly receipt: JsonObject
-  /** Whether nothing more follows for this request. */
-  readonly isLast: boolean
-}
 
 export interface ConnectionChange {
   readonly nodeId: NodeId
@@ -62,38 +42,31 @@ export interface GroupThread {
   /** Replaces the data of the stopped group by those of a snapshot. */
   replace(): void | Promise<void>
   pending(): readonly Uint8Array[]
-  /** @deprecated Use {@link answerAll}. */
-  answer(request: GroupRequest): Promise<{ readonly text: string; readonly isLast: boolean }>
-  /** A transaction of a peer. */
-  import(raw: Uint8Array, from: NodeId): void
-  /** @deprecated Use {@link submitPacked}. Resolves with the status of a refusal, or without one for a block. */
-  submit(raw: Uint8Array): Promise<number | undefined>
-  /** @deprecated Use {@link submitPacked}. */
-  submitAll?(listed: ListedSubmissions): ReturnType<NonNullable<GroupThread['submitPacked']>>
+  /** The pending transactions that the group had before it was closed. */
+  takeOver(raws: readonly Uint8Array[], from: NodeId): void
   /** Verified transactions of clients. */
-  submitPacked?(packed: PackedSubmissions): {
+  submit(packed: PackedSubmissions): {
     readonly refusals: Refusals
     readonly pendingCount: number
   }
   /** Those of the entrance on that thread. */
-  answerAll?: GroupEntrance['answer']
-  status?: GroupEntrance['status']
-  whenHeld?: GroupEntrance['whenHeld']
-  follow?(node: NodeState): void
+  answer: GroupEntrance['answer']
+  status: GroupEntrance['status']
+  whenHeld: GroupEntrance['whenHeld']
+  follow(node: NodeState): void
   /** Resolves when the message has been handled, or lost with its connection. */
   receive(message: P2pMessage, from: NodeId): void | Promise<void>
   connection(change: ConnectionChange, peers: readonly PeerInfo[]): void
   /** The peers of which a message has arrived in part, whenever they change. */
-  receiving?(peers: readonly NodeId[]): void
+  receiving(peers: readonly NodeId[]): void
 }
 
 /** The functions of the node for that thread. */
 export interface GroupOwner {
-  receipts(receipts: readonly SentReceipt[]): void
-  outcomes?(outcomes: PackedOutcomes): void
+  outcomes(outcomes: PackedOutcomes): void
   /** Both use the signature threads, and return `undefined` while those take no work. */
-  recover?(batch: SignatureBatch): Promise<Signers> | undefined
-  verify?(batch: SignedBatch): Promise<Uint8Array> | undefined
+  recover(batch: SignatureBatch): Promise<Signers> | undefined
+  verify(batch: SignedBatch): Promise<Uint8Array> | undefined
   chain(state: ChainState): void
   state(state: GroupState): void
   difference(difference: ExecutionDifference | undefined): void

@@ -12,6 +12,7 @@ it('drops the messages of one peer while too many of them wait for the thread', 
   const relay = new NetworkRelay(
     {
       peers: () => [],
+      isReceiving: () => false,
       onConnection: () => () => {},
       register: (_protocolId, handler) => ((deliver = handler), () => {}),
     },

@@ -1,7 +1,6 @@
 import { every, type Logger, type Timers } from '@bcos-ts/common'
 import type { Thread } from '@bcos-ts/common/threads'
 import type { NodeId } from '@bcos-ts/protocol'
-import { type CompleteNetwork, completeNetwork } from '@bcos-ts/protocol/internal/parts'
 import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { type GroupThread, compacted } from './messages.ts'
 
@@ -30,7 +29,7 @@ interface Unread {
 
 /** Passes messages and connections of a node's network on to a group on another thread. */
 export class NetworkRelay {
-  readonly #network: Pick<CompleteNetwork, keyof Network>
+  readonly #network: Pick<P2pNetwork, keyof Network>
   readonly #thread: Receiver
   readonly #logger: Logger
   readonly #unread = new Map<NodeId, Unread>()
@@ -45,7 +44,7 @@ export class NetworkRelay {
     { logger, timers }: { readonly logger: Logger; readonly timers: Timers },
   ) {
     this.#logger = logger
-    this.#network = completeNetwork(network)
+    this.#network = network
     this.#thread = thread
     this.#peers = network.peers()
     this.#stops = [

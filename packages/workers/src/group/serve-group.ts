@@ -18,12 +18,6 @@ import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import type { Group } from '@bcos-ts/ledger'
 import { type CryptoSuite, type NodeId } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import {
-  answerByText,
-  completePool,
-  completeSync,
-  localEntrance,
-} from '@bcos-ts/protocol/internal/parts'
 import type {
   ExecutionDifference,
   GroupEntrance,
@@ -32,8 +26,6 @@ import type {
   PeerInfo,
 } from '@bcos-ts/protocol/ports'
 import { MetricsBuffer } from '@bcos-ts/telemetry'
-import { Answers, type RequestHandler } from './answers.ts'
-import { type ListedSubmissions, packListed } from './deprecated.ts'
 import { stateOf } from './group-state.ts'
 import type { AboutNode, GroupOwner, GroupThread, NodeState } from './messages.ts'
 import { PeerQueues } from './peer-queues.ts'
@@ -71,7 +63,7 @@ export interface GroupHost {
 export interface OpenedGroup {
   readonly group: Group
   /** Answers the JSON-RPC requests about it. */
-  readonly rpc: RequestHandler
+  readonly rpc: { entrance(groupId: number): GroupEntrance | undefined }
   /** Started before the group, and stopped after it. */
   readonly foundations: readonly Startable[]
 }
@@ -90,7 +82,6 @@ export function serveGroup(init: ServeGroupInit, owner: WorkerChannel<GroupOwner
 }
 
 interface Running extends OpenedGroup {
-  readonly answers: Answers
   readonly entrance: GroupEntrance
   readonly receiver: SubmissionReceiver
 }
@@ -141,12 +132,12 @@ class GroupServer implements GroupThread {
       },
     })
     const { group, rpc } = opened
-    const entrance =
-      rpc.entrance?.(group.id) ?? localEntrance(group, answerByText(rpc.handle.bind(rpc), group.id))
-    const receiver = new SubmissionReceiver(completePool(group.pool), suite, (outcomes) =>
+    const entrance = rpc.entrance(group.id)
+    assert(entrance !== undefined, 'JSON-RPC serves the group of its thread')
+    const receiver = new SubmissionReceiver(group.pool, suite, (outcomes) =>
       owner.send('outcomes', outcomes),
     )
-    this.#opened = { ...opened, entrance, receiver, answers: new Answers(rpc, owner) }
+    this.#opened = { ...opened, entrance, receiver }
     group.chain.onCommit(() => this.#sendChain())
     this.#sendChain()
   }
@@ -164,8 +155,7 @@ class GroupServer implements GroupThread {
 
   readonly pending: GroupThread['pending'] = () =>
     this.#running.group.pool.pending().map(({ raw }) => new Uint8Array(raw))
-  readonly answer: GroupThread['answer'] = (request) => this.#running.answers.answer(request)
-  readonly answerAll: GroupEntrance['answer'] = (requests, terms) =>
+  readonly answer: GroupEntrance['answer'] = (requests, terms) =>
     this.#running.entrance.answer(requests, terms)
   readonly status: GroupEntrance['status'] = () => this.#running.entrance.status()
   readonly whenHeld: GroupEntrance['whenHeld'] = (hash, timeoutMs) =>
@@ -177,8 +167,10 @@ class GroupServer implements GroupThread {
   readonly receiving = (peers: readonly string[]): void => this.#network.setReceiving(peers)
   readonly receive: GroupThread['receive'] = (message, from) =>
     this.#peers.add(from, () => this.#handle(message, from))
-  readonly import: GroupThread['import'] = (raw, from) =>
-    void this.#opened?.group.pool.import(decodeAnyTransaction(raw, this.#init.suite), from)
+  readonly takeOver: GroupThread['takeOver'] = (raws, from) => {
+    for (const raw of raws)
+      this.#opened?.group.pool.import(decodeAnyTransaction(raw, this.#init.suite), from)
+  }
 
   /** As on the thread of the node, invalid data of a peer affect only their message. */
   #handle(message: P2pMessage, from: NodeId): void {
@@ -193,20 +185,7 @@ class GroupServer implements GroupThread {
     }
   }
 
-  submit(raw: Uint8Array): Promise<number | undefined> {
-    return new Promise((resolve) => {
-      const transaction = decodeAnyTransaction(raw, this.#init.suite)
-      const { status } = this.#running.group.pool.submit(transaction, (outcome) =>
-        resolve(outcome.type === 'dropped' ? outcome.status : undefined),
-      )
-      if (status !== 0) resolve(status)
-    })
-  }
-
-  readonly submitAll = (listed: ListedSubmissions) =>
-    this.submitPacked(packListed(listed, this.#init.suite))
-
-  submitPacked(packed: PackedSubmissions): { refusals: Refusals; pendingCount: number } {
+  submit(packed: PackedSubmissions): { refusals: Refusals; pendingCount: number } {
     const { receiver, group } = this.#running
     return { refusals: receiver.submit(packed), pendingCount: group.pool.size() }
   }
@@ -247,7 +226,7 @@ class GroupServer implements GroupThread {
     this.#owner.send('state', stateOf(group))
     const metrics = this.#metrics.take()
     if (metrics !== undefined) this.#owner.send('metrics', metrics)
-    const difference = completeSync(group.sync).difference()
+    const difference = group.sync.difference()
     if (difference === this.#difference) return
     this.#difference = difference
     this.#owner.send('difference', difference)

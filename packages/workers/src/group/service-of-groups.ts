@@ -7,6 +7,7 @@ const NO_NETWORK: P2pNetwork = {
   stop: () => {},
   peers: () => [],
   isConnected: () => false,
+  isReceiving: () => false,
   register: () => () => {},
   send: () => {},
   multicast: () => {},

@@ -12,8 +12,8 @@ import {
   type HashText,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import type {
+  AccountTotals,
   BlockCommitted,
   BlockStore,
   Membership,
@@ -44,7 +44,7 @@ export function chainStateOf(chain: BlockStore): ChainState {
     hash: new Uint8Array(chain.headHash()),
     membership: chain.membership(),
     count: chain.transactionCount(),
-    firstBlock: completeChain(chain).firstBlock(),
+    firstBlock: chain.firstBlock(),
   }
 }
 
@@ -218,12 +218,20 @@ export class SharedChain implements BlockStore, Startable {
     return this.#upTo().codeOf(address)
   }
 
+  accountOf(address: Address): AccountTotals {
+    return this.#upTo().accountOf(address)
+  }
+
   commitProof(): Uint8Array | undefined {
     return this.#upTo().commitProof()
   }
 
   commit(): Promise<void> {
     return Promise.reject(new OwnThreadError(this.#init.groupId, 'only its thread commits blocks'))
+  }
+
+  addOlder(): Promise<void> {
+    return this.commit()
   }
 
   onCommit(listener: (event: BlockCommitted) => void): () => void {

@@ -30,9 +30,14 @@ import {
   ReceiptList,
   unpackTransactions,
 } from '@bcos-ts/protocol/internal/codecs'
-import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
-import type { GroupSubmission, ImportResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
-import { PASSED_ON } from './group-state.ts'
+import type {
+  GroupSubmission,
+  ImportResult,
+  SubmissionOutcome,
+  TxPool,
+} from '@bcos-ts/protocol/ports'
+
+const ACCEPTED: ImportResult = { status: TransactionStatus.none, reason: 'Success' }
 
 /** Transactions with their senders. */
 export interface PackedSubmissions extends PackedTransactions {
@@ -81,7 +86,7 @@ export class Submitters {
       const { transaction, onOutcome } = all[i]!
       if (onOutcome !== undefined) this.#waiting.set(firstId + i, { transaction, onOutcome })
     }
-    const results = all.map((): ImportResult | Error => PASSED_ON)
+    const results = all.map((): ImportResult | Error => ACCEPTED)
     for (const [i, result] of await send(packed)) {
       assert(i < all.length, 'a refusal belongs to a transaction of its batch')
       results[i] = 'status' in result ? result : errorOf(result)
@@ -158,7 +163,7 @@ type Mined = Extract<SubmissionOutcome, { type: 'mined' }>
 
 /** The side of the group. */
 export class SubmissionReceiver {
-  readonly #pool: CompletePool
+  readonly #pool: TxPool
   readonly #suite: CryptoSuite
   readonly #send: (outcomes: PackedOutcomes) => void
   readonly #writer = new RlpWriter()
@@ -166,7 +171,7 @@ export class SubmissionReceiver {
   #mined: Mined[] = []
   #ids: number[] = []
 
-  constructor(pool: CompletePool, suite: CryptoSuite, send: (outcomes: PackedOutcomes) => void) {
+  constructor(pool: TxPool, suite: CryptoSuite, send: (outcomes: PackedOutcomes) => void) {
     this.#pool = pool
     this.#suite = suite
     this.#send = send

@@ -12,21 +12,13 @@ import {
 } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import type { BlockCommitter, Group } from '@bcos-ts/ledger'
-import { type Transaction } from '@bcos-ts/protocol'
+import type { NodeId, Transaction } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type {
-  ExecutionDifference,
-  GroupEntrance,
-  ImportResult,
-  NodeRole,
-  RequestSender,
-  TxPool,
-  WorkerSubmission,
-} from '@bcos-ts/protocol/ports'
+import type { ExecutionDifference, GroupEntrance, NodeRole, TxPool } from '@bcos-ts/protocol/ports'
 import { applyMetricChanges } from '@bcos-ts/telemetry'
 import { OwnThreadError } from '../errors.ts'
-import { consensusView, type GroupState, PASSED_ON, poolView, syncView } from './group-state.ts'
-import type { AboutNode, GroupOwner, GroupThread, NodeState, SentReceipt } from './messages.ts'
+import { consensusView, type GroupState, poolView, syncView } from './group-state.ts'
+import type { AboutNode, GroupOwner, GroupThread, NodeState } from './messages.ts'
 import { NetworkRelay } from './network-relay.ts'
 import type { GroupHost, GroupThreadData } from './serve-group.ts'
 import { SharedChain, type SharedChainInit } from './shared-chain.ts'
@@ -68,12 +60,9 @@ export class WorkerGroup implements Group {
   readonly #components: WorkerGroupComponents
   readonly #thread: Thread<GroupThread>
   readonly #network: NetworkRelay
-  /** Of requests whose receipts can still follow. */
-  readonly #senders = new Map<number, RequestSender>()
   readonly #submitters: Submitters
   /** What the thread was told last, as JSON. */
   #told = ''
-  #requests = 0
   #state: GroupState | undefined
   readonly #clock: Clock
   #stateAtMs = 0
@@ -150,50 +139,26 @@ export class WorkerGroup implements Group {
     return pending.map((raw) => decodeAnyTransaction(raw, this.#init.suite))
   }
 
+  /** Adds the transactions that the group has handed over before it was closed. */
+  takeOver(transactions: readonly Transaction[], from: NodeId): void {
+    this.#thread.send(
+      'takeOver',
+      transactions.map(({ raw }) => new Uint8Array(raw)),
+      from,
+    )
+  }
+
   readonly entrance: GroupEntrance = {
     submit: (submissions) =>
       this.#submitters.submit(submissions, async (packed) => {
-        const { refusals, pendingCount } = await this.#named(
-          this.#thread.call('submitPacked', packed),
-        )
+        const { refusals, pendingCount } = await this.#named(this.#thread.call('submit', packed))
         this.#state = { ...this.#latest, pendingCount }
         return refusals
       }),
-    answer: (requests, terms) => this.#named(this.#thread.call('answerAll', requests, terms)),
+    answer: (requests, terms) => this.#named(this.#thread.call('answer', requests, terms)),
     status: () => this.#named(this.#thread.call('status')),
     whenHeld: (hash, timeoutMs) => this.#named(this.#thread.call('whenHeld', hash, timeoutMs)),
     onCommit: (listener) => this.chain.onCommit(listener),
-  }
-
-  /** @deprecated Use {@link entrance}. */
-  async handleInWorker(text: string, sender: RequestSender): Promise<string> {
-    const id = (this.#requests += 1)
-    const hasReceipts = sender.onReceipt !== undefined
-    const { refusals, path } = sender
-    let isLast = true
-    this.#senders.set(id, sender)
-    try {
-      const answer = await this.#named(
-        this.#thread.call('answer', { id, text, refusals, path, hasReceipts }),
-      )
-      isLast = answer.isLast
-      return answer.text
-    } finally {
-      if (isLast) this.#senders.delete(id)
-    }
-  }
-
-  /** @deprecated Use {@link entrance}. */
-  async submitInWorker(submissions: readonly WorkerSubmission[]): Promise<readonly ImportResult[]> {
-    return (await this.entrance.submit(submissions)).map((result) => {
-      if (result instanceof Error) throw result
-      return result
-    })
-  }
-
-  /** @deprecated Use {@link entrance}. */
-  answerApart(text: string, sender: RequestSender): Promise<string> {
-    return this.handleInWorker(text, sender)
   }
 
   role(): NodeRole {
@@ -203,13 +168,8 @@ export class WorkerGroup implements Group {
     return observers.includes(self) ? 'observer' : 'free'
   }
 
-  /** @deprecated Use {@link entrance}. */
-  call(): never {
-    throw new OwnThreadError(
-      this.id,
-      'calls are answered through JSON-RPC and the entrance of the group',
-    )
-  }
+  readonly call = (): never => this.#refuse()
+  readonly callAsync = (): never => this.#refuse()
 
   clockOffsetMs(): number | undefined {
     return this.#latest.clockOffsetMs
@@ -228,26 +188,17 @@ export class WorkerGroup implements Group {
   readonly sync: Group['sync'] = syncView(
     () => this.#latest,
     () => this.#difference,
+    () => this.#refuse(),
   )
-  /** @deprecated Use {@link entrance}. Only the size is known on this thread. */
-  readonly pool: TxPool = poolView(() => this.#latest, {
-    // A blocked thread cannot report the transaction that blocks it, so its silence counts as one.
-    dueBytes: () =>
-      (this.#latest.dueBytes ?? 0) || Number(this.#clock.nowMs() - this.#stateAtMs > SILENT_MS),
-    submit: (transaction, onOutcome) => {
-      const tell = ({ status }: ImportResult) =>
-        status !== 0 && onOutcome?.({ type: 'dropped', status })
-      void this.submitInWorker([{ transaction, onOutcome }]).then(
-        (all) => all.map(tell),
-        () => [],
-      )
-      return PASSED_ON
+  readonly pool: TxPool = poolView(
+    {
+      size: () => this.#latest.pendingCount,
+      // A blocked thread cannot report the transaction that blocks it, so its silence counts as one.
+      dueBytes: () =>
+        this.#latest.dueBytes || Number(this.#clock.nowMs() - this.#stateAtMs > SILENT_MS),
     },
-    import: (transaction, from) => {
-      this.#thread.send('import', new Uint8Array(transaction.raw), from)
-      return PASSED_ON
-    },
-  })
+    () => this.#refuse(),
+  )
   readonly committer: BlockCommitter = {
     start: () => {},
     stop: () => {},
@@ -259,7 +210,6 @@ export class WorkerGroup implements Group {
   #offers(): GroupOwner {
     const { network, logger, metrics, signatures, mayServe, onFailure } = this.#components
     return {
-      receipts: (receipts) => this.#onReceipts(receipts),
       chain: (state) => this.chain.advance(state),
       state: (state) => this.#onState(state),
       outcomes: (outcomes) =>
@@ -316,11 +266,11 @@ export class WorkerGroup implements Group {
     }
   }
 
-  #onReceipts(receipts: readonly SentReceipt[]): void {
-    for (const { id, receipt, isLast } of receipts) {
-      this.#senders.get(id)?.onReceipt?.(receipt)
-      if (isLast) this.#senders.delete(id)
-    }
+  #refuse(): never {
+    throw new OwnThreadError(
+      this.id,
+      'calls and transactions go through JSON-RPC or the entrance of the group',
+    )
   }
 
   #onLost({ message }: Error): void {

@@ -41,8 +41,6 @@ export interface ThreadLanesInit {
    * @default 2000
    */
   readonly timeoutMs?: number
-  /** @deprecated Use {@link timeoutMs}. */
-  readonly patienceMs?: number
 }
 
 export interface ThreadLanesComponents {
@@ -134,7 +132,7 @@ class ThreadLanes implements LanePool, Startable {
   }
 
   #finish(calls: readonly BlockingCall<Uint8Array>[], ownMs: number): readonly Uint8Array[] {
-    const { patienceMs = TIMEOUT_MS, timeoutMs = patienceMs } = this.#init
+    const { timeoutMs = TIMEOUT_MS } = this.#init
     const endMs = this.#clock.nowMs() + Math.max(timeoutMs, TIMEOUT_FACTOR * ownMs)
     const reports: Uint8Array[] = []
     for (const call of calls) {

@@ -87,7 +87,7 @@ interface AssetsInit {
 /** Lists the assets that would stay behind. Resolves with whether there are any. */
 export async function warnOfAssets(
   terminal: Terminal,
-  control: Required<AllianceControl>,
+  control: AllianceControl,
   { isConcerned = () => true }: AssetsInit = {},
 ): Promise<boolean> {
   const found = await control.holdings().catch((error: unknown) => {

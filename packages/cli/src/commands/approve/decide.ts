@@ -21,7 +21,7 @@ import { awaitGroup } from './await-group.ts'
 
 /** What the command works with. */
 export interface ApprovalSession extends Pick<CommandContext, 'terminal' | 'clock' | 'timers'> {
-  readonly control: Pick<Required<AllianceControl>, 'inbox' | 'decide' | 'view'>
+  readonly control: Pick<AllianceControl, 'inbox' | 'decide' | 'view'>
   readonly folder: string
   readonly isJson: boolean
   readonly answers: Answers

@@ -1,6 +1,6 @@
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import * as crypto from '@bcos-ts/crypto'
-import { aes, portableAes256Cbc } from '@bcos-ts/crypto/aes'
+import { portableAes256Cbc } from '@bcos-ts/crypto/aes'
 import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
 import * as bn254 from '@bcos-ts/crypto/bn254'
 import * as x509 from '@bcos-ts/crypto/certificate'
@@ -266,13 +266,11 @@ for (const engine of [gcm.portableSm4Gcm, node.nodeSm4Gcm()]) {
 add('messageOf', [20], gcm.messageOf, { view: 'Its comment says that the result is a view.' })
 addAll(gcm, ['firstCounter'], [12])
 addAll(gcm, ['assertGcmKey'], [16])
-for (const [name, withKey] of Object.entries({ sm4, aes })) {
-  add(name, [16, 20], (key, input) => {
-    const [cipher, output] = [withKey(key), ones(16)]
-    cipher.encryptBlock(input, 3, output)
-    return () => [cipher.encryptBlock(output, 0, output), output]
-  })
-}
+add('sm4', [16, 20], (key, input) => {
+  const [cipher, output] = [sm4(key), ones(16)]
+  cipher.encryptBlock(input, 3, output)
+  return () => [cipher.encryptBlock(output, 0, output), output]
+})
 for (const [kind, engines] of Object.entries({
   portable: portableBlockEngines,
   node: node.nodeBlockEngines(),

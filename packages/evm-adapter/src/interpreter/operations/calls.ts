@@ -7,7 +7,6 @@ import type { Address } from '@bcos-ts/protocol'
 import type { CallKind, NestedResult, VmMessage } from '@bcos-ts/protocol/ports'
 import { COUNTED_GAS_MAX, HASH_WORD, wordsOf } from '../gas.ts'
 import type { Frame } from '../machine.ts'
-import { tracerOf } from '../tracer.ts'
 import { fromWord, toWord, type Word } from '../words.ts'
 import { toAddress } from './environment.ts'
 
@@ -126,8 +125,8 @@ function callWithoutValue(frame: Frame, call: CallOperands): void {
 }
 
 function skipCall(frame: Frame, call: CallOperands, forwarded: Forwarded): void {
-  tracerOf(frame.host)?.charged(forwarded.given)
-  tracerOf(frame.host)?.skipped(calleeOf(frame, call, forwarded))
+  frame.host.tracer?.charged?.(forwarded.given)
+  frame.host.tracer?.skipped?.(calleeOf(frame, call, forwarded))
   frame.push(0)
 }
 
@@ -151,7 +150,7 @@ function calleeOf(frame: Frame, call: CallOperands, forwarded: Forwarded): VmMes
 }
 
 function enterCall(frame: Frame, call: CallOperands, forwarded: Forwarded): void {
-  tracerOf(frame.host)?.charged(forwarded.paid)
+  frame.host.tracer?.charged?.(forwarded.paid)
   frame.call(calleeOf(frame, call, forwarded), (result) => {
     frame.returnData = result.returnData
     frame.push(result.isSuccess ? 1 : 0)
@@ -192,7 +191,7 @@ export const create =
       ...(salt !== undefined && { salt: fromWord(salt) }),
     })
     if (isRefused) {
-      tracerOf(frame.host)?.skipped(creation())
+      frame.host.tracer?.skipped?.(creation())
       return frame.push(0)
     }
     frame.call(creation(), (result) => {

@@ -1,6 +1,6 @@
 import { isBcosError, type Logger, readyOf, type Timers } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
-import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { type BlockRange, type BlockRanges, takeRange, withRange } from './block-ranges.ts'
 
 /** Maximum size of one packet. A larger block is sent alone. */
@@ -16,7 +16,7 @@ const NO_PERMIT_PAUSE_MS = 200
 const COMPRESSION = 4
 
 export interface BlockServerComponents {
-  readonly chain: Pick<CompleteChain, 'height' | 'encodedBlock' | 'firstBlock'>
+  readonly chain: Pick<BlockStore, 'height' | 'encodedBlock' | 'firstBlock'>
   readonly timers: Timers
   readonly logger: Logger
   readonly send: (to: NodeId, blocks: readonly Uint8Array[]) => void

@@ -13,8 +13,8 @@ import {
   receiptsRoot,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { type CompleteExecutor } from '@bcos-ts/protocol/internal/parts'
 import type {
+  BlockExecutor,
   BlockTrace,
   DifferingField,
   DifferingReceipt,
@@ -47,7 +47,7 @@ export function describeDifference(
   { bytes, block, hash, own }: DifferingBlock,
   components: {
     readonly suite: CryptoSuite
-    readonly executor: Pick<CompleteExecutor, 'trace'>
+    readonly executor: Pick<BlockExecutor, 'trace'>
     readonly rules?: VersionRules | undefined
     readonly from: string
     readonly atMs: number
@@ -87,7 +87,7 @@ export function describeDifference(
 }
 
 function traced(
-  executor: Pick<CompleteExecutor, 'trace'>,
+  executor: Pick<BlockExecutor, 'trace'>,
   block: DifferingBlock['block'],
 ): BlockTrace | undefined {
   try {

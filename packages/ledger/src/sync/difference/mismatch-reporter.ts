@@ -1,7 +1,6 @@
 import { type Clock, equalBytes, type Logger, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import { type CompleteExecutor } from '@bcos-ts/protocol/internal/parts'
-import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, ExecutionDifference } from '@bcos-ts/protocol/ports'
 import type { DifferingBlock } from '../blocks/import-block.ts'
 import type { SyncPacket } from '../packet.ts'
 import { compareRows } from './compare-rows.ts'
@@ -16,7 +15,7 @@ export type KeepDifference = (difference: ExecutionDifference) => ExecutionDiffe
 
 export interface MismatchReporterComponents {
   readonly suite: CryptoSuite
-  readonly executor: Pick<CompleteExecutor, 'trace'>
+  readonly executor: Pick<BlockExecutor, 'trace'>
   readonly rules?: VersionRules | undefined
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
   readonly clock: Clock

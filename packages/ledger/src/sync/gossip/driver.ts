@@ -23,8 +23,8 @@ import {
   recoverSendersNow,
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
-import { type CompletePool, TransferWait } from '@bcos-ts/protocol/internal/parts'
-import type { P2pNetwork } from '@bcos-ts/protocol/ports'
+import { TransferWait } from '@bcos-ts/protocol/internal/parts'
+import type { P2pNetwork, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
@@ -103,7 +103,7 @@ export interface GossipHost
   readonly mayMeetCpp: () => boolean
   /** Verifies signatures on other cores. If absent, this thread verifies them. */
   readonly signatures?: SignatureBatches | undefined
-  readonly pool: ScreeningHost['pool'] & Partial<Pick<CompletePool, 'size'>>
+  readonly pool: ScreeningHost['pool'] & Pick<TxPool, 'size'>
   readonly random: RandomSource
   readonly network: Pick<P2pNetwork, 'isReceiving'>
 }
@@ -296,7 +296,7 @@ export class GossipDriver {
   }
 
   #hasBacklog(): boolean {
-    return (this.#host.pool.size?.() ?? 0) >= BACKLOG
+    return this.#host.pool.size() >= BACKLOG
   }
 
   #unknownAmong(hashes: readonly HashText[]): HashText[] {

@@ -20,7 +20,7 @@ import { inBackground } from '@bcos-ts/common/internal'
 import { type Address, type HashText, type Transaction, ZERO_HASH } from '@bcos-ts/protocol'
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
 import type { Hazard, UnsafeTransaction, WorkExcess, WorkWatch } from '@bcos-ts/protocol/ports'
-import type { CompleteComponents } from '../init.ts'
+import type { SynchronizerComponents } from '../init.ts'
 import { ContractWait } from './contract-wait.ts'
 import type { HeadCheck } from './head-check.ts'
 
@@ -59,7 +59,7 @@ interface Turn {
 }
 
 export interface ScreeningHost extends Pick<
-  CompleteComponents,
+  SynchronizerComponents,
   'suite' | 'chain' | 'executor' | 'pool' | 'committer' | 'timers'
 > {
   readonly clock: Clock

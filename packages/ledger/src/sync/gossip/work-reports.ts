@@ -1,8 +1,7 @@
 import { LruMap } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
-import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
-import type { Hazard } from '@bcos-ts/protocol/ports'
+import type { Hazard, TxPool } from '@bcos-ts/protocol/ports'
 
 /** Number of transactions whose reports are kept. */
 const REPORTED_MAX = 4096
@@ -13,11 +12,11 @@ const REPORTED_MAX = 4096
  * pools too, and tell its sender the reason.
  */
 export class WorkReports {
-  readonly #pool: Pick<CompletePool, 'dropForWork'>
+  readonly #pool: Pick<TxPool, 'dropForWork'>
   readonly #toleratesLiars: boolean
   readonly #reporters = new LruMap<string, Set<NodeId>>(REPORTED_MAX)
 
-  constructor(pool: Pick<CompletePool, 'dropForWork'>, toleratesLiars: boolean) {
+  constructor(pool: Pick<TxPool, 'dropForWork'>, toleratesLiars: boolean) {
     this.#pool = pool
     this.#toleratesLiars = toleratesLiars
   }

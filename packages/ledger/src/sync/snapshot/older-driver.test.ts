@@ -1,7 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import { type BlockSignature, DEFAULT_RULES, encodeBlock } from '@bcos-ts/protocol'
-import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import { createByteTables, createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished } from 'vitest'
 import { mine, openTestChain, suite, testNodes } from '../../../test/chain-kit.ts'
@@ -23,7 +22,7 @@ it.each<[string, Change]>([
   const honest = source.store.block(1)!
   const blocks = { cheater: { ...honest, signatures: change(honest.signatures) }, honest }
   await source.storage.rewrite!([firstBlockRow(2, 2)])
-  const chain = completeChain(openBlockStore({ storage: source.storage, suite }))
+  const chain = openBlockStore({ storage: source.storage, suite })
   const clock = new ManualClock()
   const asked: string[] = []
   const older: OlderBlocks = new OlderBlocks({

@@ -9,8 +9,7 @@ import {
 } from '@bcos-ts/common'
 import { inBackground } from '@bcos-ts/common/internal'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
-import type { OlderBlock } from '@bcos-ts/protocol/ports'
+import type { BlockStore, OlderBlock } from '@bcos-ts/protocol/ports'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
 import { assertSealed } from '../../chain/sealer-check.ts'
@@ -34,7 +33,7 @@ const PORTION_MS = 8
 const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {
-  readonly chain: Pick<CompleteChain, 'addOlder' | 'firstBlock' | 'header' | 'headHash' | 'height'>
+  readonly chain: Pick<BlockStore, 'addOlder' | 'firstBlock' | 'header' | 'headHash' | 'height'>
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly suite: CryptoSuite
   readonly rules: VersionRules

@@ -7,7 +7,7 @@
 import type { Clock, Logger } from '@bcos-ts/common'
 import type { BlockHeader, NodeId } from '@bcos-ts/protocol'
 import type { Membership } from '@bcos-ts/protocol/ports'
-import type { MeasuringPeerClock } from '../peer-clock.ts'
+import type { PeerClock } from '../peer-clock.ts'
 
 const DAY_MS = 86_400_000
 const LEAP_MAX_MS = 27 * DAY_MS
@@ -28,15 +28,15 @@ export interface ClockEvidence {
   readonly logger: Logger
 }
 
-export class JumpGuardClock implements MeasuringPeerClock {
-  readonly #inner: MeasuringPeerClock
+export class JumpGuardClock implements PeerClock {
+  readonly #inner: PeerClock
   readonly #self: NodeId
   readonly #evidence: ClockEvidence
   /** The latest trusted time minus the monotonic time. Adding the monotonic time gives the expected time now. */
   #baseMs = -Infinity
   #unconfirmedSinceMs: number | undefined
 
-  constructor(inner: MeasuringPeerClock, self: NodeId, evidence: ClockEvidence) {
+  constructor(inner: PeerClock, self: NodeId, evidence: ClockEvidence) {
     this.#inner = inner
     this.#self = self
     this.#evidence = evidence

@@ -62,7 +62,7 @@ export interface SharesParts {
   readonly clock: Clock
   readonly logger: Logger
   readonly metrics?: Metrics | undefined
-  readonly chain: Partial<Pick<BlockStore, 'membership' | 'systemConfig'>>
+  readonly chain: Pick<BlockStore, 'membership' | 'systemConfig'>
   readonly room: Room
   readonly waiting: Waiting
   readonly isSealable: (slot: Slot) => boolean
@@ -105,7 +105,7 @@ export class Shares {
   readonly #pauses: Pauses
   readonly #leaders: LeaderTallies
   /** The sealers of the next block. A header names its leader by a position in this list. */
-  #sealers: readonly NodeId[] | undefined
+  #sealers: readonly NodeId[]
   #countsFromMs = -Infinity
 
   constructor(options: Partial<ShareOptions>, parts: SharesParts) {
@@ -114,7 +114,7 @@ export class Shares {
     this.#parts = parts
     this.#pauses = new Pauses(this.#options.pauseMs)
     this.#leaders = new LeaderTallies(groupId, metrics, logger)
-    this.#sealers = parts.chain.membership?.().sealers
+    this.#sealers = parts.chain.membership().sealers
     this.budget = new Budget({
       options: this.#options,
       clock,
@@ -228,7 +228,7 @@ export class Shares {
     const { clock, chain, waiting, isSealable } = this.#parts
     const bill = this.budget.charge(block, hash)
     const nowMs = clock.nowMs()
-    const limit = Number(chain.systemConfig?.('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
+    const limit = Number(chain.systemConfig('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
     const hasRoom = block.transactions.length < limit
     const { blockMs } = this.#options
     const terms = { ...bill, nowMs, blockMs, hasRoom, waiting, isSealable }
@@ -241,11 +241,11 @@ export class Shares {
       if (queue.delete(share)) queue.add(share)
       else share.tier.forgetIfIdle(share, nowMs)
     }
-    const leader = this.#sealers?.[bill.leader ?? Number(block.header.sealer)]
+    const leader = this.#sealers[bill.leader ?? Number(block.header.sealer)]
     this.#noteBehind(nowMs)
     const counted = nowMs < this.#countsFromMs ? undefined : (displaced ?? omitted)
     if (leader !== undefined) this.#leaders.note(leader, counted)
-    this.#sealers = chain.membership?.().sealers
+    this.#sealers = chain.membership().sealers
   }
 
   /**

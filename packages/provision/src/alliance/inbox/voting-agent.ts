@@ -24,7 +24,7 @@ export interface VotingAgent {
 export function votingAgent(given?: string): VotingAgent {
   const ask = async <T>(
     { endpoint }: Call,
-    use: (control: Required<AllianceControl>) => Promise<T>,
+    use: (control: AllianceControl) => Promise<T>,
   ): Promise<T | Record<string, never>> => {
     try {
       const folder = organisationAt(endpoint, given)

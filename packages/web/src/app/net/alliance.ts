@@ -1,7 +1,7 @@
-import type { CompleteControl } from '@bcos-ts/alliance/internal'
+import type { AllianceControl } from '@bcos-ts/alliance'
 import { callServer } from './server.ts'
 
-interface Calls extends CompleteControl {
+interface Calls extends AllianceControl {
   /** Lets a key of this browser write in a group, unless a member has set its right before. It may name the owner that the key should accept. */
   registerKey(input: {
     readonly account: string
