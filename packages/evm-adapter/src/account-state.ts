@@ -233,8 +233,7 @@ class TableAccountState implements AccountState {
     let name = this.#names.get(address)
     if (name === undefined)
       this.#names.set(address, (name = accountTable(address, this.#shared.rules)))
-    const opened = this.#tables.open(name)
-    const table = opened
+    const table = this.#tables.open(name)
     if (table !== undefined && this.keepsTables) this.#open.set(address, table)
     return table
   }

@@ -79,7 +79,6 @@ interface Activation {
 export class CallFrames implements VmHost {
   readonly context: VmTransactionContext
   readonly deadline: Deadline | undefined
-  /** The same object as `deadline`, under the name that older virtual machines read. */
   readonly tracer: World['tracer']
   readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()

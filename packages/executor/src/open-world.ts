@@ -69,9 +69,9 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const world: World = {
     suite,
     rules,
-    tables: tables,
+    tables,
     ...session,
-    ethereum: ethereum,
+    ethereum,
     vm,
     header,
     blockHash: (number) => (number < header.number - HASHES_SEEN ? undefined : hashOf(number)),
@@ -122,7 +122,7 @@ function openSession(
   const accounts = hasEthereum ? older.ofEthereum?.() : older
   if (accounts === undefined) throw new OlderPartError('the accounts', 'ofEthereum')
   return {
-    accounts: accounts,
+    accounts,
     native: openNative(components, place, hasEthereum),
   }
 }

@@ -598,7 +598,7 @@ describe('a sealer that alone takes an absent member for a C++ node', () => {
     expect(pool.hasCppMembers()).toBe(true)
     expect(pool.submit(transaction({ data: new Uint8Array(0) })).status).toBe(0)
     await group.start(3)
-    await world.passUntil(() => pool.hasCppMembers() === false, 60_000)
+    await world.passUntil(() => !pool.hasCppMembers(), 60_000)
     expect(pool.size()).toBe(1)
   })
 })

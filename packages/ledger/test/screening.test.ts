@@ -139,7 +139,7 @@ class Scene {
   tryOwnBlock(): readonly Transaction[] {
     const { pool, chain } = this.node
     const taken = pool.fetch(9, new Set())
-    const parts = { executor: chain.executor, pool: pool }
+    const parts = { executor: chain.executor, pool }
     executeWithinLimit(propose(chain.store, taken), parts, {})
     return taken
   }

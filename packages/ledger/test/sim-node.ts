@@ -103,7 +103,7 @@ export class SimGroup {
         ...shared,
         standingOf: init.standingOf,
         hasCppMembers: (): boolean => sync.hasCppMembers(),
-        cppSealers: (): CppSealers => sync.cppSealers() ?? 'none',
+        cppSealers: (): CppSealers => sync.cppSealers(),
         isHeadInDoubt: (hash): boolean => sync.isHeadInDoubt(hash),
       },
     )

@@ -62,7 +62,7 @@ it.each([1, 2])(
       transactions: readonly Transaction[],
       isTrial: boolean,
     ): Promise<void> => {
-      const parts = { executor: slow, pool: pool }
+      const parts = { executor: slow, pool }
       const result = executeWithinLimit(group.proposal(transactions), parts, { isTrial })
       if ('reason' in result) return commit(transactions.slice(0, result.fitting ?? 0), false)
       await store.commit(result, [])

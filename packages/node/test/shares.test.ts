@@ -75,7 +75,7 @@ async function seal(
   if (transactions.length === 0) return []
   const result = executeWithinLimit(
     group.proposal(transactions),
-    { ...group.base.chain, pool: pool },
+    { ...group.base.chain, pool },
     { isTrial },
   )
   if ('reason' in result) return seal(transactions.slice(0, result.fitting ?? 0), false)

@@ -112,7 +112,7 @@ describe('a transaction that undoes writes', () => {
     const areDropped = async (code: string): Promise<boolean[]> => {
       const one = chain.transaction(await deploy(code), EMPTY_BYTES, CLERK)
       pool.noteHazard(one.hashText, 'undoneWrites')
-      const parts = { executor: chain.executor, pool: pool }
+      const parts = { executor: chain.executor, pool }
       return [1, 2, 3].map(() => 'hasDropped' in executeWithinLimit(chain.proposal(one), parts, {}))
     }
     expect(await areDropped(`${WRITE} ${CREATE}`)).toEqual([false, false, true])

@@ -19,13 +19,7 @@ import { type Run, Runner } from './dispatch/runner.ts'
 import { RpcError } from './errors.ts'
 import type { EthereumOptions } from './ethereum/context.ts'
 import { EthereumMethods } from './ethereum/methods.ts'
-import {
-  type Call,
-  type CompleteServices,
-  isReadable,
-  type RpcCaller,
-  type RpcServices,
-} from './method.ts'
+import { type Call, isReadable, type RpcCaller, type RpcServices } from './method.ts'
 import { backpressureMs } from './methods/backpressure.ts'
 import { Intake } from './methods/intake.ts'
 import type { OwnMethods } from './own-methods.ts'
@@ -64,7 +58,7 @@ export class JsonRpc {
   readonly registrations?: Registrations
   /** For the transports of this package; it can change in any release. */
   readonly dispatchParts?: DispatchParts
-  readonly #services: CompleteServices
+  readonly #services: RpcServices
   readonly #batchMax: number
   readonly #metrics: ClientMetrics
   readonly #ethereum: EthereumMethods

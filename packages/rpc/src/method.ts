@@ -85,12 +85,7 @@ export interface PushTarget extends Pick<Timers, 'after'> {
   onClose(listener: () => void): void
 }
 
-/** The shared parts, after an older node has been completed. */
-export interface CompleteServices extends RpcServices {
-  readonly node: NodeService
-}
-
-export interface Call extends CompleteServices {
+export interface Call extends RpcServices {
   readonly caller: RpcCaller
   /** Passes a transaction to its pool. Resolves with its hash. */
   readonly submit: (request: SubmissionRequest) => Promise<string>

@@ -69,5 +69,5 @@ export function withExtension(
     hasWorkReceipts: committedConfig(tables, EXTENSION_KEYS.work_receipts) !== undefined,
     openNative,
   }
-  return { ...world, ethereum: ethereum, extension }
+  return { ...world, ethereum, extension }
 }

@@ -182,7 +182,7 @@ export function applyOverride(
   { address, nonce, balance, code, storage }: AccountOverride,
   world: { readonly accounts: AccountState },
 ): void {
-  const accounts = world.accounts
+  const { accounts } = world
   if (nonce !== undefined) accounts.setNonce(address, nonce)
   if (balance !== undefined) accounts.setBalance(address, balance)
   if (code !== undefined) accounts.setCode(address, code)

@@ -6,7 +6,7 @@ import type { Clock } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
-import type { Declaration, CompleteServices } from '../method.ts'
+import type { Declaration, RpcServices } from '../method.ts'
 import type { Turns } from '../turns.ts'
 
 /** Positional parameters. Trailing ones may be missing. */
@@ -32,7 +32,7 @@ export interface EthereumOptions {
   readonly methods?: Readonly<Record<string, OwnEthereumMethod>> | undefined
 }
 
-export interface Context extends CompleteServices {
+export interface Context extends RpcServices {
   readonly group: GroupService
   readonly options: EthereumOptions
   readonly clock: Clock

@@ -3,14 +3,7 @@ import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
-import type {
-  Call,
-  Declaration,
-  PushTarget,
-  RpcCaller,
-  CompleteServices,
-  Target,
-} from '../method.ts'
+import type { Call, Declaration, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'
 import type { Turns } from '../turns.ts'
 import { blockMethods } from './blocks.ts'
 import type { EthereumOptions, Methods, OwnEthereumMethod, Params } from './context.ts'
@@ -55,7 +48,7 @@ const GROUP_PATH = /^\/+eth(?:\/([^?]*?))?\/?(?:\?|$)/i
 const NUMBER_PATH = /^\/+(\d{1,5})\/?(?:\?|$)/
 
 interface Parts {
-  readonly services: CompleteServices
+  readonly services: RpcServices
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns

@@ -7,7 +7,7 @@ import { setImmediate } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
 import { type HashText, hashTextsOf, recoverSenders, type Transaction } from '@bcos-ts/protocol'
 import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
-import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
+import { rawOf, type RpcServices, type SubmissionRequest } from '../method.ts'
 
 /**
  * Signatures that a thread recovers without a pause: a few milliseconds. The clients of one slice can send their next
@@ -36,7 +36,7 @@ interface Checked extends GroupSubmission {
 
 /** Prepares a few slices of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
 export class Intake {
-  readonly #services: CompleteServices
+  readonly #services: RpcServices
   /** The last slice, until its turn has come. */
   #open: Waiting[] | undefined
   #turnSlices = 0
@@ -44,7 +44,7 @@ export class Intake {
   #lastTurn: Promise<unknown> = Promise.resolve()
   #passed: Promise<void> = Promise.resolve()
 
-  constructor(services: CompleteServices) {
+  constructor(services: RpcServices) {
     this.#services = services
   }
 
