@@ -22,6 +22,7 @@ async function sealer(hasExtension = true) {
   const parts = {
     chain: {
       height: () => height,
+      head: () => ({ timestamp: 0n }),
       headHash: () => new Uint8Array(32),
       membership: () => ({ workingSealers: [self] }),
       systemConfig: () => (hasExtension ? {} : undefined),

@@ -21,7 +21,7 @@ it.each([
     id: 1,
     role: () => role,
     chain: { height: () => 7 },
-    sync: { isFarBehind: () => false, status: () => ({}) },
+    sync: { difference: () => undefined, isFarBehind: () => false, status: () => ({}) },
     consensus: { status: () => status },
   }
   const network = {

@@ -27,7 +27,7 @@ function watchedNode() {
     role: () => (SEALERS.includes(facts.self) ? 'sealer' : 'observer'),
     chain: { height: () => facts.height, membership: () => ({ workingSealers: SEALERS }) },
     pool: { dueBytes: () => facts.dueBytes },
-    sync: { isFarBehind: () => false, status: () => facts },
+    sync: { difference: () => undefined, isFarBehind: () => false, status: () => facts },
     consensus: {
       status: () => ({
         ...facts,

@@ -16,7 +16,8 @@ it.each([true, false])(
       suite,
     )
     const executor = { execute: (block: Block) => ({ block, hash: ZERO_HASH, tables: NO_TABLES }) }
-    const executions = new Executions({ suite, executor, pool: {} } as never)
+    const pool = { hasCppMembers: () => false, disputedHazards: () => [] }
+    const executions = new Executions({ suite, executor, pool } as never)
     if (isChecked) executions.attempt(proposal, {})
     expect(executions.take(proposal)?.block.header.receiptsRoot).toEqual(ZERO_HASH)
   },

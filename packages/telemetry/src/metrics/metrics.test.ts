@@ -11,7 +11,7 @@ const group = {
   chain: { height: () => 7, transactionCount: () => ({ total: 20, failed: 2 }) },
   pool: { size: () => 3 },
   consensus: { status: () => ({ view: 0 }) },
-  sync: { status: () => ({ knownHighestNumber: 9 }) },
+  sync: { difference: () => undefined, status: () => ({ knownHighestNumber: 9 }) },
 }
 const node = { groups: () => [group] } as unknown as NodeService
 
