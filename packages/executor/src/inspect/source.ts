@@ -53,7 +53,7 @@ export function worldsAfter(
   return () => {
     const tables = source.tablesOn({ select }, block)
     const world = openWorld(source.world, { header, tables, parentHash, hashOf })
-    return { ...world, deadline: source.deadline }
+    return { ...world, tables, deadline: source.deadline }
   }
 }
 
