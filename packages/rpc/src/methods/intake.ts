@@ -6,9 +6,8 @@
 import { setImmediate } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
 import { type HashText, hashTextsOf, recoverSenders, type Transaction } from '@bcos-ts/protocol'
-import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
-import type { GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
-import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
+import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
+import { rawOf, type RpcServices, type SubmissionRequest } from '../method.ts'
 
 /**
  * Signatures that a thread recovers without a pause: a few milliseconds. The clients of one slice can send their next
@@ -37,7 +36,7 @@ interface Checked extends GroupSubmission {
 
 /** Prepares a few slices of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
 export class Intake {
-  readonly #services: CompleteServices
+  readonly #services: RpcServices
   /** The last slice, until its turn has come. */
   #open: Waiting[] | undefined
   #turnSlices = 0
@@ -45,7 +44,7 @@ export class Intake {
   #lastTurn: Promise<unknown> = Promise.resolve()
   #passed: Promise<void> = Promise.resolve()
 
-  constructor(services: CompleteServices) {
+  constructor(services: RpcServices) {
     this.#services = services
   }
 
@@ -131,7 +130,7 @@ function decoded(
 
 /** Each group gets its transactions together. */
 function pass(slice: readonly Waiting[], transactions: readonly (Transaction | undefined)[]): void {
-  const byGroup = new Map<CompleteGroup, Checked[]>()
+  const byGroup = new Map<GroupService, Checked[]>()
   for (let i = 0; i < slice.length; i++) {
     const waiting = slice[i]!
     const { request } = waiting
