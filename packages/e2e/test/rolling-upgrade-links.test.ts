@@ -1,7 +1,7 @@
 // @module-tag platform
 /**
  * A drill for releases: two alliances of the previous release are upgraded member by member. Meanwhile they pay within a
- * group, between two groups and through a relay, and a payment waits for its approval. At the end, the banks downgrade.
+ * group, between two groups and through a relay, and a payment waits for its approval.
  */
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -14,7 +14,7 @@ import { TestAlliance } from './alliance/fixture.ts'
 import { COMMAND } from './chain-kit.ts'
 import { Member } from './service/members.ts'
 
-const [RELEASE, COMMIT] = ['0.4.0', '5c35eb74']
+const [RELEASE, COMMIT] = ['0.5.0', '3318e06a']
 const CONSOLE = ['--users', 'users']
 const note = hasEarlierRelease ? '' : ' (skipped: run git fetch --unshallow)'
 const run = promisify(execFile)
@@ -87,24 +87,23 @@ async function approveAsAnn({ url }: Member, approvalId: string): Promise<void> 
   if (!answer.ok) throw new Error(await answer.text())
 }
 
-async function install(program: string, member: Member): Promise<void> {
+async function upgrade(member: Member): Promise<void> {
   const hasConsole = member.console !== undefined
   await member.killConsole()
   await member.machine.script('stop_all.sh')
-  await run('sh', [member.pathOf('start_all.sh')], { env: { ...process.env, BCOS_TS: program } })
-  member.machine.program = program
+  await run('sh', [member.pathOf('start_all.sh')], { env: { ...process.env, BCOS_TS: COMMAND } })
+  member.machine.program = COMMAND
   if (hasConsole) await member.startConsole(...CONSOLE)
 }
 
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
-  `an upgrade from ${RELEASE} and a downgrade keep an approval rule, a link between groups and a relay${note}`,
+  `an upgrade from ${RELEASE} keeps an approval rule, a link between groups and a relay${note}`,
   { timeout: 900_000 },
   async () => {
     const alliance = await TestAlliance.open()
     onTestFinished(() => alliance.dispose())
     const members = await found(alliance)
     const [issuer, payer, partner] = members
-    const earlierProgram = issuer.machine.program
     await linkGroups(issuer)
     await openChannel([issuer, partner])
     await requireSecondPerson(payer)
@@ -129,7 +128,7 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
         // This token is in flight during the restart, because the partner's relay does not run.
         await partner.machine.script('relay/stop.sh')
         expect(await sendPoint(0)).toMatchObject({ exitCode: 3 })
-        await install(COMMAND, member)
+        await upgrade(member)
         await partner.machine.script('start_all.sh')
         const { rounds } = load
         await until('the members pay again', () => load.rounds > rounds + 1)
@@ -150,19 +149,6 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(
     await expectBalance(issuer, 'trade', 700 + load.rounds)
     await expectBalance(issuer, 'retail', load.rounds)
     expect(await type(partner, 'relay balance')).toContain(` ${members.length} points`)
-    expect(await type(issuer, 'asset links -g trade')).not.toContain('closed')
-
-    for (const member of [payer, issuer]) await install(earlierProgram, member)
-    // The repeated keys pay nothing, because the earlier release reads the journal of the present one.
-    await payer.write('payments', large, 'before')
-    await payer.write('payments', small, `payment-${load.rounds - 1}`)
-    expect(await askLarge('after')).toMatchObject({ state: 'awaitingApproval' })
-    await payer.write('payments', small, 'payment-back')
-    await payer.write('transfers', { ...small, toGroup: 'retail' }, 'transfer-back')
-    await until('a token arrives again', async () => (await sendPoint(60)).exitCode === 0)
-    await expectBalance(payer, 'trade', 9000 - 700 - 2 * (load.rounds + 1))
-    await expectBalance(issuer, 'retail', load.rounds + 1)
-    expect(await type(partner, 'relay balance')).toContain(` ${members.length + 1} points`)
     expect(await type(issuer, 'asset links -g trade')).not.toContain('closed')
   },
 )

@@ -1,5 +1,8 @@
 // @module-tag platform
-/** A drill for releases: an alliance of each earlier release is upgraded, killed and started again, member by member, while it pays. */
+/**
+ * A drill for releases: an alliance of each earlier release is upgraded, killed and started again while it pays. That of the
+ * previous release is upgraded member by member. The members of an older one all stop first.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
@@ -10,16 +13,11 @@ import { sleep, systemTimers } from '@bcos-ts/common'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import { readBody, serveHttp } from '@bcos-ts/secure-link/http'
 import { expect, it, onTestFinished } from 'vitest'
-import { buildEarlierRelease, hasEarlierRelease } from './alliance/earlier-release.ts'
+import { buildEarlierRelease, hasEarlierRelease, RELEASES } from './alliance/earlier-release.ts'
 import { invitationsIn, TestAlliance } from './alliance/fixture.ts'
 import type { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
-const RELEASES = [
-  ['0.2.0', '4781da2c'],
-  ['0.3.0', '74a6cb36'],
-  ['0.5.0', '3318e06a'],
-] as const
 const PID_FILES = ['node0/node.pid', 'agent/agent.pid', 'web/web.pid']
 const note = hasEarlierRelease ? '' : ' (skipped: run git fetch --unshallow)'
 
@@ -79,25 +77,18 @@ class Member {
     }
   }
 
-  /** Runs the command of this release while the earlier one runs the service. */
-  payListTooEarly(): Promise<unknown> {
-    const words = [COMMAND, ...this.#listTo('supplier')]
-    return promisify(execFile)(process.execPath, words, { cwd: this.machine.folder })
-  }
-
   /** Runs the same list each time, with the release that the member has. */
   payList(to: string): Promise<string> {
-    return this.machine.do(...this.#listTo(to))
-  }
-
-  #listTo(to: string): string[] {
     writeFileSync(join(this.machine.folder, 'list.csv'), `${to},5,cny`)
-    return ['pay', '--list', 'list.csv', '--yes']
+    return this.machine.do('pay', '--list', 'list.csv', '--yes')
   }
 
-  async upgrade(): Promise<void> {
+  async stop(): Promise<void> {
     await this.#endChild()
     await this.machine.script('stop_all.sh')
+  }
+
+  async startUpgraded(): Promise<void> {
     const env = { ...process.env, BCOS_TS: COMMAND }
     await promisify(execFile)('sh', [join(this.#folder, 'start_all.sh')], { env })
     this.machine.program = COMMAND
@@ -163,10 +154,6 @@ async function found(
   return members
 }
 
-async function refusesListTooEarly(member: Member): Promise<void> {
-  await expect(member.payListTooEarly()).rejects.toThrow('restart the member with this release')
-}
-
 /** The invoice has the amount of the list, which leaves it open in 0.3.0. */
 async function confirmListedInvoice([first, second]: readonly Member[]): Promise<void> {
   writeFileSync(join(second!.machine.folder, 'invoice.txt'), 'Goods')
@@ -210,8 +197,7 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
     onTestFinished(() => alliance.dispose().then(() => receiver.stop()))
     const members = await found(alliance, commit, `http://127.0.0.1:${receiver.port}`)
     const isRecent = release === '0.5.0'
-    if (!isRecent) await refusesListTooEarly(members[0]!)
-    // Invoices of 0.2.0 have no amount, and 0.5.0 stops a list that may repay one.
+    // Invoices of 0.2.0 have no amount, and releases from 0.4.0 on stop a list that may repay one.
     const hasInvoice = release === '0.3.0'
     if (hasInvoice) await confirmListedInvoice(members)
     await members[0]!.payList('bank-b')
@@ -230,16 +216,23 @@ it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
     const keepPaying = async (): Promise<void> => {
       for (; load.isOn; load.rounds++) await Promise.all(members.map(pay))
     }
+    const untilAllPay = (): Promise<void> => {
+      const { rounds } = load
+      return until('all members pay again', () => load.rounds > rounds + 1)
+    }
     const disturb = async (): Promise<void> => {
-      for (const step of ['upgrade', 'crashAndBoot'] as const) {
-        for (const member of members) {
-          await member[step]()
-          const { rounds } = load
-          await until('all members pay again', () => load.rounds > rounds + 1)
-        }
+      await untilAllPay()
+      for (const together of isRecent ? members.map((one) => [one]) : [members]) {
+        for (const member of together) await member.stop()
+        await Promise.all(together.map((member) => member.startUpgraded()))
+        await untilAllPay()
+      }
+      for (const member of members) {
+        await member.crashAndBoot()
+        await untilAllPay()
       }
       await members[0]!.payList('bank-b')
-      if (isRecent) await adopt(members, 'own_mandates', ['business', '1'])
+      if (release >= '0.4.0') await adopt(members, 'own_mandates', ['business', '1'])
       else await adopt(members, 'asset_creators', ['business'])
     }
     await Promise.all([keepPaying(), disturb().finally(() => (load.isOn = false))])

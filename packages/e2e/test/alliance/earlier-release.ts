@@ -7,7 +7,15 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
 const ROOT = join(import.meta.dirname, '../../../..')
+/** A commit of 0.1.0. It has alliances and orderers, but no service and no backups of members. */
 export const EARLIER_RELEASE = 'f02acee4'
+/** The later releases with their commits. Only the last one can be upgraded member by member. */
+export const RELEASES = [
+  ['0.2.0', '4781da2c'],
+  ['0.3.0', '74a6cb36'],
+  ['0.4.0', '5c35eb74'],
+  ['0.5.0', '3318e06a'],
+] as const
 
 /** False in a shallow clone, and in an archive. */
 export const hasEarlierRelease: boolean =

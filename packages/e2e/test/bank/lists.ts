@@ -54,7 +54,7 @@ export class ListCommands {
   async payBeside(rival: Exclude<ServiceAction['rival'], 'urgent' | undefined>): Promise<void> {
     let last: Command = {}
     await this.#interrupt(rival === 'renamed' ? 0 : 1, {}, async () => {
-      if (rival === 'former') return this.#payAsFormerCommand()
+      if (rival === 'former') return this.#payRowsSingly()
       if (rival === 'renamed') return this.#run({ batch: `${this.#batch}b` })
       const { text } = await this.#run({ prefix: 'B' })
       last = { prefix: 'B', continued: offeredListIn(text) }
@@ -170,8 +170,8 @@ export class ListCommands {
     return runCommand((opened) => commands.payList(opened, options), parts)
   }
 
-  /** The keys of 0.2.0 ignore serial numbers. Its command continues after a refused row. */
-  async #payAsFormerCommand(): Promise<void> {
+  /** Orders each row as a single payment, under the key that it would have without its serial number. */
+  async #payRowsSingly(): Promise<void> {
     for (const row of this.#rows) {
       const { decimals } = await this.#client.call('getAsset', {
         group: row.group,
