@@ -18,7 +18,7 @@ const GUIDE = {
   },
   CONSENSUS_VALUE_REFUSED: {
     cause:
-      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum, the member is a learner, it keeps too many idempotency keys, its clock has passed the deadline of the key, or another member runs an earlier release.',
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run or was removed, or the signal was already aborted. Or a change of the members would leave too few running ones for a quorum, the member is a learner, it keeps too many idempotency keys, or its clock has passed the deadline of the key.',
     evidence: '`order` rejects at once. No member will deliver the value.',
     remedy:
       'Correct the value, start the members, or wait for earlier values. Then order it again.',

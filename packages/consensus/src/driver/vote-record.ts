@@ -69,7 +69,7 @@ export function lockWith<TProposal extends Proposal>(
 export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8Array {
   const { height, view, signed, lock } = record.votes
   const { viewRequests = [] } = record
-  // Older releases know only the hash. They still find the height and the vote in the record before this one.
+  // A large block in view 0 gets the quick checksum, because its hash would delay the vote.
   const isQuick = lock?.view === 0 && view === 0 && isLarge(lock.proposal.block)
   return sealRecord(
     [

@@ -27,8 +27,6 @@ export interface BatchDownloadInit {
   readonly isVoter: () => boolean
   /** Whether the engine waits for its store. */
   readonly isEngineBusy: () => boolean
-  /** Asks a member of an earlier release, which answers with one batch. */
-  readonly requestBatch: (from: NodeId, batch: number) => void
   readonly onBatch: () => void
 }
 
@@ -73,10 +71,6 @@ export class BatchDownload {
     if (head < this.#init.log.next) this.#isCatchingUp = false
     const isDue = hasMissed || this.#isCatchingUp || !this.#init.isVoter()
     if (isDue && this.#ranges === 0) this.#ask(this.#init.log.next)
-  }
-
-  isSource(id: NodeId): boolean {
-    return this.#asked?.source === id
   }
 
   onHeartbeat(): void {
@@ -152,25 +146,24 @@ export class BatchDownload {
 
   /** Requests the range from `first`, and its sequel if more batches remain than the last range had. */
   #askAhead(first: number, lastCount: number): void {
-    const { links, isHeld } = this.#init
+    const { isHeld } = this.#init
     this.#ask(first)
     const asked = this.#asked
     if (asked === undefined || asked.hasSequel || isHeld()) return
     const { source } = asked
-    if (links.isEarlierRelease(source) || this.#speedOf(source) === 0) return
+    if (this.#speedOf(source) === 0) return
     if (this.#nextSource(asked.first + lastCount) !== source) return
     asked.hasSequel = true
     this.#requestRange(source, SEQUEL)
   }
 
   #ask(first: number): void {
-    const { links, isHeld, requestBatch } = this.#init
+    const { isHeld } = this.#init
     const source = this.#asked === undefined && !isHeld() ? this.#nextSource(first) : undefined
     if (source === undefined) return
     if (source !== this.#turn?.source) this.#turn = { source, untilBeat: this.#beat + TURN_BEATS }
     this.#await(source, first)
-    if (links.isEarlierRelease(source)) requestBatch(source, first)
-    else this.#requestRange(source, first)
+    this.#requestRange(source, first)
   }
 
   #await(source: NodeId, first: number): void {
@@ -182,12 +175,12 @@ export class BatchDownload {
     this.#init.links.post([source], OrdererMessage.rangeRequest, encodeList([encodeInteger(first)]))
   }
 
-  /** The last source during its turn, if it answers with whole ranges. Otherwise the best one. */
+  /** The last source during its turn, if it answers. Otherwise the best one. */
   #nextSource(first: number): NodeId | undefined {
     const sources = this.#sources(first)
     const { source = '', untilBeat = 0 } = this.#turn ?? {}
     const hasTurn = this.#beat < untilBeat && sources.includes(source) && this.#speedOf(source) > 0
-    return hasTurn && !this.#init.links.isEarlierRelease(source) ? source : sources[0]
+    return hasTurn ? source : sources[0]
   }
 
   /** The members that have this batch, the fastest first. Among equals, the one that was asked longest ago leads. */
@@ -209,7 +202,7 @@ export class BatchDownload {
 
   /** Ends the wait for this member. */
   #rate(id: NodeId, speed: number): void {
-    if (this.isSource(id)) this.#asked = undefined
+    if (this.#asked?.source === id) this.#asked = undefined
     this.#speeds.delete(id)
     this.#speeds.set(id, speed)
   }

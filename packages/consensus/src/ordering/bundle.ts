@@ -2,11 +2,12 @@
  * The two kinds of transactions in a batch.
  *
  * A bundle has the next values and votes of one member, with its signature and its next sequence number. One number for
- * each member therefore keeps a bundle from being ordered twice. A plain value is the form of release 0.3.0: it has no
- * author, so the hashes of all ordered ones must stay in memory. The first bundle of a log ends its plain values.
+ * each member therefore keeps a bundle from being ordered twice. A log can begin with plain values, which this
+ * member accepts but never sends. They have no author, so the hashes of all ordered ones must stay in memory. The first bundle of a
+ * log ends its plain values.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import {
   decodeList,
   decodeTransaction,
@@ -35,8 +36,8 @@ export const BUNDLE_BYTES_MAX: number = 3.5 * VALUE_BYTES_MAX
 const BUNDLE_ITEMS_MAX = BUNDLE_BYTES_MAX / OVERHEAD_BYTES
 
 const ZEROS = { gasPrice: 0n, gas: 0n, value: 0n, chainId: 0n, groupId: 0n, extraData: EMPTY_BYTES }
-/** The block limit of a transaction tells its kind. */
-const Kind = { plain: 0n, bundle: 1n } as const
+/** The block limit of a transaction tells its kind. That of a plain value is 0. */
+const BUNDLE_BLOCK_LIMIT = 1n
 
 export const costOf = (bytes: Uint8Array): number => bytes.length + OVERHEAD_BYTES
 
@@ -46,7 +47,7 @@ export interface RoundReport {
   readonly lengthMs: number
 }
 
-/** What a bundle can have in a log of format 2 or 3. Release 0.4.0 cannot read such an *extended* bundle. */
+/** What an *extended* bundle has. The first one takes its log to format 2 or 3. */
 export interface Extension {
   /** The clock of the author, and how long it wants the results of its calls to be kept. */
   readonly clockMs: number
@@ -55,7 +56,7 @@ export interface Extension {
   readonly snapshotFormat: number
   /** The idempotency key of each value. An empty or missing one is none. */
   readonly keys: readonly Uint8Array[]
-  /** Only a bundle of format 3 has it. Release 0.5.0 cannot read such a bundle. */
+  /** Only a bundle of format 3 has it. A member that knows only format 2 cannot read such a bundle. */
   readonly report: RoundReport | undefined
 }
 
@@ -76,7 +77,7 @@ export interface Bundle extends BundleContent {
   readonly signature: Uint8Array
 }
 
-export const isBundle = ({ blockLimit }: Transaction): boolean => blockLimit === Kind.bundle
+export const isBundle = ({ blockLimit }: Transaction): boolean => blockLimit === BUNDLE_BLOCK_LIMIT
 
 /** Encodes and decodes the transactions of one log. */
 export class Bundles {
@@ -85,11 +86,6 @@ export class Bundles {
 
   constructor(context: Context) {
     this.#context = context
-  }
-
-  /** The nonce distinguishes equal values. */
-  plain(value: Uint8Array, nonce: Uint8Array): Transaction {
-    return this.#transactionOf(value, Kind.plain, bytesToBigInt(nonce))
   }
 
   /** The nonce distinguishes the bundle from an equal one that this member made before it lost its store. */
@@ -106,7 +102,7 @@ export class Bundles {
       ...(extension === undefined ? [] : [encodeExtension(extension)]),
     ])
     const signature = this.#context.keyring.sign(this.#digestOf(content))
-    return this.#transactionOf(encodeList([content, encodeBytes(signature)]), Kind.bundle, 0n)
+    return this.#transactionOf(encodeList([content, encodeBytes(signature)]))
   }
 
   /** Decodes once, and does not check the signature. Throws a typed error for malformed bytes. */
@@ -133,8 +129,9 @@ export class Bundles {
     return keyring.digest('bundle', logId, keyring.suite.hash(content))
   }
 
-  #transactionOf(data: Uint8Array, blockLimit: bigint, nonce: bigint): Transaction {
-    const raw = encodeSigned({ ...ZEROS, blockLimit, nonce, to: undefined, data }, NO_SIGNATURE)
+  #transactionOf(data: Uint8Array): Transaction {
+    const fields = { ...ZEROS, blockLimit: BUNDLE_BLOCK_LIMIT, nonce: 0n, to: undefined, data }
+    const raw = encodeSigned(fields, NO_SIGNATURE)
     return decodeTransaction(raw, this.#context.keyring.suite)
   }
 }

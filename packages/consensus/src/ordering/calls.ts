@@ -13,32 +13,28 @@ import { IDEMPOTENCY_KEY_BYTES_MAX } from './bundle.ts'
 import type { CallOptions } from './init.ts'
 import type { Finding, KeptCalls } from './kept-calls.ts'
 import type { Propose } from './outbox.ts'
-import type { QuorumGuard } from './quorum-guard.ts'
 import { decodeResult, encodeResult } from './results.ts'
 import { DEADLINE_PREFIX, deadlineOf } from './used-keys.ts'
 
 export interface CallsInit {
   readonly kept: KeptCalls
-  readonly guard: QuorumGuard
   readonly awaited: AwaitedValues
   readonly propose: Propose
 }
 
 /** Orders a value, and resolves with what `deliver` has returned for it, or for the first value with its key. */
 export async function call(
-  { kept, guard, awaited, propose }: CallsInit,
+  { kept, awaited, propose }: CallsInit,
   bytes: Uint8Array,
   options: CallOptions,
 ): Promise<unknown> {
   const key = keyOf(options)
-  if (key !== undefined && guard.outdatedRelease() !== undefined)
-    await guard.awaitConsent(() => guard.outdatedRelease())
   const earlier = key && kept.find(key, bytes)
   if (earlier !== undefined) return resultOf(earlier)
   return awaited.wait(
     options,
     (settle) => {
-      const refusal = propose({ bytes, isVote: false, isExtended: key !== undefined, key, settle })
+      const refusal = propose({ bytes, isVote: false, key, settle })
       if (refusal !== undefined) throw new ValueRefusedError(refusal)
     },
     (_, result) => {

@@ -1,9 +1,9 @@
 import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
-import { type BatchDownload, SEQUEL } from './batch-download.ts'
+import { SEQUEL } from './batch-download.ts'
 import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import type { Background, Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
-import { encodeHeartbeat, encodeRequest, type Heartbeat, type Request } from './heartbeat.ts'
+import { encodeHeartbeat, type Heartbeat } from './heartbeat.ts'
 import type { HistoryCheck } from './history-check.ts'
 import type { MemberName } from './init.ts'
 import type { Links } from './links.ts'
@@ -16,10 +16,6 @@ import type { Transport } from './transport.ts'
 
 /** The size limit of a range of batches. A single larger batch is still sent. */
 const RANGE_BYTES_MAX = 1 << 20
-/** Before a batch is resent to a member of an earlier release, one heartbeat passes per this number of its bytes. */
-const BYTES_FOR_A_BEAT = 1 << 16
-/** A batch number that no log reaches. A request names it to get no batch from a member of an earlier release. */
-const NO_BATCH = 2 ** 48
 
 export interface CatchUpInit {
   readonly context: Context
@@ -27,7 +23,6 @@ export interface CatchUpInit {
   readonly history: MemberHistory
   readonly historyCheck: HistoryCheck
   readonly snapshots: Snapshots
-  readonly download: BatchDownload
   readonly delivery: Delivery
   readonly transport: Transport
   readonly links: Links
@@ -41,11 +36,8 @@ export interface CatchUpInit {
  */
 export class CatchUp {
   readonly #init: CatchUpInit
-  /** The last batch sent to each member of an earlier release, and the heartbeat from which it may be resent. */
-  readonly #served = new Map<NodeId, { readonly batch: number; readonly untilBeat: number }>()
   /** The batch after the last range that each member has got. */
   readonly #sequels = new Map<NodeId, number>()
-  #beat = 0
 
   constructor(init: CatchUpInit) {
     this.#init = init
@@ -63,7 +55,6 @@ export class CatchUp {
   }
 
   onHeartbeat(): void {
-    this.#beat++
     this.tellAll()
   }
 
@@ -96,48 +87,29 @@ export class CatchUp {
   #sayFarewell(id: NodeId): void {
     const { log, history, links } = this.#init
     const change = history.changesFor(id)
-    if (history.isRemoved(id) && log.state.changes >= change && !links.isEarlierRelease(id))
+    if (history.isRemoved(id) && log.state.changes >= change)
       links.post([id], OrdererMessage.farewell, encodeList([encodeInteger(change)]))
   }
 
-  /**
-   * Sends a heartbeat to a member. A silent member also gets a request, because it may run an earlier release. A
-   * connected member of an earlier release gets its request from `answer`.
-   */
+  /** Sends a heartbeat to a member. */
   tell(id: NodeId): void {
-    const { transport, links, download } = this.#init
-    const name = transport.nameOf(id)
-    if (name === undefined) return
-    links.postEncoded(id, this.#heartbeatFor(id))
-    const isSilent = !links.isConnected(id) && !download.isSource(id)
-    if (isSilent && transport.readsTags(id) !== true) this.#request(name, NO_BATCH)
-  }
-
-  /** Requests a batch from a member of an earlier release. */
-  requestBatch(from: NodeId, batch: number): void {
-    this.#request(this.#init.transport.nameOf(from)!, batch)
+    if (id !== this.#init.context.self) this.#init.links.postEncoded(id, this.#heartbeatFor(id))
   }
 
   /** Answers the heartbeat of a current or former member. */
   answer(heartbeat: Heartbeat, from: NodeId): void {
     const { history, snapshots, transport, links } = this.#init
-    const { next, changes, head } = heartbeat
+    const { changes } = heartbeat
     if (changes < history.changesFor(from)) {
       const change = history.record(changes + 1)
       if (change !== undefined) links.post([from], OrdererMessage.change, change)
     } else if (changes > history.changes) {
       // A removed sender may have been added again.
-      if (!this.isPeer(from) || links.isEarlierRelease(from))
-        this.#askForChanges(transport.nameOf(from)!)
+      if (!this.isPeer(from)) this.#askForChanges(transport.nameOf(from)!)
     } else if (history.isRemoved(from)) {
       this.#sayFarewell(from)
     } else {
       snapshots.onRequest(from, heartbeat)
-      if (!links.isEarlierRelease(from)) return
-      this.#serveBatch(from, next)
-      // The request tells the member which batches to keep. It is left out if the member would answer it with a batch.
-      const own = this.#ownRequest().next
-      if (own === 0 || own > head) this.requestBatch(from, own)
     }
   }
 
@@ -176,45 +148,24 @@ export class CatchUp {
     links.post([from], OrdererMessage.range, encodeList(records))
   }
 
-  #serveBatch(to: NodeId, batch: number): void {
-    const { log, links } = this.#init
-    const served = this.#served.get(to)
-    if (batch > log.head || (served?.batch === batch && this.#beat < served.untilBeat)) return
-    const record = links.hasRoomFor(to) ? log.record(batch) : undefined
-    if (record === undefined) return
-    this.#served.set(to, { batch, untilBeat: this.#beat + record.length / BYTES_FOR_A_BEAT })
-    links.post([to], OrdererMessage.batch, record)
-  }
-
-  /** Requests the next change of the members. Works without knowing the key or the release of the receiver. */
+  /** Requests the next change of the members. Works without knowing the key of the receiver. */
   #askForChanges(name: MemberName): void {
     const { context, transport } = this.#init
     transport.send(name, this.#heartbeatFor(context.keyring.find(name)?.id ?? ''))
-    this.#request(name, NO_BATCH)
-  }
-
-  #request(to: MemberName, next: number): void {
-    const { context, transport } = this.#init
-    const request = encodeRequest({ ...this.#ownRequest(), next }, context.logId)
-    transport.send(to, transport.encode(OrdererMessage.request, false, request))
-  }
-
-  #ownRequest(): Request {
-    const { log, history, snapshots } = this.#init
-    const { downloading, isNeeded } = snapshots
-    return { next: isNeeded ? 0 : log.head + 1, changes: history.changes, downloading }
   }
 
   #heartbeatFor(id: NodeId): Uint8Array {
-    const { log, historyCheck, transport, delivery } = this.#init
+    const { log, history, historyCheck, snapshots, transport, delivery } = this.#init
     const heartbeat = encodeHeartbeat({
-      ...this.#ownRequest(),
+      next: snapshots.isNeeded ? 0 : log.head + 1,
+      changes: history.changes,
+      downloading: snapshots.downloading,
       head: log.head,
       headHash: log.last.hash,
       seesOtherHistory: historyCheck.hasSeenDifference(id),
       logFormat: LOG_FORMAT,
       position: delivery.position,
     })
-    return transport.encode(OrdererMessage.heartbeat, true, heartbeat)
+    return transport.encode(OrdererMessage.heartbeat, heartbeat)
   }
 }

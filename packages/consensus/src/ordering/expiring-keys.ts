@@ -1,6 +1,6 @@
 /**
- * The idempotency keys in a log of format 2. Each expires with its result, by the clock of its author. Members of release
- * 0.5.0 apply the same rules to the same log, so no rule here may change.
+ * The idempotency keys in a log of format 2. Each expires with its result, by the clock of its author. All members must
+ * find the same state in a stored log, so no rule here may change.
  * @module
  */
 import { type ByteText, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'

@@ -2,7 +2,6 @@
  * What a member tells each other one twice a second.
  * @module
  */
-import { equalBytes } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 
 export const HEARTBEAT_MS = 500
@@ -10,29 +9,25 @@ export const HEARTBEAT_MS = 500
 export const SILENT_BEATS_MAX = 4
 const ITEMS_MAX = 32
 
-/** All that the heartbeat of an earlier release has. */
-export interface Request {
+export interface Heartbeat {
   /** The first batch that the sender needs, or 0 while it needs a snapshot. */
   readonly next: number
   /** The number of changes of the members that it knows. */
   readonly changes: number
   /** The batch of the snapshot that it fetches, or 0. */
   readonly downloading: number
-}
-
-export interface Heartbeat extends Request {
   /** The number and the hash of the last batch of the sender. */
   readonly head: number
-  readonly headHash?: Uint8Array
+  readonly headHash: Uint8Array
   /** The sender has seen that the receiver has other batches than it has. */
-  readonly seesOtherHistory?: boolean
+  readonly seesOtherHistory: boolean
   /** The newest format of a log that the sender can read. */
   readonly logFormat: number
   /** The number of values in the state of the sender. */
-  readonly position?: number
+  readonly position: number
 }
 
-export function encodeHeartbeat(beat: Required<Heartbeat>): Uint8Array {
+export function encodeHeartbeat(beat: Heartbeat): Uint8Array {
   // The second and the third flag are unused.
   const flags = [Number(beat.seesOtherHistory), 0, 0]
   const numbers = [beat.next, beat.changes, beat.downloading, beat.head, ...flags]
@@ -40,7 +35,7 @@ export function encodeHeartbeat(beat: Required<Heartbeat>): Uint8Array {
   return encodeList([...numbers.map(encodeInteger), encodeBytes(beat.headHash), ...later])
 }
 
-/** Throws a typed error for malformed bytes, as the other decoders do. */
+/** Throws a typed error for malformed bytes. */
 export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
   const items = decodeList(payload, ITEMS_MAX)
   return {
@@ -50,32 +45,7 @@ export function decodeHeartbeat(payload: Uint8Array): Heartbeat {
     head: items.number(3),
     seesOtherHistory: items.number(4) === 1,
     headHash: items.fixed(7, 32).slice(),
-    ...(items.length > 8
-      ? { logFormat: items.number(8), position: items.number(9) }
-      : { logFormat: 1 }),
-  }
-}
-
-/** `[next, changes, downloading, log id, 1]`. Release 0.4.0 sends four items, and release 0.3.0 one. */
-export function encodeRequest(request: Request, logId: Uint8Array): Uint8Array {
-  const numbers = [request.next, request.changes, request.downloading].map(encodeInteger)
-  return encodeList([...numbers, encodeBytes(logId), encodeInteger(1)])
-}
-
-export function decodeRequest(payload: Uint8Array): Heartbeat {
-  const items = decodeList(payload, ITEMS_MAX)
-  const next = items.number(0)
-  const [changes, downloading] = items.length === 1 ? [0, 0] : [items.number(1), items.number(2)]
-  return { next, changes, downloading, head: next - 1, logFormat: 1 }
-}
-
-export function originOfRequest(
-  payload: Uint8Array,
-  logId: Uint8Array,
-): { readonly isOfThisLog: boolean; readonly isOfEarlierRelease: boolean } {
-  const items = decodeList(payload, ITEMS_MAX)
-  return {
-    isOfThisLog: items.length === 1 || equalBytes(items.bytes(3), logId),
-    isOfEarlierRelease: items.length <= 4,
+    logFormat: items.number(8),
+    position: items.number(9),
   }
 }

@@ -46,12 +46,11 @@ export class HistoryCheck {
   }
 
   compare({ head, headHash, seesOtherHistory }: Heartbeat, from: NodeId): void {
-    if (headHash === undefined) return
     const known = this.#hashes.get(from)
     const hash = (known?.head === head ? known.hash : undefined) ?? this.#log.hashOf(head)
     this.#hashes.set(from, { head, hash })
     this.#seen[hash !== undefined && !equalBytes(hash, headHash) ? 'add' : 'delete'](from)
-    this.#told[seesOtherHistory === true ? 'add' : 'delete'](from)
+    this.#told[seesOtherHistory ? 'add' : 'delete'](from)
   }
 
   /** Throws `CONSENSUS_HISTORY_DIFFERS`, after a time in which the members that agree can connect. */

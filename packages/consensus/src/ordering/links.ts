@@ -22,8 +22,6 @@ interface LinkChange {
 interface Link {
   readonly assembler: Assembler
   silentBeats: number
-  /** The number of its heartbeats in the form of earlier releases. */
-  requests: number
   /** The last ping that it has answered, and the last one before this member requested fragments. */
   pong: number
   pingBeforeRequest: number
@@ -55,35 +53,25 @@ export class Links {
     this.#context = context
     const firstId = context.random.bytes(4).reduce((id, byte) => 256 * id + byte, 0)
     this.#splitter = new Splitter(firstId, (...pieces) =>
-      transport.encode(OrdererMessage.fragment, true, ...pieces),
+      transport.encode(OrdererMessage.fragment, ...pieces),
     )
     this.#transfers = new TransferWait(this, context.clock)
-  }
-
-  /** Whether the member runs release 0.4.0 or an earlier one. */
-  isEarlierRelease(id: NodeId): boolean {
-    return this.#transport.readsTags(id) === false
   }
 
   /** Sends to those of these members that are not this one. */
   post(to: Iterable<NodeId>, type: number, payload: Uint8Array): void {
     const others = [...to].filter((id) => id !== this.#context.self)
-    const tagged = others.filter((id) => !this.isEarlierRelease(id))
-    if (tagged.length < others.length) {
-      const message = this.#transport.encode(type, false, payload)
-      for (const id of others) if (!tagged.includes(id)) this.postEncoded(id, message)
-    }
-    if (tagged.length === 0) return
+    if (others.length === 0) return
     // The receiver of a change may not know this member yet, and keeps no fragments of a stranger.
     const messages =
       payload.length > FRAGMENT_BYTES && type !== OrdererMessage.change
-        ? this.#splitter.split({ type, payload }, tagged)
-        : [this.#transport.encode(type, true, payload)]
+        ? this.#splitter.split({ type, payload }, others)
+        : [this.#transport.encode(type, payload)]
     // A stream takes a message although it returns `false`, so a refusal does not end the fragments.
-    for (const id of tagged) for (const message of messages) this.postEncoded(id, message)
+    for (const id of others) for (const message of messages) this.postEncoded(id, message)
   }
 
-  /** Sends a message in the form that it has. */
+  /** Sends a message that has its type and its tag. */
   postEncoded(id: NodeId, message: Uint8Array): void {
     const name = this.#transport.nameOf(id)
     if (name === undefined) return
@@ -102,13 +90,10 @@ export class Links {
    * tells whether the answer is lost, or the member is too slow.
    */
   watchAnswer(id: NodeId): () => boolean {
-    const [beat, ping, requests] = [this.#beat, this.#pings, this.#links.get(id)?.requests ?? 0]
+    const [beat, ping] = [this.#beat, this.#pings]
     return () => {
       const link = this.#links.get(id)
       const isLate = this.#beat - beat >= ANSWER_BEATS_MAX
-      // An earlier release knows no ping, and is silent while it sends a long message.
-      if (this.isEarlierRelease(id))
-        return isLate || (link?.requests ?? 0) - requests >= SILENT_BEATS_MAX
       if (link === undefined) return true
       if (isLate || link.pong > ping) return !this.#transfers.waitsFor(id)
       this.#ping(id)
@@ -127,7 +112,6 @@ export class Links {
     const { type, payload } = message
     link.silentBeats = 0
     if (type === OrdererMessage.fragment) return link.assembler.add(payload)
-    if (type === OrdererMessage.request) link.requests++
     if (type === OrdererMessage.ping) this.#pong(from, decodeList(payload, 1).number(0))
     else if (type === OrdererMessage.pong)
       this.#onPong(from, link, decodeList(payload, 1).number(0))
@@ -187,8 +171,7 @@ export class Links {
 
   /** Tells the others that this member stops, so that they do not wait for it as their leader. */
   sayGoodbye(): void {
-    const to = this.connected().filter((id) => !this.isEarlierRelease(id))
-    this.post(to, OrdererMessage.goodbye, EMPTY_BYTES)
+    this.post(this.connected(), OrdererMessage.goodbye, EMPTY_BYTES)
   }
 
   onGoodbye(listener: (id: NodeId) => void): () => void {
@@ -207,7 +190,7 @@ export class Links {
 
   #connect(nodeId: NodeId): Link {
     const assembler = new Assembler()
-    const link = { assembler, silentBeats: 0, requests: 0, pong: 0, pingBeforeRequest: 0 }
+    const link = { assembler, silentBeats: 0, pong: 0, pingBeforeRequest: 0 }
     this.#links.set(nodeId, link)
     this.#changes.emit({ nodeId, isConnected: true })
     return link

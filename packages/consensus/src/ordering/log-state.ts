@@ -37,7 +37,7 @@ export const LOG_FORMAT: number = LogFormat.lastingKeys
 const BATCH_WEIGHT = 8192
 
 export interface LogState extends Membership {
-  /** It is 1, as in release 0.4.0, until the log has an extended bundle. It never falls. */
+  /** It is 1 until the log has an extended bundle. It never falls. */
   readonly format: number
   /** The number of values. */
   readonly position: number
@@ -92,8 +92,8 @@ export function afterBundles(
 }
 
 /**
- * Format 1 is `[position, entries, weight, changes, [voter, …]]`. A later one is `[that list, format, snapshot format, [goal, …]]`,
- * which release 0.4.0 cannot mistake for its own. Its voters have two more items, and their votes name their goals.
+ * Format 1 is `[position, entries, weight, changes, [voter, …]]`. A later one is `[that list, format, snapshot format, [goal, …]]`.
+ * Its voters have two more items, and their votes name their goals.
  */
 export function encodeLogState(state: LogState): Uint8Array {
   const isFirst = state.format === 1

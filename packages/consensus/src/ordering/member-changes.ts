@@ -5,8 +5,6 @@ import type { AwaitedValues, Settle } from './awaited-values.ts'
 import type { BatchLog } from './batch-log.ts'
 import type { Context } from './context.ts'
 import type { MemberChangeOptions, MemberChangeResult } from './init.ts'
-import type { Links } from './links.ts'
-import { LogFormat } from './log-state.ts'
 import type { MemberHistory } from './member-history.ts'
 import {
   emptyVote,
@@ -25,7 +23,6 @@ export interface MemberChangesInit {
   readonly context: Context
   readonly log: BatchLog
   readonly history: MemberHistory
-  readonly links: Links
   readonly progress: Progress
   readonly guard: QuorumGuard
   readonly awaited: AwaitedValues
@@ -53,18 +50,15 @@ export class MemberChanges {
 
   /** Resolves when the vote is in the log. If it decides the change, the call also waits for what that change does. */
   async vote(vote: MemberVote, options: MemberChangeOptions): Promise<MemberChangeResult> {
-    const { context, log, progress, guard } = this.#init
+    const { context, log, guard } = this.#init
     const id = context.keyring.idOf(vote.key)
     const isForced = options.force === true
-    const objection = (): string | undefined =>
-      (vote.goal === 'learner' ? guard.outdatedRelease() : undefined) ??
-      (isForced ? undefined : guard.objectionTo(vote, this.#unordered))
+    const objection = (): string | undefined => (isForced ? undefined : guard.objectionTo(vote))
     // Without an objection, the vote keeps its place among the other calls of this turn.
     if (objection() !== undefined) await guard.awaitConsent(objection)
     this.#forced[isForced && vote.goal !== 'voter' ? 'add' : 'delete'](id)
     this.#unordered.add(vote)
-    const isExtended = progress.outdated().length === 0
-    await this.#order(vote, isExtended, options).finally(() => this.#unordered.delete(vote))
+    await this.#order(vote, options).finally(() => this.#unordered.delete(vote))
     if (this.#isDecided(id, vote)) return { isDone: true, missingVotes: 0 }
     const { members } = log.state
     const { voters = [] } =
@@ -91,7 +85,7 @@ export class MemberChanges {
     const bytes = this.#hasOwnVoteUnderWay ? undefined : this.#nextVote()
     if (bytes === undefined) return
     const settle = (): void => void (this.#hasOwnVoteUnderWay = false)
-    const refusal = this.#init.propose({ bytes, isVote: true, isExtended: true, settle })
+    const refusal = this.#init.propose({ bytes, isVote: true, settle })
     this.#hasOwnVoteUnderWay = refusal === undefined
   }
 
@@ -103,7 +97,7 @@ export class MemberChanges {
 
   /** The vote for the next safe step, else one whose bundle names a new format of snapshots. */
   #nextVote(): Uint8Array | undefined {
-    const { context, log, guard, progress, snapshotFormat } = this.#init
+    const { context, log, guard, snapshotFormat } = this.#init
     const { state } = log
     const own = state.members.get(context.self)
     if (own === undefined) return undefined
@@ -115,11 +109,10 @@ export class MemberChanges {
           ([id]) => !own.steps.includes(id) && (this.#forced.has(id) || guard.isSafeStep(id)),
         ) ?? []
     if (step !== undefined) return encodeStep(step.key, state.changes)
-    const isNews = own.snapshotFormat !== snapshotFormat && progress.outdated().length === 0
-    return isNews ? emptyVote() : undefined
+    return own.snapshotFormat === snapshotFormat ? undefined : emptyVote()
   }
 
-  async #order(vote: MemberVote, isExtended: boolean, options: MemberChangeOptions): Promise<void> {
+  async #order(vote: MemberVote, options: MemberChangeOptions): Promise<void> {
     const { context, history, awaited, propose } = this.#init
     const id = context.keyring.idOf(vote.key)
     // A member may learn of its removal without the batch that has its vote.
@@ -135,7 +128,7 @@ export class MemberChanges {
         if (!isOver) this.#watchers.add(watcher)
         return watcher()
       }
-      const refusal = propose({ bytes: encodeVote(vote), isVote: true, isExtended, settle })
+      const refusal = propose({ bytes: encodeVote(vote), isVote: true, settle })
       if (refusal !== undefined) settle(new ValueRefusedError(refusal))
       return () => {
         isOver = true
@@ -167,15 +160,10 @@ export class MemberChanges {
 
   /** Until a quorum of the voters has the batch of the last change, they may need a former voter to get it. */
   #hasQuorumTheChange(): boolean {
-    const { context, log, history, links, progress } = this.#init
+    const { context, log, history, progress } = this.#init
     const voters = history.latest()
-    const hasLeft = history.isRemoved(context.self)
-    // An earlier release says no farewell. It falls silent when it has the batch.
-    const earlier = hasLeft ? voters.filter((id) => !progress.reads(id, LogFormat.extended)) : []
-    if (earlier.some((id) => links.isConnected(id))) return false
     const informed = voters.filter(
       (id) =>
-        earlier.includes(id) ||
         this.#farewells.get(id) === history.changes ||
         (id === context.self ? log.head : progress.headOf(id)) >= history.latestBatch,
     )

@@ -62,7 +62,7 @@ export function encodeStep(key: Uint8Array, changes: number): Uint8Array {
   return concatBytes(head, key)
 }
 
-/** Every release orders this vote, and it changes nothing. */
+/** A vote that changes nothing. */
 export const emptyVote = (): Uint8Array =>
   encodeVote({ key: utf8('bcos-ts/orderer/nobody'), goal: 'none' })
 

@@ -1,15 +1,12 @@
 /**
- * The two forms of a message between members. The *tagged* form is `type, tag of the log, payload`. Releases up to 0.4.0
- * know only the *bare* form, `type, payload`, and count a tagged message as a sign of life and nothing else.
+ * A message between members: `type, tag of the log, payload`.
  * @module
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
 
-/** Types of messages beside those of the engine. Earlier releases know those up to `part`. */
+/** Types of messages beside those of the engine. The type 0x11 is reserved. */
 export const OrdererMessage = {
   value: 0x10,
-  /** The heartbeat of earlier releases, which asks for the next batch. It is always bare, and contains the log id. */
-  request: 0x11,
   batch: 0x12,
   change: 0x13,
   snapshotVote: 0x14,
@@ -33,11 +30,9 @@ export const OrdererMessage = {
   farewell: 0x24,
 } as const
 
-/**
- * A member that uses bundles sets this bit in the type of every message. Release 0.3.0 would deliver a bundle as one
- * value, and it ignores such types.
- */
+/** A bit of the first byte. It asks the receiver to send its values in bundles, and not as plain values. */
 const USES_BUNDLES = 0x80
+/** A bit of the first byte. It says that the tag follows. */
 const IS_TAGGED = 0x40
 const TAG_BYTES = 8
 
@@ -46,28 +41,22 @@ export interface Message {
   readonly payload: Uint8Array
 }
 
-export interface Form {
-  readonly isTagged: boolean
-  readonly usesBundles: boolean
-}
-
 export const typeOf = (bytes: Uint8Array): number => bytes[0]! & ~(USES_BUNDLES | IS_TAGGED)
 
 /** The payload is given in pieces, which saves a copy. */
 export function encodeMessage(
-  { type, isTagged, usesBundles }: Form & { readonly type: number },
+  type: number,
   logId: Uint8Array,
   ...payload: Uint8Array[]
 ): Uint8Array {
-  const first = type | (isTagged ? IS_TAGGED : 0) | (usesBundles ? USES_BUNDLES : 0)
-  return concatBytes(Uint8Array.of(first), logId.subarray(0, isTagged ? TAG_BYTES : 0), ...payload)
+  const first = Uint8Array.of(type | IS_TAGGED | USES_BUNDLES)
+  return concatBytes(first, logId.subarray(0, TAG_BYTES), ...payload)
 }
 
-/** `undefined` for a message with the tag of another log. `bytes` must not be empty. */
-export function decodeMessage(bytes: Uint8Array, logId: Uint8Array): (Message & Form) | undefined {
-  const isTagged = (bytes[0]! & IS_TAGGED) !== 0
-  const start = isTagged ? 1 + TAG_BYTES : 1
-  if (!equalBytes(bytes.subarray(1, start), logId.subarray(0, start - 1))) return undefined
-  const usesBundles = bytes[0]! >= USES_BUNDLES
-  return { type: typeOf(bytes), payload: bytes.subarray(start), isTagged, usesBundles }
+/** `undefined` for a message without the tag of this log. `bytes` must not be empty. */
+export function decodeMessage(bytes: Uint8Array, logId: Uint8Array): Message | undefined {
+  const start = 1 + TAG_BYTES
+  const hasTag = equalBytes(bytes.subarray(1, start), logId.subarray(0, TAG_BYTES))
+  if (!hasTag || (bytes[0]! & IS_TAGGED) === 0) return undefined
+  return { type: typeOf(bytes), payload: bytes.subarray(start) }
 }

@@ -31,7 +31,6 @@ import type {
   OrdererMember,
   OrderOptions,
 } from './init.ts'
-import { hasBundles } from './log-state.ts'
 import { type Goal, goalOf, tallyVotes } from './member-votes.ts'
 import type { Entry } from './outbox.ts'
 import { createParts, type Parts } from './parts.ts'
@@ -187,10 +186,8 @@ class Member implements OrdererMember<MemberName, unknown> {
   async call(value: Uint8Array, options: CallOptions = {}): Promise<unknown> {
     const bytes = copyOfArgument(value, 'value')
     this.#requireRun()
-    // Only a bundle names the author of a value.
-    if (options.key === undefined) this.#parts.transport.usesBundles = true
-    // Only the store tells which keys are used, and which releases the others run.
-    else if (!this.#isReady) await this.#started()
+    // Only the store tells which keys are used.
+    if (options.key !== undefined && !this.#isReady) await this.#started()
     return call(this.#parts, bytes, options)
   }
 
@@ -336,8 +333,8 @@ class Member implements OrdererMember<MemberName, unknown> {
 
   /** Returns the reason for a refusal. */
   #propose(entry: Entry): string | undefined {
-    const { bytes, isVote, isExtended, settle } = entry
-    const { outbox, transport } = this.#parts
+    const { bytes, isVote, settle } = entry
+    const { outbox } = this.#parts
     if (this.#failure !== undefined) return 'this member has failed'
     // Nothing would end the wait of a call whose member has stopped meanwhile.
     if (settle !== undefined && this.#run === undefined) return 'this member does not run'
@@ -346,7 +343,6 @@ class Member implements OrdererMember<MemberName, unknown> {
     if (bytes.length > VALUE_BYTES_MAX) return 'it is longer than 1 MiB'
     if (!isVote && !this.#isValid(bytes)) return 'isValid refuses it'
     if (!outbox.add(entry)) return 'too many values are waiting'
-    if (isVote || isExtended === true) transport.usesBundles = true
     this.#flushSoon()
     return undefined
   }
@@ -379,9 +375,8 @@ class Member implements OrdererMember<MemberName, unknown> {
   }
 
   #onAdvanced(batch?: AppliedBatch): void {
-    const { log, transport, pool, outbox, catchUp, engine, reads, changes } = this.#parts
+    const { pool, outbox, catchUp, engine, reads, changes } = this.#parts
     const { protocol, self } = this.#context
-    if (hasBundles(log.state)) transport.usesBundles = true
     pool.update(batch?.submissions ?? [])
     outbox.update()
     if (this.#isReady && batch !== undefined && batch.after.changes > batch.before.changes)

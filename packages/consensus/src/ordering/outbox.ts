@@ -21,26 +21,17 @@ import {
 import type { Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
 import type { Links } from './links.ts'
-import { hasBundles, type LogState } from './log-state.ts'
+import type { LogState } from './log-state.ts'
 import type { Voter } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
-import type { Transport } from './transport.ts'
 import type { Offer, ValuePool } from './value-pool.ts'
 
 const NONCE_BYTES = 16
-/**
- * A member of an earlier release cannot request a transaction, and gets it again after some heartbeats. Their number
- * doubles from `first` to `most`, and grows by one for each `BYTES_FOR_A_BEAT` of the transaction.
- */
-const RESEND_BEATS = { first: 2, most: 16 }
-const BYTES_FOR_A_BEAT = 1 << 17
 
 /** A value or a vote of this member. */
 export interface Entry {
   readonly bytes: Uint8Array
   readonly isVote: boolean
-  /** Whether it needs an extended bundle. */
-  readonly isExtended?: boolean
   /** The idempotency key of a value. */
   readonly key?: Uint8Array | undefined
   readonly settle: Settle | undefined
@@ -52,8 +43,8 @@ export type Propose = (entry: Entry) => string | undefined
 interface Sent {
   readonly transaction: Transaction
   readonly entries: readonly Entry[]
-  /** This member's state when it signed the bundle. A plain value has none. */
-  readonly author: Voter | undefined
+  /** This member's state when it signed the bundle. */
+  readonly author: Voter
 }
 
 /** The repetitions of the oldest transaction. */
@@ -73,7 +64,6 @@ function decodeOffer(payload: Uint8Array): Offer & { readonly beat: number } {
 export interface OutboxInit {
   readonly context: Context
   readonly bundles: Bundles
-  readonly transport: Transport
   readonly links: Links
   readonly delivery: Delivery
   readonly pool: ValuePool
@@ -110,17 +100,9 @@ export class Outbox {
 
   /** Sends the entries that may leave now. */
   flush(): void {
-    const { context, transport, bundles } = this.#init
-    const author = this.#init.state().members.get(context.self)
-    if (author === undefined || this.#queue.length === 0) return
-    if (!transport.usesBundles) {
-      for (const entry of this.#queue.splice(0)) {
-        const transaction = bundles.plain(entry.bytes, context.random.bytes(NONCE_BYTES))
-        this.#send(transaction.hashText, { transaction, entries: [entry], author: undefined })
-      }
-    } else if (this.#sent.size === 0) {
+    const author = this.#init.state().members.get(this.#init.context.self)
+    if (author !== undefined && this.#queue.length > 0 && this.#sent.size === 0)
       this.#sendBundle(author)
-    }
   }
 
   /** Offers the oldest transaction, because a message may be lost and the proposers change. */
@@ -133,15 +115,10 @@ export class Outbox {
     if (resends === undefined) return
     const beats = ++resends.beats
     const { transaction, author } = resends.of
-    const numbers = [author === undefined ? 0 : author.sequence + 1, beats].map(encodeInteger)
+    const numbers = [author.sequence + 1, beats].map(encodeInteger)
     const offer = encodeList([encodeBytes(fromHex(transaction.hashText)), ...numbers])
-    for (const id of proposers().filter((one) => links.isConnected(one))) {
-      const last = resends.sentAtBeat.get(id) ?? 0
-      const pause = Math.min(Math.max(last, RESEND_BEATS.first), RESEND_BEATS.most)
-      if (!links.isEarlierRelease(id)) links.post([id], OrdererMessage.valueOffer, offer)
-      else if (beats - last >= pause + Math.floor(transaction.raw.length / BYTES_FOR_A_BEAT))
-        this.#resend(resends, id)
-    }
+    const connected = proposers().filter((one) => links.isConnected(one))
+    links.post(connected, OrdererMessage.valueOffer, offer)
   }
 
   /** An offer follows its transaction, so one that is still missing is lost. Throws a typed error for malformed bytes. */
@@ -171,19 +148,18 @@ export class Outbox {
   /** Settles what a snapshot contains, and queues again what can no longer be ordered. Call it when the log has advanced. */
   update(): void {
     const state = this.#init.state()
-    if (!hasBundles(state)) return
     const now = state.members.get(this.#init.context.self)
     const lost: Entry[] = []
     for (const [id, { entries, author }] of this.#sent) {
-      if (now === undefined || (author !== undefined && author.joinedAt !== now.joinedAt)) {
+      if (now === undefined || author.joinedAt !== now.joinedAt) {
         this.#abandon(this.take(id))
       } else if (now.lastBundle === id) {
         this.take(id)
         this.#init.delivery.afterwards(() =>
           entries.forEach(({ settle }, i) => settle?.(now.lastPosition + i, NO_RESULT)),
         )
-      } else if (author === undefined || now.sequence > author.sequence) {
-        // A bundle from before a restart has taken the sequence number, or the log takes no more plain values.
+      } else if (now.sequence > author.sequence) {
+        // A bundle from before a restart has taken the sequence number.
         this.#sent.delete(id)
         lost.push(...entries)
       }
@@ -203,18 +179,21 @@ export class Outbox {
   }
 
   #sendBundle(author: Voter): void {
-    const { context, bundles } = this.#init
+    const { context, bundles, state } = this.#init
     let bytes = 0
     const end = this.#queue.findIndex((entry) => (bytes += costOf(entry.bytes)) > BUNDLE_BYTES_MAX)
     const next = this.#queue.splice(0, end < 0 ? Infinity : end)
     const values = next.filter(({ isVote }) => !isVote)
     const votes = next.filter(({ isVote }) => isVote)
+    // The first extended bundle also ends format 1 of the log.
+    const isExtended =
+      state().format === 1 || next.some(({ isVote, key }) => isVote || key !== undefined)
     const content = {
       author: context.self,
       sequence: author.sequence + 1,
       values: values.map((entry) => entry.bytes),
       votes: votes.map((entry) => entry.bytes),
-      extension: next.some(({ isExtended }) => isExtended) ? this.#extensionOf(values) : undefined,
+      extension: isExtended ? this.#extensionOf(values) : undefined,
     }
     const transaction = bundles.sign(content, context.random.bytes(NONCE_BYTES))
     this.#send(bundles.read(transaction).id, {

@@ -134,10 +134,9 @@ export function createParts(
     isVoter,
     isHeld: () => delivery.isBehind || snapshots.replacesLog,
     isEngineBusy: () => votes.isWriting,
-    requestBatch: (from, batch) => catchUp.requestBatch(from, batch),
     onBatch: () => engine.onBlockCommitted(),
   })
-  const catchUp = new CatchUp({ ...shared, snapshots, download, onChange })
+  const catchUp = new CatchUp({ ...shared, snapshots, onChange })
   const engine = createEngine(init, {
     ...shared,
     pool,

@@ -4,7 +4,7 @@ import { type Heartbeat, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { Links } from './links.ts'
 import { LogFormat, type LogState } from './log-state.ts'
 
-/** What the heartbeats of the other members tell: how far each has come, and which formats of a log its release knows. */
+/** What the heartbeats of the other members tell: how far each has come, and which formats of a log it knows. */
 export class Progress {
   /** The newest log format that each member has last named. A store keeps it, because a member may be down for long. */
   readonly formats: Map<NodeId, number> = new Map()
@@ -30,26 +30,15 @@ export class Progress {
     if (this.#positions.push(this.#state().position) > SILENT_BEATS_MAX) this.#positions.shift()
   }
 
-  /** Whether a member can read a log of this format, as far as this member knows. */
-  reads(id: NodeId, format: number): boolean {
-    return id === this.#context.self || (this.formats.get(id) ?? 1) >= format
-  }
-
-  /** The voters that could not read an extended bundle, as far as this member knows. */
-  outdated(): NodeId[] {
-    const { format, members } = this.#state()
-    if (format >= LogFormat.extended) return []
-    return [...members.keys()].filter((id) => !this.reads(id, LogFormat.extended))
-  }
-
   /**
    * Whether the next extended bundle may have format 3. A learner that was never heard may not exist, and holds nothing back.
    * If the format `isUrgent`, a quorum is enough, so that no absent or cheating voter can stop the calls of the others.
    */
   allowsLastingKeys(isUrgent: boolean): boolean {
-    const { protocol } = this.#context
+    const { protocol, self } = this.#context
     const { format, members, goals } = this.#state()
-    const lacks = (id: NodeId): boolean => !this.reads(id, LogFormat.lastingKeys)
+    const lacks = (id: NodeId): boolean =>
+      id !== self && (this.formats.get(id) ?? 0) < LogFormat.lastingKeys
     const voters = [...members.keys()].filter(lacks)
     const learners = [...goals.keys()].filter((id) => this.formats.has(id) && lacks(id))
     if (format >= LogFormat.lastingKeys || voters.length + learners.length === 0) return true
@@ -62,7 +51,7 @@ export class Progress {
     return this.#heartbeats.get(id)?.head ?? 0
   }
 
-  /** The number of values in the state of a connected member. Earlier releases do not tell it. */
+  /** The number of values in the state of a connected member. */
   positionOf(id: NodeId): number | undefined {
     return this.#links.isConnected(id) ? this.#heartbeats.get(id)?.position : undefined
   }

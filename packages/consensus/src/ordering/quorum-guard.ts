@@ -65,31 +65,18 @@ export class QuorumGuard {
     return members.includes(self) ? undefined : 'This member is a learner, and has not caught up'
   }
 
-  /** The reason to refuse what a log of format 1 cannot do. */
-  outdatedRelease(): string | undefined {
-    const { context, progress } = this.#init
-    const positions = progress.outdated().map((id) => context.keyring.get(id)!.position)
-    if (positions.length === 0) return undefined
-    return `member ${positions.join(' and member ')} may run an earlier release, which knows neither idempotency keys nor learners; upgrade and start it, or remove it`
-  }
-
-  /** The reason to refuse this vote now. `unordered` are the other votes of this member that are under way. */
-  objectionTo({ key, goal }: MemberVote, unordered: Iterable<MemberVote>): string | undefined {
-    const { context, progress } = this.#init
-    const state = this.#init.state()
-    const { members } = state
+  /** The reason to refuse this vote now. */
+  objectionTo({ key, goal }: MemberVote): string | undefined {
+    const { context } = this.#init
+    const { members } = this.#init.state()
     const subject = context.keyring.idOf(key)
     const lengths = new Set([...members.values()].map((member) => member.key.length))
     if (goal !== 'none' && !lengths.has(key.length))
       return `the key has ${key.length} bytes, and the members have ${[...lengths].join(' or ')}; correct it, or pass force`
-    if (members.has(subject) === (goal === 'voter')) return undefined
-    // From format 2 on, a log makes a newcomer a learner first, and takes one step at a time.
-    const hasSteps = progress.outdated().length === 0
-    if (hasSteps && goal === 'voter') return undefined
-    const others = hasSteps ? [] : [...(members.get(context.self)?.votes ?? []), ...unordered]
+    // A newcomer is a learner until it has caught up, so only the loss of a vote can cost the quorum.
+    if (goal === 'voter' || !members.has(subject)) return undefined
     const after = new Set(members.keys())
-    for (const vote of [...others, { key, goal }])
-      after[vote.goal === 'voter' ? 'add' : 'delete'](context.keyring.idOf(vote.key))
+    after.delete(subject)
     const running = [...after].filter((id) => this.isRunning(id)).length
     const quorum = context.protocol.quorum(after.size)
     if (running >= quorum) return undefined

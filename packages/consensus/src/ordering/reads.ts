@@ -18,7 +18,6 @@ import type { Links } from './links.ts'
 import { emptyVote } from './member-votes.ts'
 import { OrdererMessage } from './messages.ts'
 import type { Propose } from './outbox.ts'
-import type { Progress } from './progress.ts'
 
 /** The reads that began before one question. The answer to a later question counts too. */
 interface Round {
@@ -33,7 +32,6 @@ export interface ReadsInit {
   readonly log: BatchLog
   readonly links: Links
   readonly delivery: Delivery
-  readonly progress: Progress
   readonly standing: () => Standing | undefined
   readonly propose: Propose
   /** A voter has named the last batch of its log. */
@@ -114,17 +112,12 @@ export class Reads {
   }
 
   #ask(): void {
-    const { context, log, links, progress } = this.#init
+    const { context, log, links } = this.#init
     const number = ++this.#number
     this.#rounds.push({ number, reads: this.#queued, promises: new Map() })
     this.#queued = new Set()
     const question = encodeList([encodeInteger(number)])
     links.post(log.state.members.keys(), OrdererMessage.readQuestion, question)
-    const runs = (id: NodeId): boolean => id === context.self || links.isConnected(id)
-    const outdated = progress.outdated()
-    // Earlier releases do not answer. An ordered vote proves the same.
-    if (this.#isQuorum(runs) && !this.#isQuorum((id) => runs(id) && !outdated.includes(id)))
-      this.#write()
     const promised = this.#promised()
     if (promised !== undefined) this.#note(context.self, number, promised)
   }

@@ -1,7 +1,7 @@
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { decodeList, decodeTransaction, type NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
-import { decodeHeartbeat, decodeRequest, type Heartbeat } from './heartbeat.ts'
+import { decodeHeartbeat, type Heartbeat } from './heartbeat.ts'
 import type { MemberName } from './init.ts'
 import { type Message, OrdererMessage } from './messages.ts'
 import type { Parts } from './parts.ts'
@@ -15,8 +15,7 @@ const FROM_LEARNERS: ReadonlySet<number> = new Set([
 ])
 
 function heartbeatIn({ type, payload }: Message): Heartbeat | undefined {
-  if (type === OrdererMessage.heartbeat) return decodeHeartbeat(payload)
-  return type === OrdererMessage.request ? decodeRequest(payload) : undefined
+  return type === OrdererMessage.heartbeat ? decodeHeartbeat(payload) : undefined
 }
 
 /** Decides which part gets a message, and whose messages count. */
@@ -47,7 +46,6 @@ export class Router {
     if (message.type === OrdererMessage.change) return catchUp.onChange(message.payload, from)
     if (id !== undefined && catchUp.isPeer(id)) {
       const isNew = !links.isConnected(id)
-      transport.usesBundles ||= message.usesBundles
       const whole = links.accept(message, id)
       if (isNew) catchUp.tell(id)
       return whole && this.#fromPeer(whole, id)

@@ -141,7 +141,7 @@ export class SnapshotStore {
     })
   }
 
-  /** The index of release 0.4.0 has no checksum. */
+  /** A stored index can lack the checksum. */
   #decode(record: Uint8Array): Index | undefined {
     const items = decodeList(record)
     const format = items.number(0)

@@ -6,7 +6,7 @@ import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import { Checkpoints } from './checkpoints.ts'
 import type { Background, Context } from './context.ts'
 import type { Delivery } from './delivery.ts'
-import type { Request } from './heartbeat.ts'
+import type { Heartbeat } from './heartbeat.ts'
 import type { FormattedSnapshots } from './init.ts'
 import type { Links } from './links.ts'
 import { CHANGE_PREFIX, type MemberHistory } from './member-history.ts'
@@ -172,7 +172,7 @@ export class Snapshots {
    * Keeps what a member needs. It is offered the newest snapshot if this one has dropped its next batch, or the snapshot
    * that it fetches.
    */
-  onRequest(from: NodeId, { next, downloading }: Request): void {
+  onRequest(from: NodeId, { next, downloading }: Heartbeat): void {
     const newest = this.#store.newest?.header.number ?? 0
     const needsSnapshot = next < this.#store.firstBatch
     const offered = this.#store.has(downloading) ? downloading : newest

@@ -73,11 +73,6 @@ export class StoredVotes implements VoteStore {
     if (Math.max(head ?? 0, this.#head) > log.head)
       throw new StoreDamagedError(`${BATCH_PREFIX}${log.head + 1}`, 'missing')
     if (record !== undefined) this.#noteVote()
-    // The founders of a new log can use keys at once, unless their heartbeats say otherwise.
-    const isNewLog = record === undefined && log.head === 0 && log.state.members.has(context.self)
-    const { formats } = this.#init.progress
-    for (const { id } of isNewLog ? keyring.founders : [])
-      if (!formats.has(id)) formats.set(id, LogFormat.extended)
   }
 
   restore(): Uint8Array[] {

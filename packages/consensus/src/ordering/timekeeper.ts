@@ -66,7 +66,7 @@ export class Timekeeper {
     if (publicKey !== undefined && kept.fillOf(publicKey) >= 0.5) context.warnOnce(HALF_FULL)
     if (!isDue || this.#isReporting) return
     const settle = (): void => void (this.#isReporting = false)
-    const entry = { bytes: emptyVote(), isVote: true, isExtended: true, settle }
+    const entry = { bytes: emptyVote(), isVote: true, settle }
     this.#isReporting = propose(entry) === undefined
   }
 

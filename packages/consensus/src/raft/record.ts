@@ -23,7 +23,7 @@ export interface RaftRecord {
   /** Increases with every record. The highest readable one is valid. */
   readonly sequence: number
   readonly kept: DurableRaft
-  /** The sequence numbers of the other sealers. Releases up to 0.4.0 neither write nor read them. */
+  /** The sequence numbers of the other sealers. A stored record can lack them. */
   readonly sequences?: Uint8Array
 }
 
@@ -65,7 +65,7 @@ export function decodeRaftRecord(bytes: Uint8Array, suite: CryptoSuite): RaftRec
   return { sequence: list.number(1), kept, ...(list.length > 6 && { sequences: list.bytes(6) }) }
 }
 
-/** Releases up to 0.5.0 stored any term that a message had. */
+/** A stored record can have any term that a message had, also one above the limit. */
 function termAt(list: RlpList, index: number): number {
   return Math.min(Number(list.bigint(index, 32)), Number.MAX_SAFE_INTEGER)
 }

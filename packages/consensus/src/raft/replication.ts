@@ -25,8 +25,8 @@ export function withAnswer(
   heardAtMs: number,
 ): Member {
   const blocks = sent.blocks.slice(Math.max(0, sent.blocks.length - (sent.number - height)))
-  // A connection keeps its order, so the answer to a later heartbeat comes after the block. C++ nodes and earlier
-  // releases do not say which heartbeat they answer.
+  // A connection keeps its order, so the answer to a later heartbeat comes after the block. C++ nodes
+  // do not say which heartbeat they answer.
   const isMiss = acceptedHash === NO_HASH && beat >= (blocks[0]?.beat ?? Infinity)
   const misses = isMiss ? (height === before ? sent.misses : 0) + 1 : 0
   return { height, blockHash, heardAtMs, sent: { ...sent, blocks, misses } }

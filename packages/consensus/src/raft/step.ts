@@ -139,7 +139,7 @@ function onReceiving(draft: RaftDraft, from: readonly number[]): void {
   const { role, leader } = draft.state
   if (role === 'leader') return hearFollowers(draft, from)
   if (leader === undefined || !from.includes(leader)) return
-  // A C++ leader, or one of an earlier release, queues its block again with each heartbeat. It had better be replaced.
+  // A C++ leader queues its block again with each heartbeat. It had better be replaced.
   if (draft.state.beat === undefined) return
   follow(draft, leader)
   update(draft, { leaderAtMs: draft.nowMs })

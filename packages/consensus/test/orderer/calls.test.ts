@@ -37,15 +37,18 @@ describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
   })
 
   it('of a member that gets it within a snapshot has its result only with a key', async () => {
-    let isDeaf = false
+    let deaf: number | undefined
     const change = ({ send }: Init): Partial<Options> => ({
-      send: (to, message) => (isDeaf && memberOf(to) === 3 ? undefined : send(to, message)),
+      send: (to, message) => (memberOf(to) === deaf ? undefined : send(to, message)),
     })
     const ledgers = new Ledgers({ protocol, change, seed: 2 })
     await ledgers.call(3, 'first')
-    isDeaf = true
+    // A deaf leader would order nothing.
+    const leader = memberOf(ledgers.at(3).status().leader!)
+    const caller = protocol === 'raft' && leader === 3 ? 2 : 3
+    deaf = caller
     const options = { timeoutMs: Infinity }
-    const orderer = ledgers.at(3)
+    const orderer = ledgers.at(caller)
     const calls = [
       orderer.call(utf8('a'), options),
       orderer.call(utf8('b'), { ...options, key: 'b' }),
@@ -54,10 +57,10 @@ describe.each(['pbft', 'raft'] as const)('a call with %s', (protocol) => {
     await ledgers.group.pass(5000)
     for (let i = 0; i < 8; i++) await ledgers.call(0, `other ${i}`)
     // The others drop the log only for a member that they do not hear.
-    ledgers.group.cluster.network.partition((from, to) => from === 3 || to === 3)
+    ledgers.group.cluster.network.partition((from, to) => from === caller || to === caller)
     await ledgers.group.pass(5000)
     ledgers.group.cluster.network.heal()
-    isDeaf = false
+    deaf = undefined
     expect(await ledgers.group.outcome(results)).toMatchObject([code('RESULT_LOST'), 3])
   })
 })

@@ -25,7 +25,7 @@ import {
   type OrdererOptions,
   type OrdererStore,
 } from '../../src/index.ts'
-import { OrdererMessage } from '../../src/ordering/messages.ts'
+import { encodeMessage } from '../../src/ordering/messages.ts'
 
 export { typeOf } from '../../src/ordering/messages.ts'
 
@@ -35,8 +35,9 @@ export const keyOf = (member: number): Uint8Array => KEYS[member]!.publicKey
 export const memberOf = (key: Uint8Array): number =>
   KEYS.findIndex(({ publicKey }) => equalBytes(publicKey, key))
 
-/** The heartbeat of release 0.3.0. After it, a member takes the untagged messages of its sender. */
-export const OLD_HEARTBEAT: Uint8Array = Uint8Array.of(OrdererMessage.request, 0xc1, 1)
+/** A message of the same log as `sample`. */
+export const messageLike = (sample: Uint8Array, type: number, payload: Uint8Array): Uint8Array =>
+  encodeMessage(type, sample.subarray(1), payload)
 
 /** Tests take its functions apart. */
 export type Init = {

@@ -1,9 +1,9 @@
-import { concatBytes, utf8 } from '@bcos-ts/common'
+import { utf8 } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { createOrderer, type Replica } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
-import { Group, type Init, keyOf, memberOf, typeOf } from './group.ts'
+import { Group, type Init, keyOf, memberOf, messageLike, typeOf } from './group.ts'
 
 const DONE = { isDone: true, missingVotes: 0 }
 const missing = (missingVotes: number) => ({ isDone: false, missingVotes })
@@ -127,11 +127,10 @@ describe.each(['pbft', 'raft'] as const)('the members with %s', (protocol) => {
     const types = new Set<number>()
     group.cluster.network.watch(({ to, message }) => to === 4 && types.add(typeOf(message)))
     group.cluster.start(4)
-    const forged = concatBytes(
-      Uint8Array.of(OrdererMessage.change),
-      forger.disks[0]!.get('members/1')!,
-    )
+    const sent: Uint8Array[] = []
+    group.cluster.network.watch(({ message }) => sent.push(message))
     await group.order(0, 6)
+    const forged = messageLike(sent[0]!, OrdererMessage.change, forger.disks[0]!.get('members/1')!)
     group.machine(1).orderer.receive(forged, keyOf(4))
     await group.pass(3000)
     expect([[...types], group.keysOn(1, 'members/')]).toEqual([[], []])
@@ -201,10 +200,11 @@ describe('the members with pbft', () => {
     const change = record.list(0)
     const keys = encodeList([encodeBytes(keyOf(5))])
     const forged = encodeList([encodeList([change.raw(0), change.raw(1), keys]), record.raw(1)])
-    const group = new Group({ change: () => ({ send: () => {} }) })
+    const sent: Uint8Array[] = []
+    const group = new Group({ change: () => ({ send: (_, message) => void sent.push(message) }) })
     const changesAfter = async (bytes: Uint8Array): Promise<number> => {
       await group.pass(100)
-      const message = concatBytes(Uint8Array.of(OrdererMessage.change), bytes)
+      const message = messageLike(sent[0]!, OrdererMessage.change, bytes)
       group.machine(0).orderer.receive(message, keyOf(5))
       await group.pass(100)
       return group.keysOn(0, 'members/').length

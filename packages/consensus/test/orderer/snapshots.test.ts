@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'
-import { Group, type Init, keyOf, memberOf, OLD_HEARTBEAT, typeOf } from './group.ts'
+import { Group, type Init, keyOf, memberOf, messageLike, typeOf } from './group.ts'
 
 const THREE_PARTS = 2 * PART_BYTES + 100
 
@@ -151,12 +151,12 @@ describe('a cheating member', () => {
   }
 
   async function offer(certificate: Uint8Array, part: Uint8Array): Promise<number> {
-    const group = new Group({ change: () => ({ send: () => {} }) })
+    const sent: Uint8Array[] = []
+    const group = new Group({ change: () => ({ send: (_, message) => void sent.push(message) }) })
     const { orderer } = group.machine(3)
     const say = (type: number, payload: Uint8Array): void =>
-      orderer.receive(concatBytes(Uint8Array.of(type), payload), keyOf(0))
+      orderer.receive(messageLike(sent[0]!, type, payload), keyOf(0))
     await group.pass(100)
-    orderer.receive(OLD_HEARTBEAT, keyOf(0))
     say(OrdererMessage.snapshotOffer, certificate)
     await group.pass(600)
     say(
@@ -186,12 +186,13 @@ describe('a cheating member', () => {
   })
 
   it('keeps the log from being dropped for twenty minutes at most', async () => {
+    let first: Uint8Array | undefined
     const group = new Group({
       change: ({ send }, machine) =>
         machine === 3
           ? {
               send: (to, message) =>
-                typeOf(message) === OrdererMessage.heartbeat && send(to, OLD_HEARTBEAT),
+                typeOf(message) === OrdererMessage.heartbeat && send(to, (first ??= message)),
             }
           : {},
     })

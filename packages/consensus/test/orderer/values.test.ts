@@ -19,7 +19,7 @@ import {
   PacketId,
 } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
-import { OLD_HEARTBEAT, typeOf } from './group.ts'
+import { messageLike, typeOf } from './group.ts'
 
 const suite = createSimulatedSuite()
 const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))
@@ -156,10 +156,11 @@ describe('an orderer', () => {
     const items = decodeList(record)
     const changed = record.slice()
     changed[new TextDecoder('latin1').decode(record).indexOf('value')]! ^= 1
-    const late = startGroup(() => ({ send: () => {} }))
+    const sent: Uint8Array[] = []
+    const late = startGroup(() => ({ send: (_, message) => void sent.push(message) }))
+    await late.cluster.world.pass(100)
     const offer = async (bytes: Uint8Array) => {
-      const message = concatBytes(Uint8Array.of(OrdererMessage.batch), bytes)
-      for (const one of [OLD_HEARTBEAT, message]) late.cluster.node(0)?.orderer.receive(one, 1)
+      late.cluster.node(0)?.orderer.receive(messageLike(sent[0]!, OrdererMessage.batch, bytes), 1)
       await late.cluster.world.pass(100)
       return late.logs()[0]
     }
