@@ -40,7 +40,9 @@ const logFile = () =>
   )
 /** The journal writes the key `stamp` by itself. */
 const keysIn = (path: string) =>
-  Array.from(readLevelFolder(path)!.entries(), ({ key }) => key).filter((key) => key !== 'stamp')
+  Array.from(readLevelFolder(path)!.entries(), ({ key }) => key).filter(
+    (key) => key !== 'stamp' && key !== 'format',
+  )
 
 beforeEach(() => member.reset())
 afterAll(() => member.dispose())
@@ -137,7 +139,7 @@ it('takes nothing from a journal that has seen later blocks than the node gets',
 
 it('neither opens nor leaves out the journal of a newer release', async () => {
   const journal = (await Journal.open(JOURNAL, () => {}))!
-  await journal.write([['format', '3']])
+  await journal.write([['format', '4']])
   await journal.close()
   const refusal = { code: 'PROTOCOL_NEWER_DATA' }
   await expect(Journal.open(JOURNAL, () => {})).rejects.toMatchObject(refusal)

@@ -1,4 +1,3 @@
-import type { ListPlace } from './api/list-types.ts'
 import type { RouteName } from './api/types.ts'
 import type { Actor } from './host.ts'
 import type { FormerService, SettingsContent } from './store/settings.ts'
@@ -27,31 +26,8 @@ export interface ServiceCall {
    * payment is refused if the asset now has another auditor about whom the payer would be warned.
    */
   readonly auditor?: string | undefined
-  /** The payment list that this payment is a row of. Only the command `pay --list` of release 0.3.0 sends this field. */
-  readonly list?: ListPlace | undefined
-  /**
-   * The id of the `pay --list` process of release 0.3.0 that sends this payment as a row of a payment list. The payment
-   * is refused if somebody else has ordered a row since that process began, because the process has not compared its
-   * file with that row.
-   */
-  readonly run?: string | undefined
   /** Set when the sender has not validated `input` and `key`, so that the service must. */
   readonly isUnchecked?: true | undefined
-}
-
-/**
- * A query for earlier payments of payment lists, sent by the command `pay --list` of release 0.3.0. It finds them by
- * their idempotency keys, by lookup digests (`hints`), or as a page of one list.
- */
-export interface ListQuery {
-  readonly keys?: readonly string[]
-  readonly hints?: readonly string[]
-  readonly list?: string
-  readonly cursor?: string | undefined
-  /** The id of the `pay --list` process that asks, and will decide from the answer which rows to pay. */
-  readonly run?: string
-  /** If set, the query searches nothing. It only reports that the `pay --list` command with the id `run` starts or ends. */
-  readonly event?: 'start' | 'end'
 }
 
 /** A vote in the alliance that a user of the web console wants to cast for the member. */
@@ -113,12 +89,8 @@ export interface Greeting {
 /** Any call to the service: a request to a route of the API, or an internal call that only the member's own programs can make. */
 export type AnyCall =
   | ServiceCall
-  /**
-   * The first call that another process makes after connecting. The answer is a {@link Greeting}. A service of release
-   * 0.3.0 or older answers with an error.
-   */
+  /** The first call that another process makes after connecting. The answer is a {@link Greeting}. */
   | { readonly name: 'greet' }
-  | { readonly name: 'findListed'; readonly group: number; readonly query: ListQuery }
   | { readonly name: 'requestVote'; readonly vote: Vote; readonly actor: Actor }
   /**
    * Shows an access policy (users, API tokens and approval rules) that may be an old copy. The answer is a {@link

@@ -8,7 +8,7 @@ import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common'
 import { callLoopback, callLoopbackLines } from '@bcos-ts/common/internal/loopback'
 import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'
-import { fail, ServiceError } from './errors.ts'
+import { ServiceError } from './errors.ts'
 
 /** Queued calls are sent without further delay once they have this many characters in total. */
 const GROUP_LENGTH = 2 ** 20
@@ -36,9 +36,8 @@ export async function findService(
   } catch {
     return undefined
   }
-  if (recordOf(greeting.result)['isReady'] === false) return undefined
-  const isOlder = greeting.error !== undefined
-  const send = isOlder ? (call: AnyCall) => post(target, call) : groupingPoster(target)
+  if (recordOf(greeting.result)['isReady'] !== true) return undefined
+  const send = groupingPoster(target)
   const lost = (cause: unknown): never => {
     onLost()
     throw new ServiceError(
@@ -49,7 +48,7 @@ export async function findService(
   return {
     close: async () => {},
     answer: async (call) => {
-      const { result, error } = await send(isOlder ? await forOlder(call) : call).catch(lost)
+      const { result, error } = await send(call).catch(lost)
       if (error === undefined) return result
       throw errorOf(error)
     },
@@ -104,17 +103,4 @@ function groupingPoster(target: Target): (call: AnyCall) => Promise<Answer> {
       length += line.length
       if (length >= GROUP_LENGTH) void flush()
     })
-}
-
-/**
- * Prepares a call for a service of release 0.3.0 or older, which does not validate input and cannot store payment lists
- * as batches. Validates the call here instead, and throws `SERVICE_REFUSED` if the call needs batches.
- */
-async function forOlder(call: AnyCall): Promise<AnyCall> {
-  if (/^(?:checkList|payList)$|Batch/.test(call.name))
-    fail(
-      'SERVICE_REFUSED',
-      'nothing was done or paid, because a program of an earlier release runs the service of this member. End the commands of that release, and restart the member with this release',
-    )
-  return 'isUnchecked' in call ? (await import('./api/checked-call.ts')).checkedCall(call) : call
 }

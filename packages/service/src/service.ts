@@ -14,7 +14,7 @@ import { Freshness } from './business/freshness.ts'
 import { findGroup } from './business/group-names.ts'
 import { Names } from './business/names.ts'
 import { Cache } from './cache.ts'
-import type { AnyCall, Greeting, ListQuery, ServiceCall, Vote } from './call.ts'
+import type { AnyCall, Greeting, ServiceCall, Vote } from './call.ts'
 import { InheritedState } from './emergency/inherited-state.ts'
 import { fail } from './errors.ts'
 import type { GroupContext, GroupScope } from './group-context.ts'
@@ -24,11 +24,12 @@ import { type Actor, SERVICE_ACTOR } from './host.ts'
 import { isListRow } from './lists/keys.ts'
 import { Lists } from './lists/lists.ts'
 import { Marks } from './operations/marks.ts'
+import { openMigratedJournal } from './operations/migrate-journal.ts'
 import { OperationStore } from './operations/operation-store.ts'
 import { type CheckedSubmission, Operations } from './operations/operations.ts'
 import { isKind, mayTakeEffect } from './operations/record.ts'
 import { makePrivateFolder, stampOf } from './store/files.ts'
-import { below, Journal } from './store/journal.ts'
+import { below, type Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 import { Clearing } from './transfers/clearing.ts'
 import { returnKey } from './transfers/payouts.ts'
@@ -99,11 +100,9 @@ export class Service {
     onFailure: (error: Error) => void,
   ): Promise<Service | undefined> {
     const { init } = connection
-    const journal = await Journal.open(memberPath(init.folder, 'journal'), onFailure)
+    const journal = await openMigratedJournal(memberPath(init.folder, 'journal'), onFailure)
     if (journal === undefined) return undefined
     try {
-      // Earlier releases stored running sums of hidden amounts in the journal without encryption. Erase them.
-      await journal.erase(below('sums/'))
       const hasRun = await connection.keys.hasSecret()
       const settings = new Settings(init.folder, hasRun)
       if (!existsSync(settings.file)) {
@@ -155,7 +154,6 @@ export class Service {
     if (call.name === 'greet') return this.#greet()
     if (call.name === 'requestVote') return this.#requestVote(call.vote, call.actor)
     if (call.name === 'reviewGuards') return this.#watch.review(call.code)
-    if (call.name === 'findListed') return this.#findListed(call.group, call.query)
     return call.name === 'takeOverGuards'
       ? this.#inherited.takeOver(call.guards)
       : this.#answerRoute(call.isUnchecked ? checkedCall(call) : call)
@@ -172,12 +170,6 @@ export class Service {
       names.refresh()
     }
     return { isReady: true }
-  }
-
-  async #findListed(number: number, wanted: ListQuery): Promise<unknown> {
-    const { group, lists } = await this.#contextOf(number)
-    if (this.#inherited.isUnchecked) await this.#inherited.check(group)
-    return lists.legacyCommands.find(wanted)
   }
 
   /**
@@ -280,7 +272,6 @@ export class Service {
       knownActors: call.knownActors,
       isReset: call.isReset,
       auditor: call.auditor,
-      list: call.list,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,
@@ -288,8 +279,13 @@ export class Service {
     let checked: CheckedSubmission
     try {
       checked = await context.operations.check(submission)
-      const start = () => checked.start()
-      await (isListRow(submission) ? context.lists.legacyCommands.admit(call, start) : start())
+      // Only a batch begins a row, because it has compared the row with the earlier payments.
+      if (isListRow(submission) && !mayTakeEffect(context.store.get(checked.id)))
+        fail(
+          'SERVICE_REFUSED',
+          'keys of this form belong to the rows of payment lists; pay the whole list, or choose another key',
+        )
+      await checked.start()
     } finally {
       this.#dropUpload(context, call)
     }
@@ -340,12 +336,7 @@ export class Service {
         isReturned: async (id) => (await getTransfer(context, id, 0)).state === 'returned',
         waitingRows: (folded) => lists.waitingRows(folded),
       }
-      const store = await OperationStore.open(
-        this.#journal,
-        number,
-        this.#connection.timeOfDay,
-        () => settings.content.senders,
-      )
+      const store = await OperationStore.open(this.#journal, number, this.#connection.timeOfDay)
       if (this.#isClosed) fail('SERVICE_UNAVAILABLE', 'the service has stopped')
       const { timers, init } = this.#connection
       const assertNewestPolicy = (): Promise<void> => this.#watch.assertNewest()

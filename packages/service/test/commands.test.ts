@@ -11,6 +11,7 @@ import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { expectBalance, write } from './support.ts'
+import { payUnbatchedRow } from './unbatched-rows.ts'
 
 let members: Members
 let client: ServiceClient
@@ -134,11 +135,12 @@ describe('a list', { concurrent: false }, () => {
     await write(client, 'issue', { asset: 'cny', amount: '9' })
     await write(receiver, 'openAccount', { name: 'main', asset: 'cny' })
     const request = { to: 'bank-b', amount: '1', asset: 'cny' }
-    for (const key of [
+    await payUnbatchedRow(
+      client,
+      request,
       `list-${digestOf(['', 'bank-b', '1', 'cny', '', undefined])}-1`,
-      pendingKey(folder, ['1', ['pay', request]]).key,
-    ])
-      await client.call('pay', { group, ...request }, { key })
+    )
+    await write(client, 'pay', request, pendingKey(folder, ['1', ['pay', request]]).key)
     await client.gateway.close()
     const file = memberPath(folder, 'serviceSettings')
     const settings = JSON.parse(readFileSync(file, 'utf8'))

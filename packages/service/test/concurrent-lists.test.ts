@@ -4,10 +4,11 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ListOptions } from '../src/commands/lists/pay.ts'
 import { digestOf } from '../src/digest.ts'
-import { commands, type MemberContext, LOCAL_ACTOR, type ServiceClient } from '../src/internal.ts'
+import { commands, type MemberContext, type ServiceClient } from '../src/internal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
 import { quickTime, write } from './support.ts'
+import { payUnbatchedRow } from './unbatched-rows.ts'
 
 let members: Members
 let client: ServiceClient
@@ -34,17 +35,6 @@ const balance = async (): Promise<number> =>
 const numbered = (prefix: string, amounts: readonly number[]): string =>
   ['Payment ID,to,amount', ...amounts.map((one, at) => `${prefix}${at},shop,${one}`)].join('\n')
 
-/** Orders rows as `pay --list` of 0.2.0 does, which continues after a refused row. */
-async function payAsFormerCommand(batch: string, amounts: readonly number[]): Promise<void> {
-  const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
-  await Promise.allSettled(
-    amounts.map(String).map((amount) => {
-      const key = `list-${digestOf([batch, 'shop', amount, asset, '', undefined])}-1`
-      return write(client, 'pay', { to: 'shop', amount, asset }, key)
-    }),
-  )
-}
-
 beforeAll(async () => {
   members = await startMembers(['bank', 'shop'], { isGuomi: true })
   client = open()
@@ -69,58 +59,19 @@ const offeredIn = ({ text }: { readonly text: string }) => ({
   continued: /--continue (\w+)/.exec(text)?.[1],
 })
 
-describe('a list beside a command of an earlier release', { concurrent: false }, () => {
-  it.each([0, 1])('repeats no row that 0.2.0 orders after %i of its own', async (count) => {
-    const amounts = [10 + count, 20 - count]
-    const batch = `a${count}`
-    const pay = () =>
-      beside(count, [batch, numbered(batch, amounts), { batch }], () =>
-        payAsFormerCommand(batch, amounts),
-      )
-    expect(await paidBy(pay)).toBe(30)
-  })
-
-  it('pays each row once if 0.2.0 orders it at the same moment', async () => {
-    const amounts = Array.from({ length: 40 }, (_, at) => 100 + at)
-    const pay = () => run('b', numbered('B', amounts), { batch: 'b' })
-    const both = () => Promise.all([pay(), payAsFormerCommand('b', amounts.toReversed())])
-    expect(await paidBy(() => both().then(pay))).toBe(4780)
-  })
-
-  it('stops if 0.2.0 has paid its other rows from a wrong column', async () => {
-    const list: Parameters<typeof run> = [
-      'c',
-      'Payee;Value;Amount CNY\nshop;31;32\nshop;33;34',
-      { batch: 'c', columns: 'receiver=A,amount=C' },
-    ]
-    await beside(1, list, () => cancelLatest(client, group))
-    expect(await paidBy(() => payAsFormerCommand('c', [31, 33]))).toBe(33)
-    expect(await run(...list)).toEqual({
-      exitCode: 2,
-      text: expect.stringMatching(/Line 3 resembles 33 cny .* of release 0.2.0/),
-    })
-  })
-
-  it('refuses the row of a run of 0.3.0 that has not seen a batch', async () => {
-    const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
-    const find = (query: object) => client.gateway.send({ name: 'findListed', group: 1, query })
-    const keyOf = (amount: string) =>
-      `list-${digestOf(['old', 'shop', amount, asset, '', undefined])}-1`
-    const order = (amount: string, id: string) =>
-      client.gateway.send({
-        name: 'pay',
-        input: { group, to: 'shop', amount, asset },
-        actor: LOCAL_ACTOR,
-        key: keyOf(amount),
-        run: id,
-      })
-    await find({ run: 'first', event: 'start' })
-    await order('35', 'first')
-    await run('new', 'shop,36', { batch: 'new' })
-    await expect(order('37', 'first')).rejects.toThrow('must be compared')
-    expect(await find({ keys: [keyOf('35'), keyOf('37')] })).toMatchObject({
-      items: [{ key: keyOf('35') }],
-    })
+it('a list stops if a legacy payment has paid its other row from a wrong column', async () => {
+  const list: Parameters<typeof run> = [
+    'c',
+    'Payee;Value;Amount CNY\nshop;31;32\nshop;33;34',
+    { batch: 'c', columns: 'receiver=A,amount=C' },
+  ]
+  await beside(1, list, () => cancelLatest(client, group))
+  const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
+  const key = `list-${digestOf(['c', 'shop', '33', asset, '', undefined])}-1`
+  await payUnbatchedRow(client, { to: 'shop', amount: '33', asset }, key)
+  expect(await run(...list)).toEqual({
+    exitCode: 2,
+    text: expect.stringMatching(/Line 3 resembles 33 cny .* of release 0.2.0/),
   })
 })
 

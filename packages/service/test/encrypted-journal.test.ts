@@ -1,15 +1,14 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { ClassicLevel } from 'classic-level'
 import { expect, it } from 'vitest'
 import { createTestMember } from '../../shell/test/encrypted-member.ts'
 import { InvoiceIndex } from '../src/operations/invoice-index.ts'
+import { openMigratedJournal } from '../src/operations/migrate-journal.ts'
 import { encryptJournal } from '../src/store/encrypt-journal.ts'
 import { below, Journal } from '../src/store/journal.ts'
+import { journalFixture, readRaw, writeRaw } from './raw-journal.ts'
 
-const fixture = (name: string): Record<string, string> =>
-  JSON.parse(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), 'utf8'))
-const { original: _id, ...EARLIER } = fixture('journal-of-0.3.0')
+const { original: _id, ...EARLIER } = journalFixture('journal-of-0.3.0')
 const RECORDS: Record<string, string> = {
   ...EARLIER,
   'repaid/1/48300.17/inv7731': '[4]',
@@ -27,21 +26,12 @@ async function using<T>(path: string, work: (journal: Journal) => Promise<T>): P
   }
 }
 
-async function storedIn(path: string): Promise<Record<string, string>> {
-  const db = new ClassicLevel(path)
-  const { original: _, stamp: __, ...rest } = Object.fromEntries(await db.iterator().all())
-  await db.close()
-  return rest
-}
-
 /** The journal of an encrypted member, before `encrypt` has reached it. */
 async function plainJournal(): Promise<string> {
   const member = createTestMember()
   const path = join(member.folder, 'service/local/journal')
-  await using(path, async (journal) => {
-    await journal.write(Object.entries(RECORDS))
-    await journal.markAsOriginal()
-  })
+  await writeRaw(path, RECORDS)
+  await using(path, (journal) => journal.markAsOriginal())
   await member.encrypt()
   return path
 }
@@ -58,7 +48,7 @@ it('shows no number or amount of an invoice in its keys', async () => {
     await journal.write([])
     expect(index.entriesAt('QX884422')).toEqual([[3, '991177']])
   })
-  expect(Object.keys(await storedIn(path)).join()).not.toMatch(/884422|991177|supplier/)
+  expect(Object.keys(await readRaw(path)).join()).not.toMatch(/884422|991177|supplier/)
 })
 
 it('answers as before, and shows no amount, reference or digest of one', async () => {
@@ -66,7 +56,8 @@ it('answers as before, and shows no amount, reference or digest of one', async (
   await encrypt(path)
   await using(path, async (journal) => {
     expect(journal.copyId).toBeUndefined()
-    for (const [key, value] of Object.entries(RECORDS)) expect(journal.get(key)).toBe(value)
+    for (const [key, value] of Object.entries(RECORDS))
+      if (!/^listed.1.(?:former|cursor)|scanned/.test(key)) expect(journal.get(key)).toBe(value)
     for (const prefix of ['listed/1/row/b52caf9bba52/', 'counter/1/confirmed/', 'repaid/1/']) {
       const [keys, records] = [[] as string[], [] as string[]]
       for await (const some of journal.keys(below(prefix))) keys.push(...some)
@@ -76,11 +67,20 @@ it('answers as before, and shows no amount, reference or digest of one', async (
       expect([keys.toSorted(), records.toSorted()]).toEqual([wanted.toSorted(), wanted.toSorted()])
     }
   })
-  const stored = await storedIn(path)
-  expect(stored).toEqual(fixture('encrypted-journal'))
+  const stored = await readRaw(path)
+  expect(stored).toEqual(journalFixture('encrypted-journal-format-3'))
   expect(JSON.stringify(stored)).not.toMatch(
     /48300|inv7731|serial-9917|dddd|Rent|b52caf9bba52|hint\/\w/,
   )
+})
+
+it('migrates an encrypted journal of format 2', async () => {
+  const member = createTestMember()
+  const path = join(member.folder, 'service/local/journal')
+  await member.encrypt()
+  await writeRaw(path, journalFixture('encrypted-journal'))
+  await (await openMigratedJournal(path, () => {}))!.close()
+  expect(await readRaw(path)).toEqual(journalFixture('encrypted-journal-format-3'))
 })
 
 it.each(['the copy', 'the first rename', 'the second rename'])(
@@ -99,7 +99,7 @@ it.each(['the copy', 'the first rename', 'the second rename'])(
     expect(await using(path, async (journal) => journal.get(key!))).toBe(RECORDS[key!])
     await encrypt(path)
     expect(readdirSync(dirname(path))).toEqual(['journal'])
-    expect(await storedIn(path)).toEqual(fixture('encrypted-journal'))
+    expect(await readRaw(path)).toEqual(journalFixture('encrypted-journal-format-3'))
   },
 )
 
@@ -123,5 +123,5 @@ it('finds payments by the digits of their references, and shows neither these no
     for await (const [, id] of journal.entries(below('mention/1/seller 7731/'))) found.push(id)
   })
   expect(found).toEqual(['first'])
-  expect(Object.keys(await storedIn(path)).join()).not.toMatch(/seller|7731/)
+  expect(Object.keys(await readRaw(path)).join()).not.toMatch(/seller|7731/)
 })

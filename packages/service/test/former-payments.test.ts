@@ -1,4 +1,4 @@
-/** The journal has payments for invoices that are still open: prepayments, and those that releases up to 0.3.0 have left. */
+/** The journal has payments for invoices that are still open: prepayments, and rows of lists without a batch. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { memberPath } from '@bcos-ts/shell/internal'
@@ -9,6 +9,7 @@ import { type ChainInvoices, chainInvoices } from './chain-invoices.ts'
 import { type Members, startMembers } from './members.ts'
 import { runCommand } from './run-command.ts'
 import { expectBalance, write } from './support.ts'
+import { payUnbatchedRow } from './unbatched-rows.ts'
 
 let members: Members
 let buyer: ServiceClient
@@ -21,11 +22,14 @@ const paidTogether: number[] = []
 const open = (name: string) => members.open(name)
 const repay = (receivable: number, paysInFull?: true) =>
   write(buyer, 'repayReceivable', { receivable, paysInFull })
-const pay = (to: string, amount: string, reference?: string, key?: string) =>
-  write(buyer, 'pay', { to, amount, asset: 'eur', reference }, key)
-/** Those releases order each row as a payment with such a key. */
+const pay = (to: string, amount: string, reference?: string) =>
+  write(buyer, 'pay', { to, amount, asset: 'eur', reference })
 const payRow = (to: string, amount: string, reference?: string) =>
-  pay(to, amount, reference, `list-${digestOf([to, amount, reference])}-1`)
+  payUnbatchedRow(
+    buyer,
+    { to, amount, asset: 'eur', reference },
+    `list-${digestOf([to, amount, reference])}-1`,
+  )
 
 function payList(content: string) {
   const { folder } = members.initOf('buyer')
@@ -43,7 +47,7 @@ beforeAll(async () => {
   const asset = { name: 'eur', decimals: 0, isPublic: true }
   token = (await write(bank, 'createAsset', asset)).result!.address!
   await write(bank, 'issue', { asset: 'eur', amount: '1015', to: 'buyer' })
-  // This release would stop these payments if their invoices were there.
+  // The service would stop these payments if their invoices were there.
   await pay('seller', '10', 'Invoice A-1')
   await pay('seller', '15', 'B-1, B-2')
   await payRow('seller', '20')
@@ -96,7 +100,7 @@ it('keeps the stops after a restart, adds none for later invoices, and lets the 
   await expectBalance(buyer, 'eur', '660')
 })
 
-it('compares the rows that an earlier release has paid after a return to it', async () => {
+it('compares a row that the journal gets after the first comparison', async () => {
   const receivable = await confirmedInvoice('A-8', 60n)
   await payRow('seller', '60')
   await buyer.gateway.close()

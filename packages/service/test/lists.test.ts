@@ -14,6 +14,7 @@ import { below } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter, runCommand } from './run-command.ts'
 import { expectBalance, HoldingLink, quickTime, write } from './support.ts'
+import { payUnbatchedRow } from './unbatched-rows.ts'
 
 type Options = Partial<ListOptions>
 const afterDays = (days: number) => ({ days })
@@ -84,16 +85,6 @@ async function shown(content: string | Uint8Array, options?: Options): Promise<s
     row.replaceAll(/[│ ]+/g, ' ').trim(),
   )
   return rows.join('; ') || text
-}
-
-/** Reads the scanned heights as the service of 0.2.0 does before it signs. */
-async function scanAsFormerRelease(): Promise<readonly bigint[]> {
-  await client.gateway.close()
-  const journal = new ClassicLevel(memberPath(folder, 'journal'))
-  const heights = await journal.values(below('counter/1/scanned/')).all()
-  await journal.close()
-  client = open()
-  return heights.map(BigInt)
 }
 
 beforeAll(async () => {
@@ -307,26 +298,17 @@ describe('the identity of a list', { concurrent: false }, () => {
     await pays(0, 'february', february)
   })
 
-  it('stops the service and the command of 0.2.0 only after rows that they would pay again', async () => {
-    expect(await scanAsFormerRelease()).not.toEqual([])
+  it('refuses a single payment under the key that a paid row has without its serial number', async () => {
     const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
-    const payAsFormerCommand = (batch: string, amount: string) => {
-      const key = `list-${digestOf([batch, 'shop', `${amount}00`, asset, '', undefined])}-1`
-      return write(client, 'pay', { to: 'shop', amount, asset }, key)
-    }
     await pays(11, 'serial', 'Payment ID,to,amount\nZ1,shop,11', { batch: 'z' })
-    await pays(12, 'narrative', 'to,amount,Narrative\nshop,12,goods', { batch: 'z' })
-    await pays(14, 'columns', 'Payee;Value;Amount CNY\nshop;13;14', {
-      batch: 'z',
-      columns: 'receiver=A,amount=C',
-    })
-    for (const journal of ['original', 'rebuilt']) {
-      for (const amount of ['11', '12', '13'])
-        await expect(payAsFormerCommand('z', amount)).rejects.toThrow('an equal row')
-      expect(await payAsFormerCommand(journal, '11')).toMatchObject({ state: 'succeeded' })
-      await expect(scanAsFormerRelease()).rejects.toThrow('Install 0.3.0')
-      if (journal === 'original') rmSync(memberPath(folder, 'journal'), { recursive: true })
-    }
+    const [key, before] = [
+      `list-${digestOf(['z', 'shop', '1100', asset, '', undefined])}-1`,
+      await balance(),
+    ]
+    await expect(write(client, 'pay', { to: 'shop', amount: '11', asset }, key)).rejects.toThrow(
+      'belong to the rows of payment lists',
+    )
+    expect(await balance()).toBe(before)
   })
 
   it('continues an interrupted list, also after a weekend, and not under a new name', async () => {
@@ -509,12 +491,15 @@ describe('the identity of a list', { concurrent: false }, () => {
       ['old', '62'],
     ] as const) {
       const key = `list-${digestOf([batch, 'shop', `${amount}00`, asset, '', undefined])}-1`
-      await write(client, 'pay', { to: 'shop', amount, asset }, key)
+      await payUnbatchedRow(client, { to: 'shop', amount, asset }, key)
+      expect(await write(client, 'pay', { to: 'shop', amount, asset }, key)).toMatchObject({
+        state: 'succeeded',
+      })
     }
     await client.gateway.close()
     const journal = new ClassicLevel(memberPath(folder, 'journal'))
     for (const part of ['hint', 'paid', 'row']) await journal.clear(below(`listed/1/${part}/`))
-    await journal.del('listed/1/cursor')
+    await journal.del('format')
     await journal.close()
     client = open()
     const begun = '流水号,收款人,金额,转账备注\nB1,shop,61,货款\nB2,shop,61,运费'

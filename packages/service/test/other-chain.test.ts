@@ -8,6 +8,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { ServiceClient } from '../src/internal.ts'
 import { Journal } from '../src/store/journal.ts'
 import { GROUP as group, type Members, startMembers } from './members.ts'
+import { writeRaw } from './raw-journal.ts'
 import { expectBalance, type quickTime, write } from './support.ts'
 
 const time: typeof quickTime = {
@@ -176,10 +177,10 @@ it('erases the unencrypted sums of an older journal from its files', async () =>
   const hasSum = () =>
     readdirSync(journalPath()).some((name) => readFileSync(join(journalPath(), name)).includes(sum))
   await restartOn(first, async () => {
-    await changeJournal(
-      'sums/1/0x01/cny/0000000000000002',
-      `{"count":1,"sum":"${sum}","last":"2 5"}`,
-    )
+    await writeRaw(journalPath(), {
+      format: undefined,
+      'sums/1/0x01/cny/0000000000000002': `{"count":1,"sum":"${sum}","last":"2 5"}`,
+    })
     expect(hasSum()).toBe(true)
   })
   await issue()

@@ -9,28 +9,9 @@ import { Journal } from '../src/store/journal.ts'
 
 async function withStore(path: string, work: (store: OperationStore) => unknown): Promise<void> {
   const journal = (await Journal.open(path, () => {}))!
-  await work(await OperationStore.open(journal, 1, systemClock, () => ['0xab']))
+  await work(await OperationStore.open(journal, 1, systemClock))
   await journal.close()
 }
-
-it('keeps the text that stops 0.2.0 through a scan, a rewind and a restore', async () => {
-  const root = mkdtempSync(join(tmpdir(), 'bcos-ts-journal-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
-  const [from, to] = [join(root, 'lost'), join(root, 'new')]
-  await withStore(from, async (store) => {
-    const terms = { list: { formerContents: ['00'] } }
-    await store.save(Object({ id: 'row', state: 'preparing', terms, timeMs: 1 }))
-    store.setCounter('scanned/0xab', 9)
-    await store.rewindScans(7)
-    expect(await store.lastSeenBlock()).toBe(7)
-  })
-  await restoreJournal({ from, to, heights: new Map([[1, 7]]), onCount: () => {} })
-  const journal = (await Journal.open(to, () => {}))!
-  expect(journal.get('counter/1/scanned/0xab')).toBe(
-    '7 (STOP: bcos-ts 0.3.0 has paid a list that this release would pay again. Install 0.3.0 or newer. The journal is intact: do not move or delete it.)',
-  )
-  await journal.close()
-})
 
 it('binds only successful payments to the limit of their day, because a retry has its own day', async () => {
   const root = mkdtempSync(join(tmpdir(), 'bcos-ts-journal-'))

@@ -40,7 +40,7 @@ export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>>
 const count = (description: string): z.ZodNumber => z.int32().describe(description)
 const STATUSES = {
   notStarted: count('Rows that can still be cancelled.'),
-  awaitingApproval: count('Rows that an earlier release has sent to a second person one by one.'),
+  awaitingApproval: count('Rows that were stored without a batch, and await their own approval.'),
   unknown: count('Rows that have begun.'),
   paid: count('Rows that have been paid since the batch was stored.'),
   paidBefore: count('Rows that were paid before.'),
@@ -114,7 +114,9 @@ const ListDoubt = named(
         reference: z.string().optional(),
         list: z
           .string()
-          .describe('The name of its list. It is empty for 0.2.0, and absent for a single payment.')
+          .describe(
+            'The name of its list. It is empty if the payment names no list, and absent for a single payment.',
+          )
           .optional(),
         account: z.string().describe('The account that pays it.').optional(),
         time,
@@ -241,11 +243,5 @@ export const ListPlace: z.ZodType<Api.ListPlace> = named(
       .describe('The reference in the row, if the payment has another.'),
     invoice: z.string().optional().describe('The cell of the row in the column of invoices.'),
     isChosen: flag('The user has chosen the list with --continue.'),
-    formerContents: z
-      .array(z.string())
-      .optional()
-      .describe(
-        'The digests in the keys that release 0.2.0 would give the row, if those keys differ.',
-      ),
   }),
 )

@@ -177,8 +177,7 @@ export interface ListBatch
 /**
  * The payment list, file and row that a payment comes from. The payment's transaction carries this in encrypted form,
  * so it survives the loss of the journal. `edition` is a digest of all rows of the file. `period` is a digest of the
- * file's title lines and of the row's cells that are not part of the payment, such as a date. `formerContents` are the
- * digests in the idempotency keys that release 0.2.0 would give the row.
+ * file's title lines and of the row's cells that are not part of the payment, such as a date.
  */
 export interface ListPlace {
   readonly id: string
@@ -196,5 +195,4 @@ export interface ListPlace {
   readonly reference?: string | undefined
   readonly invoice?: string | undefined
   readonly isChosen?: boolean | undefined
-  readonly formerContents?: readonly string[] | undefined
 }

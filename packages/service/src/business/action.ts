@@ -57,8 +57,6 @@ export interface StoredPayment extends InvoicePayment {
 /** The part of `OperationStore` that an action uses. */
 interface ActionStore {
   readonly invoices: NumberStore & {
-    complete(): Promise<void>
-    index(payment: StoredPayment): void
     paymentsNaming(creditor: string, folded: string): readonly StoredPayment[]
     paymentsFor(receivable: number): AsyncIterable<StoredPayment>
     paymentsMentioning(
@@ -66,12 +64,10 @@ interface ActionStore {
       number: string,
       hasArrived: boolean,
     ): AsyncIterable<StoredPayment>
-    comparedUntilMs(): number
-    saveLegacyPayments(payments: ReadonlyMap<number, StoredPayment>, untilMs: number): Promise<void>
-    legacyPaymentOf(receivable: number): StoredPayment | undefined
-  }
-  readonly lists: {
-    unbatchedSince(timeMs: number): AsyncIterable<StoredPayment>
+    compareQueued(
+      compare: (rows: AsyncIterable<StoredPayment>) => Promise<ReadonlyMap<number, StoredPayment>>,
+    ): Promise<void>
+    unbatchedRowFor(receivable: number): StoredPayment | undefined
   }
   note(name: string): string | undefined
   setNote(name: string, text: string): void

@@ -242,12 +242,6 @@ export class InvoiceMemory {
   readonly confirmationChecks: SerialQueue = new SerialQueue()
   /** Runs the updates of the open receivables one at a time, because each continues from the result of the previous one. */
   readonly openClaimUpdates: SerialQueue = new SerialQueue()
-  /**
-   * Before a repayment, open invoices are compared once with the payments of older releases, which may have paid them.
-   * This queue makes concurrent repayments wait for that one comparison.
-   */
-  readonly legacyComparisons: SerialQueue = new SerialQueue()
-  hasComparedLegacyPayments = false
   openClaims: OpenClaims | undefined
   readonly debtReadings: WeakMap<OpenClaim, DebtReading> = new WeakMap()
   /**

@@ -168,7 +168,7 @@ export class Names {
     // If the text is the exact registered name of an asset other than the one chosen above, the user may mean that one. So
     // it is ambiguous.
     const isOther = claims.some((one) => one !== first && one.entry === shortNameIn(text))
-    // Up to release 0.2.0, `MEMBER/NAME` always meant a public token. Refuse such a name if it matches both a token and a
+    // In stored payments, `MEMBER/NAME` can mean a public token. Refuse such a name if it matches both a token and a
     // hidden asset. Otherwise a payment list that was paid in the token could be paid again in the hidden asset.
     const isMixed = text.includes('/') && claims.some((one) => one.isHidden !== first?.isHidden)
     return first === undefined || isOther || isMixed ? refuse('asset', text, all) : first

@@ -20,7 +20,7 @@ import { NO_PARTY, withReference } from './references.ts'
 import { shippedAssetAt } from './shipped-assets.ts'
 
 /**
- * Builds the transaction of a redemption. Public assets that release 0.2.0 created cannot burn tokens, so the tokens
+ * Builds the transaction of a redemption. The contract `PublicAsset` cannot burn tokens, so the tokens
  * are paid to the token contract's own address instead, from where nobody can move them.
  */
 async function planRedemption(step: Step): Promise<Plan> {

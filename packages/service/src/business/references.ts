@@ -36,8 +36,8 @@ const KEY_TRIES = 20
 const KEY_PAUSE_MS = 250
 
 /**
- * Flags the reference text of a new payment request as one to send to the receiver. Requests that release 0.2.0 stored
- * lack this flag. In that release the reference was a private note of the payer, so for those requests it is not sent.
+ * Flags the reference text of a new payment request as one to send to the receiver. In a stored request
+ * without this flag, the reference is a private note of the payer, and is not sent.
  */
 export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
   reference === undefined ? {} : { isReferenceShared: true }
@@ -46,7 +46,7 @@ export const sharedReferenceOf = (terms: Terms): string | undefined =>
   terms.isReferenceShared === true ? terms.reference : undefined
 
 /**
- * Whether a payment to `to` is a redemption. Public assets of release 0.2.0 cannot burn tokens, so holders redeem them
+ * Whether a payment to `to` is a redemption. The contract `PublicAsset` cannot burn tokens, so holders redeem them
  * by paying the token contract's own address.
  */
 export const isRedemption = (to: string, token: string): boolean => to === NO_PARTY || to === token

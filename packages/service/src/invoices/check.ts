@@ -251,7 +251,7 @@ export async function assertNotFullyPaid(scope: ActionScope, confirmation: Terms
   if (invoice === undefined || invoice.isConfirmed) return
   const record = await recordOf(scope, invoice)
   // Do not count payments that still await approval, because they are checked again before they are signed. Nor count rows
-  // of payment lists from older releases that match the invoice only by their amount.
+  // of payment lists without a batch that match the invoice only by their amount.
   const made = [...record.payments, ...record.mentions].filter(
     ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
   )

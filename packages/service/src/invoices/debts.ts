@@ -138,7 +138,6 @@ async function debtsOwedTo(
   search: (numbers: Debts['numbers']) => readonly number[],
 ): Promise<readonly Debt[]> {
   const open = await ownDebts(scope)
-  await scope.store.invoices.complete()
   const receivables = new Set([...search(open.numbers), ...search(scope.store.invoices)])
   if (receivables.size === 0) return []
   const memberOf = await membersOf(scope)

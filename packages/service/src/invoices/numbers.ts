@@ -76,8 +76,8 @@ export const isDistinctive = (folded: string): boolean =>
   folded.length >= 4 && !ORDINARY.test(folded)
 
 /**
- * Returns the invoice number that a payment names explicitly. For a row of a payment list that release 0.4.0 stored, it
- * is only in `list.invoice`.
+ * Returns the invoice number that a payment names explicitly. A stored row of a payment list can have it
+ * only in `list.invoice`.
  */
 export const namedNumberOf = ({ invoiceNumber, list }: Terms): string | undefined =>
   invoiceNumber ?? list?.invoice

@@ -13,9 +13,9 @@ import type { Debt } from '../business/group-memory.ts'
 import { shortNameIn } from '../business/names.ts'
 import { linkAccountsOf } from '../transfers/links.ts'
 import { debtsWithNumber, type MemberOf, membersOf } from './debts.ts'
-import { legacyPaymentOf } from './legacy-payments.ts'
 import { matcherOf } from './number-index.ts'
 import { foldedNumber, namedNumberOf, namingTextsOf } from './numbers.ts'
+import { unbatchedRowFor } from './unbatched-rows.ts'
 
 export interface InvoiceRecord {
   /** The creditor: the name of a member, or an address without a member. */
@@ -78,7 +78,6 @@ async function collect(
   invoiceNumber: string,
   invoice: Debt | undefined,
 ): Promise<InvoiceRecord> {
-  await scope.store.invoices.complete()
   const memberOf = await membersOf(scope)
   const subject = { creditor: memberOf(party), invoiceNumber, invoice }
   const found = { payments: [], endings: [], mentions: [] } as Record<Role, InvoicePayment[]>
@@ -93,7 +92,7 @@ async function collect(
     const role = seen.has(payment.key) ? undefined : roleOf(payment)
     add(role, role && (await presentStateOf(scope, payment)))
   }
-  if (invoice !== undefined) add('mentions', await legacyPaymentOf(scope, invoice))
+  if (invoice !== undefined) add('mentions', await unbatchedRowFor(scope, invoice))
   for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
   if (scope.operation === undefined)
     for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
@@ -125,12 +124,7 @@ async function* candidatesOf(
 ): AsyncGenerator<StoredPayment> {
   const { invoices } = scope.store
   const { creditor, invoiceNumber, invoice } = subject
-  if (invoice !== undefined) {
-    // Called for its side effect: it indexes the reference texts of payments by older releases, which the searches below
-    // need.
-    await legacyPaymentOf(scope, invoice)
-    yield* invoices.paymentsFor(invoice.number)
-  }
+  if (invoice !== undefined) yield* invoices.paymentsFor(invoice.number)
   for (const name of new Set([creditor, party]))
     yield* invoices.paymentsNaming(name, foldedNumber(invoiceNumber))
   const receivers = receiversOf(subject, await membersOf(scope))
@@ -154,7 +148,6 @@ async function* ordersInto(
     const other = number === group.number ? undefined : await scope.otherScope(String(number))
     if (other === undefined) continue
     await other.followChain()
-    await other.store.invoices.complete()
     for await (const one of other.store.invoices.paymentsMentioning(
       receivers,
       subject.invoiceNumber,

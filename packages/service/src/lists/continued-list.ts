@@ -149,7 +149,7 @@ function changesPaidRow(_history: History, { missing, open }: Comparison): reado
   const bySerial = groupBy(missing, ({ terms }) => terms.list?.serial ?? '')
   const bySubject = groupBy(missing, ({ member, subject }) => subject || member)
   const byMoney = groupBy(missing, ({ money }) => money)
-  // Do not match payments of release 0.2.0 by their receiver alone. That release did not record files, so its payments of
+  // Do not match legacy payments by their receiver alone. They name no file, so those of
   // one day are all treated as one list, although they may come from unrelated files.
   const byMember = groupBy(
     missing.filter((entry) => !isLegacyPayment(entry)),
@@ -194,7 +194,7 @@ function mayBeUnpaidTwin(
       return false
     if (!rewritten.has(row)) return lacksEqualRows(row, entry, place.copies)
     if (lacksDatedRows(row, entry, place.dateCopies ?? place.copies)) return true
-    // The number of equal rows in the earlier file is unknown if an older release paid it, and unusable if the file's extra
+    // The number of equal rows in the earlier file is unknown if its payments do not record it, and unusable if the file's extra
     // columns have changed since. In those cases, suspect every matched row if the file has become shorter and the list was
     // only partly paid.
     const isCounted = place.batchId !== undefined && row.details === place.details
@@ -220,8 +220,8 @@ function repeatsOutsidePayment(history: History, list: Comparison): readonly Con
   const { file, nowMs } = history
   const { accepted, open, kept } = list
   // An earlier request for this same file shows that the user has accepted the payments before it as separate debts, but
-  // only if it was stored as a batch or named its list. Otherwise it comes from an older release, which skipped rows that
-  // another unnamed list had paid, without asking.
+  // only if it was stored as a batch or named its list. Otherwise it may have skipped rows that another unnamed list
+  // had paid, without a question to the user.
   const answeredMs =
     accepted?.isOfBatch === true || list.batch !== '' ? accepted?.timeMs : undefined
   const rows = open.filter((row) => !kept.pairs.has(row))

@@ -44,7 +44,7 @@ export interface Entry extends Traits {
   readonly key: string
   /**
    * The fields of the payment, with the receiver and the reference as they were written in its payment list.
-   * `terms.list` is missing for single payments, and for rows that release 0.2.0 has paid.
+   * `terms.list` is missing for single payments, and for legacy payments (`legacy/keys.ts`).
    */
   readonly terms: Terms
   readonly timeMs: number

@@ -31,8 +31,8 @@ export interface EarlierList extends ListName {
   /** The rows of this payment list that are stored but still wait to be paid. */
   readonly waiting: readonly Entry[]
   /**
-   * The stored requests to pay a version of this list, the oldest first. Empty if the journal was lost since, or if an
-   * older release, which stored none, has paid the list.
+   * The stored requests to pay a version of this list, the oldest first. Empty if the journal was lost since, or
+   * if the rows of the list were stored without a batch.
    */
   readonly batches: readonly BatchRecord[]
 }
@@ -75,7 +75,6 @@ export class History {
     const history = new History(parts, file)
     await operations.scanner.scan()
     await operations.scanner.seenBlocks.assertNoneLost()
-    await store.lists.complete()
     const hinted = await history.#settled(() => hintedBy(store, file))
     const named = file.rows.flatMap(({ request, invoice }) => [
       request,
@@ -173,7 +172,7 @@ export class History {
 
   /**
    * Adds to a payment list those payments that do not name it, but whose idempotency keys show that they belong to it,
-   * such as rows that release 0.2.0 has paid. Call this for the list that is about to be paid.
+   * such as legacy payments. Call this for the list that is about to be paid.
    */
   async withBareKeys(list: EarlierList): Promise<EarlierList> {
     const reading = this.#bareKeysByName.get(list.batch) ?? this.#readBareKeys(list.batch)
@@ -196,7 +195,7 @@ export class History {
 
   /**
    * Looks up the idempotency keys that the file's rows would get in the payment list named `batch`. Returns the
-   * payments that belong to that list by their key alone: those of release 0.2.0, those that cannot be decrypted, and
+   * payments that belong to that list by their key alone: legacy payments, those that cannot be decrypted, and
    * those with a row's unique serial number. Payments that name a list are also added to {@link entries}.
    */
   async #readBareKeys(batch: string): Promise<readonly Entry[]> {

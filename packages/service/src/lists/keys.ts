@@ -42,6 +42,14 @@ export const isListRow = ({
   readonly key: string
 }): boolean => (kind === 'pay' || kind === 'repayReceivable') && /^list-[\da-f]{40}-/.test(key)
 
+/** Whether an operation pays a row of a payment list, and was stored without a batch. No request creates such a row. */
+export const isUnbatchedRow = (operation: {
+  readonly kind: string
+  readonly key: string
+  readonly terms: Terms
+}): boolean =>
+  operation.kind === 'pay' && operation.terms.list?.batchId === undefined && isListRow(operation)
+
 /**
  * Returns the fields of a payment, with the receiver and the reference as they were written in its payment list. The
  * real ones can differ: a payment for an invoice goes to the invoice's owner, and gets its number in the reference.

@@ -10,7 +10,7 @@ import type { Terms } from '../api/types.ts'
 import { MAIN } from '../host.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { below, type Change, type Journal, padded } from '../store/journal.ts'
-import { comparable, contentIn, isStableSerial, isListRow, listedTerms } from './keys.ts'
+import { comparable, isStableSerial, isListRow, listedTerms } from './keys.ts'
 import { LEGACY_LIST } from './legacy/keys.ts'
 
 const digestsOf = (account: string, facts: readonly unknown[]): readonly string[] =>
@@ -38,7 +38,6 @@ export class ListIndex {
   readonly #group: number
   readonly #prefix: string
   readonly #records: Records
-  #isComplete = false
 
   constructor(journal: Journal, group: number, records: Records) {
     this.#journal = journal
@@ -55,31 +54,14 @@ export class ListIndex {
     if (!isListRow({ kind, key })) return []
     const latest = `${padded(timeMs)} ${id}`
     const indexes = state === 'succeeded' ? ['hint', 'paid'] : ['hint']
-    const cursor: Change = [`${this.#prefix}cursor`, `list/${this.#group}/${padded(timeMs)}`]
     return [
-      ...(this.#isComplete ? [cursor] : []),
       [`${this.#prefix}row/${terms.list?.id ?? LEGACY_LIST}/${id}`, id],
-      ...(terms.list?.formerContents ?? []).map((content): Change => [
-        `${this.#prefix}former/${content}/${id}`,
-        id,
-      ]),
       ...hintsOf(terms)
         .flatMap((hint) =>
           indexes.map((name): Change => [`${this.#prefix}${name}/${hint}`, latest]),
         )
         .filter(([place]) => (this.#journal.get(place) ?? '') < latest),
     ]
-  }
-
-  /**
-   * Whether the row of a payment list that release 0.2.0 would send under `legacyKey` already has a payment under
-   * another idempotency key.
-   */
-  async hasOrderFor(legacyKey: string): Promise<boolean> {
-    const range = below(`${this.#prefix}former/${contentIn(legacyKey)}/`)
-    for await (const [, id] of this.#journal.entries(range))
-      if (mayTakeEffect(this.#records.get(id))) return true
-    return false
   }
 
   /** Returns the operations of a payment list's rows in the order of their ids, including those that had no effect. */
@@ -102,12 +84,11 @@ export class ListIndex {
 
   /**
    * Yields the payments since `timeMs` that no stored batch has ordered: single payments, and rows of payment lists
-   * that commands of releases up to 0.3.0 sent one by one. A single payment must have one of the `amounts` or, without
-   * that parameter, a reference text.
+   * that were stored without a batch. A single payment must have one of the `amounts`.
    */
   async *unbatchedSince(
     timeMs: number,
-    amounts?: ReadonlySet<string>,
+    amounts: ReadonlySet<string>,
   ): AsyncGenerator<OperationRecord> {
     const { gt, lt } = below(`list/${this.#group}/`)
     for await (const [, text] of this.#journal.entries({ gt: gt + padded(timeMs), lt })) {
@@ -115,8 +96,7 @@ export class ListIndex {
       // match.
       const mayMatter = text.includes('"key":"list-')
         ? !text.includes('"batchId":')
-        : (amounts?.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '') ??
-          text.includes('"reference":'))
+        : amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')
       const record: OperationRecord | undefined = mayMatter ? JSON.parse(text) : undefined
       if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
     }
@@ -145,21 +125,5 @@ export class ListIndex {
         (one) => one !== undefined,
       )
     }
-  }
-
-  /**
-   * Brings this index up to date with operations that an older release has stored without indexing them. Call this
-   * before a search.
-   */
-  async complete(): Promise<void> {
-    if (this.#isComplete) return
-    const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
-    let last = this.#journal.get(cursor) ?? gt
-    for await (const [place, text] of this.#journal.entries({ gt: last, lt })) {
-      last = place
-      if (text.includes('"list-')) void this.#journal.write(this.changesOf(JSON.parse(text)))
-    }
-    await this.#journal.write([[cursor, last]])
-    this.#isComplete = true
   }
 }

@@ -30,7 +30,6 @@ import {
 import { Batch, type BatchParts } from './batch.ts'
 import { type Checked, checkList, refusedCheck } from './check.ts'
 import { inspect, PAY_AGAIN } from './inspection.ts'
-import { LegacyCommands } from './legacy/commands.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
@@ -52,7 +51,6 @@ type Upload = ListRequest & { readonly content: string }
 const withoutOrder = (row: StoredRow): StoredRow => ({ ...row, order: undefined })
 
 export class Lists {
-  readonly legacyCommands: LegacyCommands
   readonly #parts: ListsParts
   readonly #batches: BatchStore
   readonly #reader: ListReader
@@ -79,11 +77,6 @@ export class Lists {
       },
       onFinished: ({ record }) => void this.#unfinished.delete(record.id),
     }
-    this.legacyCommands = new LegacyCommands({
-      ...parts,
-      exclusively,
-      hasBatch: (account) => this.#unfinishedOf(account).length > 0,
-    })
   }
 
   /** Resumes paying the payment lists that were unfinished when the service last stopped. Call this before any other method. */
@@ -186,8 +179,7 @@ export class Lists {
     await this.#batchParts.exclusively(record.account, () =>
       batch?.end({ state: 'cancelled', endedBy: actor.name }),
     )
-    // A command of release 0.3.0 or older submits each row for approval as an operation of its own, so decline those
-    // operations too.
+    // A row that was stored without a batch awaits approval in an operation of its own, so decline those operations too.
     for (const operation of batch?.begun.values() ?? [])
       if (operation?.state === 'awaitingApproval')
         await this.#parts.operations.decline(operation.id, actor)
@@ -277,7 +269,6 @@ export class Lists {
     for (const { counter, units } of rows.flatMap(({ order }) => order?.counted ?? []))
       store.setCounter(counter, store.counter(counter) + BigInt(units))
     this.#batches.add(record, rows, renumberedRows(checked))
-    this.legacyCommands.outdateRuns()
     // Ask a second person to approve the list. A failed write can be ignored here, because the caller waits until the
     // journal is durable, and gets the error then.
     if (check.needsApproval)

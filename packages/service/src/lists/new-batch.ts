@@ -37,7 +37,7 @@ export function renumberedRows({
 }
 
 /**
- * A row that a command of release 0.3.0 or older has submitted for approval already has its own operation. So store it
+ * A row that was stored without a batch and awaits approval already has its own operation. So store it
  * as begun (`unknown`), and do not order it again.
  */
 const storedRow = (row: StoredRow): StoredRow =>
@@ -108,7 +108,7 @@ export function newBatch(
 export function consentOf(
   record: BatchRecord,
   rows: readonly StoredRow[],
-): Pick<OperationRecord, 'id' | 'digest' | 'terms'> {
+): Pick<OperationRecord, 'id' | 'kind' | 'digest' | 'terms'> {
   const { id, name, account, totals } = record
   const sums = totals
     .filter(({ dueRows }) => dueRows > 0)
@@ -117,5 +117,6 @@ export function consentOf(
         `${counted(dueRows, 'payment')} of ${moneyText(dueAmount, asset)}`,
     )
   const vote = `Allow the list ${safe(JSON.stringify(name))}: ${sums.join(' and ')} in all`
-  return { id, digest: digestOf(rows), terms: { account, batch: { id, name, totals }, vote } }
+  const terms = { account, batch: { id, name, totals }, vote }
+  return { id, kind: 'payList', digest: digestOf(rows), terms }
 }

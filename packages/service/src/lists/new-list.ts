@@ -74,7 +74,7 @@ export async function rejectionOfNew(
 /**
  * Finds rows that equal a payment which is not part of this payment list. By naming the list with `--batch`, the user
  * declares its rows to be new debts, so a named file is compared only with recent payments that name no list: single
- * payments, and those of release 0.2.0.
+ * payments, and legacy payments.
  *
  * Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file has the row `shop,10,INV-1`.
  */

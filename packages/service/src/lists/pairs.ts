@@ -63,7 +63,7 @@ function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row
   const isCounted = all.every(({ serial }, at) => serial === String(at + 1))
   const formOf = (content: string, serial: string, cellsDigest: string): string =>
     `${content} ${isCounted && !isStableSerial(serial) ? '' : serial} ${cellsDigest}`
-  // A payment of release 0.2.0, or one that this member cannot decrypt, has no data about its row in the payment list. It is
+  // A legacy payment, or one that this member cannot decrypt, has no data about its row in the payment list. It is
   // matched only by the content digest in its idempotency key.
   const byForm = groupBy(entries.toReversed(), ({ key, terms: { list } }) =>
     list === undefined ? contentIn(key) : formOf(contentIn(key), list.serial, list.period),

@@ -13,7 +13,6 @@ import type { Decision } from './decision.ts'
 import type { History } from './history.ts'
 import type { Meaning } from './invoice-rows.ts'
 import { contentOf, keyMaker } from './keys.ts'
-import { legacyContentsOf } from './legacy/keys.ts'
 import type { ListedFile, Row } from './listed-file.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
@@ -112,7 +111,7 @@ export async function planOf(
     // can get others because of its invoice, even one that arrives while the row waits to be paid.
     const hasInvoice = invoice.invoiceNumber !== undefined
     const place = {
-      ...placeOf(parts, row, key),
+      ...placeOf(parts, row),
       ...(hasInvoice && { to: row.request.to }),
       ...((hasInvoice || request.reference !== row.request.reference) && {
         reference: row.request.reference ?? '',
@@ -126,11 +125,7 @@ export async function planOf(
 
 const unlessOne = (count = 1): number | undefined => (count > 1 ? count : undefined)
 
-function placeOf(
-  { batchId, file, decision: { list } }: PlanParts,
-  row: Row,
-  key: string,
-): ListPlace {
+function placeOf({ batchId, file, decision: { list } }: PlanParts, row: Row): ListPlace {
   return {
     id: list.id,
     batch: list.batch,
@@ -145,6 +140,5 @@ function placeOf(
     invoice: row.invoice || undefined,
     batchId,
     isChosen: file.continued === undefined ? undefined : true,
-    formerContents: legacyContentsOf([file.own.batch, list.batch], row, key),
   }
 }

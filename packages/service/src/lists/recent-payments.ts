@@ -15,7 +15,7 @@ export interface RecentPayments {
    * reference are left out, because equal amounts alone are common.
    */
   readonly singles: readonly Entry[]
-  /** Whether a command of release 0.3.0 or older has sent a row of a payment list in this time. */
+  /** Whether a row of a payment list was stored without a batch in this time. */
   readonly hasLegacyRows: boolean
 }
 

@@ -15,7 +15,7 @@ interface Options {
   /** Tells whether a row can repeat this earlier payment even though the two have different serial numbers. */
   readonly isRenumbered?: (entry: Entry) => boolean
   /**
-   * Earlier payments to search for one that release 0.2.0 made for the same row, but from other columns of the file
+   * Earlier payments to search for a legacy payment for the same row, but from other columns of the file
    * than are read today.
    */
   readonly misread?: readonly Entry[]
@@ -95,8 +95,8 @@ export function repeatedPayments(
 }
 
 /**
- * Returns the earlier payments and waiting rows that match no row of the uploaded file. A payment of release 0.2.0
- * among them may still have been made for one of its rows, because that release may have read other columns.
+ * Returns the earlier payments and waiting rows that match no row of the uploaded file. A legacy payment among
+ * them may still have been made for one of its rows, because it may come from other columns.
  */
 export function unpaired({ entries }: History, { pairs }: Comparison): readonly Entry[] {
   const keys = new Set(Array.from(pairs.values(), ({ key }) => key))

@@ -50,8 +50,8 @@ function presentUsers(
  * Returns the right that the requester of an operation needs. A request to approve a vote in the alliance needs none
  * here, because the web console checks the user's role when the vote is cast.
  */
-const rightToRequest = ({ kind, terms }: AwaitingRecord): Right | undefined =>
-  isKind(kind) ? ROUTES[kind].right : terms.batch && ROUTES.payList.right
+const rightToRequest = ({ kind }: AwaitingRecord): Right | undefined =>
+  isKind(kind) || kind === 'payList' ? ROUTES[kind].right : undefined
 
 export const declined = (reason: string): Ending => ({
   as: 'declined',

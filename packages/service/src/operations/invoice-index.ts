@@ -3,6 +3,7 @@
  * of the chain restores it.
  * @module
  */
+import { SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/audit'
 import { isAddress } from '../business/parties.ts'
 import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
@@ -15,18 +16,18 @@ import {
   searchTermOf,
   searchTermsIn,
 } from '../invoices/numbers.ts'
-import { below, type Change, type Journal, padded } from '../store/journal.ts'
+import { isUnbatchedRow } from '../lists/keys.ts'
+import { below, type Change, type Journal } from '../store/journal.ts'
 import { mayTakeEffect, type OperationRecord } from './record.ts'
 
 type Indexed = Pick<OperationRecord, 'id' | 'terms'> & { readonly kind: string }
+/** Finds, by receivable number, those of the rows that may have paid an open invoice. */
+type Comparison = (
+  rows: AsyncIterable<OperationRecord>,
+) => Promise<ReadonlyMap<number, { readonly id: string }>>
 
 /** The kinds of operation which show that this member is the debtor of their invoice. */
 const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceivable'])
-/**
- * Matches the JSON of stored operations that an older release may not have added to this index: transfers between
- * groups, and operations that name an invoice.
- */
-const CONCERNS_INVOICE = /"invoice(?:Number)?":|"kind":"transfer"/
 /**
  * A marker in the index key of a payment whose texts mention no number but that of its own invoice. The letter sorts
  * after all hexadecimal digits of an operation id, so a search for other invoices can end its key range before those
@@ -58,9 +59,9 @@ export class InvoiceIndex implements NumberStore {
   readonly #group: number
   readonly #prefix: string
   readonly #operationOf: (id: string) => OperationRecord | undefined
+  readonly #comparisons = new SerialQueue()
   #lengthMax: number
-  #completion: Promise<void> | undefined
-  #isComplete = false
+  #mayHaveQueued = true
 
   constructor(
     journal: Journal,
@@ -95,12 +96,11 @@ export class InvoiceIndex implements NumberStore {
 
   /** Updates the index for a saved operation. Call this in the same turn of the event loop, so that both go into one write. */
   add(record: OperationRecord, before: OperationRecord | undefined): void {
-    if (this.#isComplete && before === undefined)
-      this.#write([[`${this.#prefix}cursor`, `list/${this.#group}/${padded(record.timeMs)}`]])
+    if (isUnbatchedRow(record) && before?.key !== record.key) this.queueComparison(record)
     if (before === undefined || indexedText(before) !== indexedText(record)) this.index(record)
   }
 
-  /** Writes the index entries of an operation. Also used for operations that a release without this index has saved. */
+  /** Writes the index entries of an operation. Repeating that changes nothing. */
   index(operation: Indexed): void {
     const { id, kind, terms } = operation
     const { receivable, invoiceNumber, keptInvoices = [] } = terms
@@ -112,17 +112,6 @@ export class InvoiceIndex implements NumberStore {
     const receivables = [...keptInvoices, receivable ?? []].flat()
     this.#write(receivables.map((one) => [`kept/${this.#group}/${one}/${id}`, id]))
     if (isOwnPayment(operation)) this.#indexPayment(operation)
-  }
-
-  /**
-   * Brings the invoice index up to date with operations that releases up to 0.4.0 have stored, because those wrote only
-   * part of it. Call this before a search.
-   */
-  complete(): Promise<void> {
-    return (this.#completion ??= this.#indexEarlier().catch((error: unknown) => {
-      this.#completion = undefined
-      throw error
-    }))
   }
 
   /**
@@ -162,30 +151,26 @@ export class InvoiceIndex implements NumberStore {
     }
   }
 
-  /**
-   * Returns the time up to which payments of older releases have been compared with the open invoices, or 0 if that has
-   * never happened.
-   */
-  comparedUntilMs(): number {
-    return Number(this.#journal.get(`formerPayment/${this.#group}`) ?? 0)
+  /** Notes a row that was stored without a batch, and that `unbatched-rows.ts` must compare with the open invoices. */
+  queueComparison({ id }: Pick<OperationRecord, 'id'>): void {
+    this.#mayHaveQueued = true
+    this.#write([[`uncompared/${this.#group}/${id}`, id]])
   }
 
-  /**
-   * Stores the payments of older releases that may have paid a receivable, keyed by its number. A successful payment that was
-   * stored earlier is kept.
-   */
-  saveLegacyPayments(
-    payments: ReadonlyMap<number, { readonly id: string }>,
-    untilMs: number,
-  ): Promise<void> {
-    const place = `formerPayment/${this.#group}`
-    const found = [...payments]
-      .filter(([number]) => this.legacyPaymentOf(number)?.state !== 'succeeded')
-      .map(([number, { id }]): Change => [`${place}/${number}`, id])
-    return this.#journal.write([...found, [place, String(untilMs)]])
+  /** Passes the queued rows to `compare`, and stores its result. A call also waits for a comparison that is under way. */
+  compareQueued(compare: Comparison): Promise<void> {
+    return this.#comparisons.run(async () => {
+      if (!this.#mayHaveQueued) return
+      this.#mayHaveQueued = false
+      await this.#compare(compare).catch((error: unknown) => {
+        this.#mayHaveQueued = true
+        throw error
+      })
+    })
   }
 
-  legacyPaymentOf(receivable: number): OperationRecord | undefined {
+  /** Returns the row without a batch that the comparison has found for this receivable. */
+  unbatchedRowFor(receivable: number): OperationRecord | undefined {
     const id = this.#journal.get(`formerPayment/${this.#group}/${receivable}`)
     const record = id === undefined ? undefined : this.#operationOf(id)
     return mayTakeEffect(record) && record !== undefined && isOwnPayment(record)
@@ -211,15 +196,17 @@ export class InvoiceIndex implements NumberStore {
     this.#write(Array.from(found, (term) => [`${prefix} ${term}/${mark}${id}`, id]))
   }
 
-  async #indexEarlier(): Promise<void> {
-    const [cursor, { gt, lt }] = [`${this.#prefix}cursor`, below(`list/${this.#group}/`)]
-    let last = this.#journal.get(cursor) ?? gt
-    for await (const [place, text] of this.#journal.entries({ gt: last, lt })) {
-      last = place
-      if (CONCERNS_INVOICE.test(text)) this.index(JSON.parse(text))
-    }
-    await this.#journal.write([[cursor, last]])
-    this.#isComplete = true
+  /** The rows leave the queue in the write that stores the result. A successful row that was found earlier is kept. */
+  async #compare(compare: Comparison): Promise<void> {
+    const range = below(`uncompared/${this.#group}/`)
+    const done: Change[] = []
+    for await (const keys of this.#journal.keys(range))
+      for (const key of keys) done.push([key, undefined])
+    if (done.length === 0) return
+    const found = [...(await compare(this.#operationsIn(range)))]
+      .filter(([number]) => this.unbatchedRowFor(number)?.state !== 'succeeded')
+      .map(([number, { id }]): Change => [`formerPayment/${this.#group}/${number}`, id])
+    await this.#journal.write([...found, ...done])
   }
 
   async *#operationsIn(range: { gt: string; lt: string }): AsyncGenerator<OperationRecord> {

@@ -19,19 +19,6 @@ import { endsOnlyInBlock, isFinished, type OperationRecord } from './record.ts'
  */
 export const BLOCKS_AHEAD = 500
 
-/**
- * A suffix that makes release 0.2.0 refuse this journal, although that release checks no format version. It is appended
- * to the stored block numbers up to which the chain was scanned. Release 0.2.0 parses those as numbers before it signs,
- * and so fails with this text in its error.
- */
-const FENCE =
-  ' (STOP: bcos-ts 0.3.0 has paid a list that this release would pay again. Install 0.3.0 or newer. The journal is intact: do not move or delete it.)'
-
-const numberIn = (counter = '0'): bigint => BigInt(counter.replace(FENCE, ''))
-
-/** The addresses of the accounts that sign for the service. */
-type Senders = () => readonly string[]
-
 /** Where a transaction is in the chain. */
 export interface Position {
   readonly hash: string
@@ -48,18 +35,15 @@ export class OperationStore {
   readonly #journal: Journal
   readonly #group: number
   readonly #clock: Clock
-  readonly #senders: Senders
   /** The operations whose outcome is unknown, the oldest first. */
   readonly #unfinished = new Map<string, OperationRecord>()
   readonly #ids = new IdFilter(() => this.#allIds())
   readonly #counts = new Map<string, number>()
   readonly #waiters = new Map<string, Set<Listener>>()
-  readonly #fenced = new Set<string>()
   #endedMs = 0
   #hasOwnBlock = false
 
-  private constructor(journal: Journal, group: number, clock: Clock, senders: Senders) {
-    this.#senders = senders
+  private constructor(journal: Journal, group: number, clock: Clock) {
     this.#journal = journal
     this.#group = group
     this.#clock = clock
@@ -67,13 +51,8 @@ export class OperationStore {
     this.lists = new ListIndex(journal, group, this)
   }
 
-  static async open(
-    journal: Journal,
-    group: number,
-    clock: Clock,
-    senders: Senders = () => [],
-  ): Promise<OperationStore> {
-    const store = new OperationStore(journal, group, clock, senders)
+  static async open(journal: Journal, group: number, clock: Clock): Promise<OperationStore> {
+    const store = new OperationStore(journal, group, clock)
     for await (const [, id] of journal.entries(below(`unfinished/${group}/`))) {
       const record = store.get(id)
       if (record !== undefined) store.#note(record)
@@ -147,7 +126,7 @@ export class OperationStore {
     for await (const { block } of this.positions('transaction', { reverse: true, limit: 1 }))
       last = block
     for await (const [, height] of this.#journal.entries(below(`counter/${this.#group}/scanned`)))
-      last = Math.max(last, Number(numberIn(height)))
+      last = Math.max(last, Number(height))
     return last
   }
 
@@ -160,7 +139,7 @@ export class OperationStore {
       for await (const [key, last] of this.#journal.entries(
         below(`counter/${this.#group}/${name}`),
       ))
-        if (numberIn(last) > block) this.#setNumber(key, block)
+        if (Number(last) > block) void this.#journal.write([[key, String(block)]])
   }
 
   /** Stores an operation, and the position of its transaction if that has just reached a block. Resolves when the write is durable. */
@@ -173,7 +152,6 @@ export class OperationStore {
     const changes: Change[] = [
       ...this.#listed(record, before),
       ...this.lists.changesOf(record),
-      ...this.#fenceFor(record),
       [`list/${this.#place(record)}`, JSON.stringify(stored)],
     ]
     const isReplaced = before?.state === 'sent' && before.transaction !== record.transaction
@@ -297,11 +275,11 @@ export class OperationStore {
 
   /** Reads a named number from the journal, such as a daily total or the last scanned block. A missing one is 0. */
   counter(name: string): bigint {
-    return numberIn(this.#journal.get(`counter/${this.#group}/${name}`))
+    return BigInt(this.#journal.get(`counter/${this.#group}/${name}`) ?? 0)
   }
 
   setCounter(name: string, value: bigint | number): void {
-    this.#setNumber(`counter/${this.#group}/${name}`, value)
+    void this.#journal.write([[`counter/${this.#group}/${name}`, String(value)]])
   }
 
   /** Reads a named text from the journal. Notes hold only what the service can work out again from the chain. */
@@ -316,25 +294,6 @@ export class OperationStore {
   /** The sort key of the latest operation that has finished without a transaction. */
   get lastEnded(): number {
     return this.#endedMs
-  }
-
-  #setNumber(key: string, value: bigint | number): void {
-    const fence = this.#journal.get(key)?.endsWith(FENCE) ? FENCE : ''
-    void this.#journal.write([[key, `${value}${fence}`]])
-  }
-
-  /**
-   * Returns the journal changes that lock release 0.2.0 out with {@link FENCE}. They are needed if the operation pays a
-   * row of a payment list under a key that 0.2.0 would not look for, so that it would pay the row again.
-   */
-  #fenceFor({ terms }: OperationRecord): readonly Change[] {
-    if (terms.list?.formerContents === undefined) return []
-    const senders = this.#senders().filter((sender) => !this.#fenced.has(sender))
-    return senders.map((sender) => {
-      this.#fenced.add(sender)
-      const name = `scanned/${sender}`
-      return [`counter/${this.#group}/${name}`, `${this.counter(name)}${FENCE}`]
-    })
   }
 
   #count(record: OperationRecord | undefined, sign: bigint): void {

@@ -183,17 +183,11 @@ export class Operations {
 
   /** Stores an operation without a transaction, which only asks a second person to approve a vote or a payment list. */
   requestConsent(
-    asked: Pick<OperationRecord, 'id' | 'digest' | 'terms'>,
+    asked: Pick<OperationRecord, 'id' | 'kind' | 'digest' | 'terms'>,
     actor: Actor,
   ): Promise<void> {
     const { group } = this.#parts.scope
-    const operation = {
-      ...asked,
-      group: group.number,
-      key: '',
-      kind: 'vote',
-      timeMs: group.nowMs(),
-    } as const
+    const operation = { ...asked, group: group.number, key: '', timeMs: group.nowMs() }
     return this.#apply(asked.id, { type: 'requested', operation, actor, needsApproval: true })
   }
 
@@ -312,7 +306,7 @@ export class Operations {
       const known = store.get(id)
       if (known?.state === 'succeeded' && !stillHolds(known)) continue
       this.#assertRoomFor(actor)
-      await this.requestConsent({ id, digest, terms: { vote: text } }, actor)
+      await this.requestConsent({ id, kind: 'vote', digest, terms: { vote: text } }, actor)
       return this.outcome(id, 0)
     }
   }

@@ -25,7 +25,7 @@ export interface OnChainRequest {
   readonly key: string
   /** The digest of the request. Empty if the operation was read from a transaction that no key of the member can decrypt. */
   readonly digest: string
-  readonly kind: Exclude<Operation['kind'], 'payList'>
+  readonly kind: Operation['kind']
   readonly terms: Terms
   readonly requestedBy: string
   readonly approvedBy: readonly string[]
@@ -183,7 +183,7 @@ export function versionOf({ id, digest, terms, rule }: OperationRecord): string 
 
 function textOf(kind: OnChainRequest['kind'], terms: Terms): string {
   if (kind === 'unreadable') return 'An operation whose viewing key is missing'
-  if (terms.batch !== undefined) return terms.vote ?? ''
+  if (kind === 'payList') return terms.vote ?? ''
   if (kind === 'vote') return `Allow this vote of the member: ${terms.vote}`
   return ACTIONS[kind].text(terms) + (terms.isReset ? ' (reset by the owner of the folder)' : '')
 }
@@ -225,9 +225,7 @@ export function shownOperation(record: OperationRecord): Operation {
   return {
     id,
     key: key || undefined,
-    // The journal stores the approval of a payment list with the kind `vote`, because older releases fail on an unknown
-    // kind. Callers see it as `payList`.
-    kind: terms.batch === undefined ? kind : 'payList',
+    kind,
     outcome: OUTCOMES[state],
     state,
     approvalId: state === 'awaitingApproval' ? `${id}.${versionOf(record)}` : undefined,

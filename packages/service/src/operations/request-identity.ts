@@ -12,8 +12,8 @@ export function bareKey(key: string): string {
 }
 
 /**
- * Returns an idempotency key with and without quotes, the given spelling first. Up to release 0.2.0 the quotes went
- * into the operation's id, so an older operation can be stored under either spelling.
+ * Returns an idempotency key with and without quotes, the given spelling first. The id of a stored
+ * operation can include the quotes, so the operation can be found under either spelling.
  */
 export function spellingsOf(key: string): readonly string[] {
   const bare = bareKey(key)
@@ -24,8 +24,8 @@ const bareAmount = (text: string): string =>
   (text.includes('.') ? text.replace(/\.?0*$/, '') : text).replace(/^0+(?=\d)/, '')
 
 /**
- * Removes the prefix `hidden:` from an asset id before it goes into an idempotency key or a request digest. Commands up
- * to release 0.2.0 sent the name without that prefix, and the same request must keep its digest.
+ * Removes the prefix `hidden:` from an asset id before it goes into an idempotency key or a request digest. Stored keys
+ * and digests have the name without that prefix, and the same request must keep its digest.
  */
 export const bareAsset = (text: string): string =>
   text.replace(/^hidden:(?!0[xX][\da-fA-F]{40}$)(?=[\w.\u4000-\u9FFF-]+$)/, '')

@@ -6,7 +6,8 @@
  */
 import { systemClock } from '@bcos-ts/common'
 import { fail } from '../errors.ts'
-import { below, Journal } from '../store/journal.ts'
+import { below, type Journal } from '../store/journal.ts'
+import { openMigratedJournal } from './migrate-journal.ts'
 import { OperationStore } from './operation-store.ts'
 
 const WRITTEN_AT_ONCE = 500
@@ -38,7 +39,7 @@ const keptPrefixes = (group: number): readonly string[] => [
 
 async function withJournal(path: string, work: (journal: Journal) => Promise<void>): Promise<void> {
   const journal =
-    (await Journal.open(path, () => {})) ??
+    (await openMigratedJournal(path, () => {})) ??
     fail('SERVICE_UNAVAILABLE', `another process uses ${path}`)
   try {
     await work(journal)
@@ -49,7 +50,7 @@ async function withJournal(path: string, work: (journal: Journal) => Promise<voi
 }
 
 /**
- * Restores the journal, and resolves with the number of operations. Throws if a journal is from a newer release
+ * Restores the journal, and resolves with the number of operations. Throws if a journal has a newer format
  * (`PROTOCOL_NEWER_DATA`), is damaged (`SERVICE_DAMAGED`), or is in use (`SERVICE_UNAVAILABLE`).
  */
 export async function restoreJournal(request: JournalRestore): Promise<number> {

@@ -140,7 +140,7 @@ export class SeenBlocks {
 
   /**
    * Checks that the node has the journal's last transaction, and remembers that block's hash. This is needed for
-   * journals of release 0.2.0, which stored no block hashes.
+   * a journal that has no block hashes.
    */
   async #noteLastTransaction(): Promise<void> {
     for await (const last of this.#store.positions('transaction', { reverse: true, limit: 1 })) {

@@ -36,7 +36,12 @@ const REPEATED: ReadonlySet<string> = new Set([
   'repayReceivable',
 ])
 /** The kinds of operation that have no transaction of their own. */
-const OFF_CHAIN: ReadonlySet<string> = new Set(['setApprovalRule', 'vote', 'openAccount'])
+const OFF_CHAIN: ReadonlySet<string> = new Set([
+  'setApprovalRule',
+  'vote',
+  'payList',
+  'openAccount',
+])
 
 /** A request that has passed validation, and is about to be stored as an operation. */
 export type NewOperation = Pick<
@@ -239,7 +244,7 @@ const nextRound = ({ round }: RecordBase) => ({
 })
 
 function allowed(record: AwaitingRecord): OperationRecord {
-  return record.rule !== undefined || record.kind === 'vote'
+  return record.rule !== undefined || record.kind === 'vote' || record.kind === 'payList'
     ? { ...record, state: 'succeeded', signers: undefined }
     : { ...record, state: 'preparing', signers: undefined, rule: undefined }
 }

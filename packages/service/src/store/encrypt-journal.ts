@@ -6,7 +6,8 @@
 import { existsSync, rmSync } from 'node:fs'
 import { moveFile } from '@bcos-ts/common/internal/files'
 import { fail } from '../errors.ts'
-import { exchangeFoldersOf, Journal, STAMP } from './journal.ts'
+import { openMigratedJournal } from '../operations/migrate-journal.ts'
+import { exchangeFoldersOf, type Journal, STAMP } from './journal.ts'
 
 const ALL = { gt: '', lt: '\u{10FFFF}' }
 const WRITTEN_AT_ONCE = 2000
@@ -17,7 +18,7 @@ const remove = (folder: string): void => rmSync(folder, { recursive: true, force
 
 async function withJournal<T>(folder: string, work: (journal: Journal) => Promise<T>): Promise<T> {
   const journal =
-    (await Journal.open(folder, () => {})) ??
+    (await openMigratedJournal(folder, () => {})) ??
     fail(
       'SERVICE_UNAVAILABLE',
       `a web console or a command has the journal ${folder} open; end it, and repeat this`,

@@ -16,7 +16,7 @@ import { fail } from '../errors.ts'
 const SECRET_PART = new RegExp(
   [
     String.raw`(?<=^(?:repaid|invoice|batchSerial)/\d+/|^listed/\d+/(?:hint|paid)/)(?!~$).+`,
-    String.raw`(?<=^(?:batchOfList|mention)/\d+/|^listed/\d+/(?:row|former)/)[^/]+(?=/)`,
+    String.raw`(?<=^(?:batchOfList|mention)/\d+/|^listed/\d+/row/)[^/]+(?=/)`,
     String.raw`(?<=^counter/\d+/confirmed/)[\w-]{43}$`,
   ].join('|'),
   's',

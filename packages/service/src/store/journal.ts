@@ -26,14 +26,15 @@ export const STAMP = 'stamp'
 const STAMP_MS = 1000
 // oxlint-disable-next-line no-restricted-properties -- it only limits how often a file is created
 const nowMs = (): number => monotonicClock.nowMs()
+/** The format of the journal, in its key `format`. A journal without that key has format 1. */
+const FORMAT = 3
 /**
- * The highest journal format that this release reads. A release raises the stored format in the same write as the first record that
- * older releases would misread. A journal without the key `format` has format 1.
+ * A journal key that exists until the records of format 1 or 2 are migrated (`migrate-journal.ts`). Its value is the key
+ * of the last migrated operation, or empty.
  */
-const FORMAT = 2
+export const MIGRATION = 'migration'
 /** A journal key that exists only in an encrypted journal. Its value is the id of the member's encryption key. */
 const ENCRYPTED = 'encrypted'
-const ENCRYPTED_FORMAT = '2'
 
 /** One change of the journal. A value of `undefined` removes the key. */
 export type Change = readonly [key: string, value: string | undefined]
@@ -117,8 +118,8 @@ export class Journal {
 
   /**
    * Opens a journal, or resolves with `undefined` while another process has it open. A new journal is encrypted if the
-   * member's folder is. Throws if the member's keys are locked, or if the journal is from a newer release, damaged or
-   * cannot be opened.
+   * member's folder is. Throws if the member's keys are locked, or if the journal has a newer format, is damaged or
+   * cannot be opened. Use `openMigratedJournal` to work with its operations.
    */
   static async open(
     folder: string,
@@ -138,7 +139,17 @@ export class Journal {
       const format = Number(db.getSync('format') ?? 1)
       if (format > FORMAT) throw new NewerDataError(`the journal ${folder}`, format, FORMAT)
       files.start()
-      return new Journal(db, files, await formOf(db, files, cipher), onFailure)
+      const isEmpty = (await db.keys({ limit: 1 }).all()).length === 0
+      const form = formOf(db, isEmpty, cipher)
+      if (format < FORMAT) {
+        // The format rises before any record changes, so a program of a lower format never meets a changed record.
+        const batch = db.batch().put('format', String(FORMAT))
+        if (!isEmpty) batch.put(MIGRATION, form.seal(MIGRATION, ''))
+        else if (cipher !== undefined) batch.put(ENCRYPTED, cipher.id)
+        files.beforeWrite(batch.length)
+        await batch.write({ sync: true })
+      }
+      return new Journal(db, files, form, onFailure)
     } catch (error) {
       files.stop()
       await db?.close()
@@ -227,7 +238,7 @@ export class Journal {
 
   /**
    * Recreates the file `STAMP`, and returns the records by which the next start can tell this journal from a copy of
-   * it. Releases up to 0.4.0 read only the record `original`.
+   * it. The record `original` serves on a file system without birth times.
    */
   #identity(): readonly Change[] {
     const copyId = this.#copyId
@@ -273,11 +284,7 @@ const damaged = (folder: string, reason: unknown): ServiceError =>
  * Works out whether a journal is encrypted. If the member's folder is encrypted, an empty journal becomes encrypted
  * too, but one with records stays unencrypted until `bcos-ts encrypt` copies it.
  */
-async function formOf(
-  db: ClassicLevel,
-  files: StrictFolder,
-  cipher: MemberCipher | undefined,
-): Promise<JournalForm> {
+function formOf(db: ClassicLevel, isEmpty: boolean, cipher: MemberCipher | undefined): JournalForm {
   const id = db.getSync(ENCRYPTED)
   if (id !== undefined)
     return id === cipher?.id
@@ -286,11 +293,7 @@ async function formOf(
           'SERVICE_UNAVAILABLE',
           `the journal ${db.location} is encrypted, and member_key_id in config.ini does not name its data key`,
         )
-  if (cipher === undefined || (await db.keys({ limit: 1 }).all()).length > 0) return PLAIN
-  const batch = db.batch().put('format', ENCRYPTED_FORMAT).put(ENCRYPTED, cipher.id)
-  files.beforeWrite(batch.length)
-  await batch.write({ sync: true })
-  return encryptedForm(cipher, db.location)
+  return cipher !== undefined && isEmpty ? encryptedForm(cipher, db.location) : PLAIN
 }
 
 /** The two temporary folders of `bcos-ts encrypt`: the encrypted copy of the journal, and the plain journal until it is deleted. */

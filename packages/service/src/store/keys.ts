@@ -130,7 +130,7 @@ export class Keys {
         ? (await newAccountKey(this.#init.folder, suite, refusal)).text
         : readBytes(source)
     if (name !== MAIN) return this.#create(file, content)
-    // The agent, or a command of release 0.3.0, can create the account `main` at the same time. Without this lock, each
+    // The agent can create the account `main` at the same time. Without this lock, each
     // would save a key for the interactive console, which could then choose the one that the service does not use.
     const lock = memberPath(this.#init.folder, 'mainAccountLock')
     return inPrivateFolder(lock, () =>

@@ -247,7 +247,7 @@ export class Settings {
   }
 
   /**
-   * Adds `inheritance` to settings of release 0.2.0, which did not record which groups existed when the approval rules
+   * Adds `inheritance` to settings that do not record which groups existed when the approval rules
    * were set. The present groups without a rule stay without one, and only later groups inherit.
    */
   async noteGroups(hosted: () => Promise<readonly number[]>): Promise<void> {

@@ -64,7 +64,7 @@ interface OpenOrder {
   readonly block: number
   readonly payer: string
   /**
-   * The time of the block with the payer's payment. Release 0.4.0 did not store it, so its entries get the time at
+   * The time of the block with the payer's payment. A stored entry without it gets the time at
    * which the service started.
    */
   readonly timeMs: number

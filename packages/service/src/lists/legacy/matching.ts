@@ -1,6 +1,6 @@
 /**
- * Relates the rows of an uploaded payment list to *legacy payments*, the rows that release 0.2.0 has paid. That release
- * stored neither the file's name, nor serial numbers, nor other cells, and it may have read other columns.
+ * Relates the rows of an uploaded payment list to *legacy payments*, the stored rows that name no list. They
+ * have neither the file's name, nor serial numbers, nor other cells, and may come from other columns.
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk/internal/text'
@@ -15,7 +15,7 @@ const hasOtherReference = ({ legacy, request }: Row): boolean =>
   legacy.reference !== (request.reference ?? '')
 
 /**
- * Returns the payments that release 0.2.0 may have made for this row of a payment list, where they differ from how the
+ * Returns the legacy payments that may exist for this row of a payment list, where they differ from how the
  * row is read today. The journal is searched for these too.
  */
 export function legacyTermsOf(row: Row): readonly Terms[] {
@@ -25,8 +25,8 @@ export function legacyTermsOf(row: Row): readonly Terms[] {
 }
 
 /**
- * Returns the comparison key of a row (receiver, amount, asset and reference), with the reference that release 0.2.0
- * would read from it.
+ * Returns the comparison key of a row (receiver, amount, asset and reference), with its reference under the
+ * legacy headers.
  */
 export const legacyDebtOf = (row: Row): string =>
   hasOtherReference(row)
@@ -37,8 +37,8 @@ const textOf = ({ to, amount, reference }: Terms): string =>
   [to, amount, comparable(reference)].join()
 
 /**
- * Returns a function that finds, among `candidates`, the latest payment that release 0.2.0 may have made for a row by
- * reading other columns of the file. It finds none if a payment in `all` equals the row as it is read today, because
+ * Returns a function that finds, among `candidates`, the latest legacy payment that may have been made for a
+ * row from other columns of the file. It finds none if a payment in `all` equals the row as it is read today, because
  * the row was then read correctly.
  */
 export function misreadPaymentFinder(
@@ -55,28 +55,28 @@ export function misreadPaymentFinder(
 }
 
 /**
- * Whether a file without `--batch` or `--continue` is a new version of a payment list that release 0.2.0 last paid from
- * `ageMs` ago. The matched rows (`paired`) must have no serial number, title or extra cell, because 0.2.0 did not store
+ * Whether a file without `--batch` or `--continue` is a new version of a payment list whose last legacy payment was made
+ * `ageMs` ago. The matched rows (`paired`) must have no serial number, title or extra cell, because legacy payments lack
  * those, so they cannot be compared.
  */
 export const continuesLegacyList = (paired: Iterable<Row>, ageMs: number): boolean =>
   ageMs < SAME_DAY_MS && [...paired].every((row) => row.serial + row.cellsDigest === '')
 
-/** The earlier payments that were found for an uploaded file, and a function that reads all rows that release 0.2.0 has paid. */
+/** The earlier payments that were found for an uploaded file, and a function that reads all legacy payments. */
 interface LegacySources {
   /** The earlier payments whose idempotency key a row of the uploaded file would get. */
   readonly byKey: readonly Entry[]
   /** The earlier payments and waiting rows that have anything else in common with the uploaded file. */
   readonly related: readonly Entry[]
   /**
-   * Reads all rows that release 0.2.0 has paid in the group. It is called only if `byKey` or `related` has such a
+   * Reads all legacy payments in the group. It is called only if `byKey` or `related` has such a
    * payment for this payment list.
    */
   readonly readAll: () => Promise<readonly Entry[]>
 }
 
 /**
- * Returns the payments of release 0.2.0 that count as part of the payment list named `batch`, even if the uploaded file
+ * Returns the legacy payments that count as part of the payment list named `batch`, even if the uploaded file
  * has no row for them. Those are the ones made under that name within 12 hours of the latest one that is related to the
  * file.
  */

@@ -187,7 +187,7 @@ export function isHeader(cells: readonly string[], named: NamedColumns): boolean
 
 export interface Layout {
   readonly roles: readonly Role[]
-  /** The columns that release 0.2.0 would read from this file. */
+  /** The columns that the legacy headers find in this file. */
   readonly legacy: LegacyColumns
   /** The indexes of the columns that are not part of a payment, except for those that only number the rows. */
   readonly unread: readonly number[]

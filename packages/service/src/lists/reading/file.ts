@@ -55,7 +55,7 @@ export interface FileRow extends Readonly<Record<Exclude<Column, 'receiver'> | '
   readonly line: number
   readonly damage: string | undefined
   readonly invoice: string
-  /** The cells that release 0.2.0 would read from this row. */
+  /** The cells of this row under the legacy headers. */
   readonly legacy: LegacyCells
   /** The row's cells that are not part of the payment itself. Any of them can distinguish two otherwise equal rows. */
   readonly unreadCells: readonly string[]

@@ -20,7 +20,7 @@ import { digestOf } from '../../digest.ts'
 import { hasLostDigits } from '../../invoices/numbers.ts'
 import { partyName } from '../../text.ts'
 import { comparable, isStableSerial } from '../keys.ts'
-import { legacyAssetOf, type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
+import { type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'
 import { isCheck, isTotalLabel, skipAdvice, wrongTotals } from './totals.ts'
@@ -68,8 +68,8 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   /** A digest of the row's cells that are neither part of the payment nor dates. */
   readonly details: string | undefined
   /**
-   * What release 0.2.0 would have paid for this row. It may have read other columns, and its payments must still be
-   * recognised.
+   * What a legacy payment for this row can be. It may come from other columns, and must
+   * still be recognised.
    */
   readonly legacy: LegacyReading
 }
@@ -97,8 +97,8 @@ interface Known {
    */
   readonly assetNames: ReadonlySet<string>
   /**
-   * One asset for each number of decimals that occurs in the group. They are used to work out which amounts release
-   * 0.2.0 may have paid for a row.
+   * One asset for each number of decimals that occurs in the group. They are used to work out which amounts a legacy
+   * payment for a row can have.
    */
   readonly samples: readonly Asset[]
 }
@@ -192,7 +192,7 @@ function paymentOf(
       .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
       .join(' and ')
       .slice(0, REMARKS_MAX),
-    legacy: legacyReadingOf(row.legacy, known, file.asset),
+    legacy: legacyReadingOf(row.legacy, known),
   }
 }
 
@@ -223,7 +223,6 @@ async function assetsOf(
   }
   const assets = new Map<string, Asset | string>()
   const names = new Set(rows.filter(({ damage }) => damage === undefined).map(({ asset }) => asset))
-  for (const row of rows) names.add(legacyAssetOf(row.legacy, usual))
   for (const name of [...names].filter((one) => one !== '').slice(0, ASSETS_MAX))
     assets.set(name, await meaningOf(name))
   const hasOthers = rows.some(({ others, legacy }) => others.length + legacy.money.length > 0)
