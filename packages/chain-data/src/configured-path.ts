@@ -17,7 +17,7 @@ export function configuredPath(ini: IniFile, entry: IniEntry | undefined): strin
   if (entry === undefined || entry.value === '') return undefined
   const { value } = entry
   const place = (path: string): string => resolve(dirname(ini.file), path)
-  // C++ nodes and earlier releases take every character literally, and may have data there.
+  // C++ nodes take every character literally, so stored data can lie at the literal path.
   if (existsSync(place(value))) return value
   const typed = typedPath(value)
   const path = withHome(typed, homedir)

@@ -1,8 +1,8 @@
 /**
  * The reasons by which programs tell errors of one code apart.
  *
- * An error names its reason in `details.reason`. Receipts, answers of JSON-RPC and older agents carry only a text, which
- * this file recognises. Released programs look for these texts too, so their wording must stay.
+ * An error names its reason in `details.reason`. Receipts and answers of JSON-RPC carry only a text, which
+ * this file recognises. Programs look for these texts too, so their wording must stay.
  * @module
  */
 import { isBcosError, messageOf } from './errors.ts'

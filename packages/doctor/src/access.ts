@@ -28,7 +28,7 @@ export function checkAccess({ config: { rpc } }: Pick<NodeFiles, 'config'>): Fin
   return [ok(check, say('accessRules', { methods: access.anonymous.methods.join(',') || 'none' }))]
 }
 
-/** A node with rules refuses an unknown token. One that was started before they were written, or an older release, ignores it. */
+/** A node with rules refuses an unknown token. One that was started before they were written ignores it. */
 export async function checkRulesInForce(files: NodeFiles): Promise<Finding[]> {
   if (files.config.rpc.access === undefined) return []
   const transport = httpTransport({ url: urlOfNode(files), token: 'unknown', timeoutMs: 5000 })

@@ -41,7 +41,7 @@ export function checkConsent(
   return ok(CHECK, `only ${byFile}the trustee ${trustee.name} gives it`)
 }
 
-/** It is no warning, because that would fail every member that an earlier release has given a trustee. */
+/** It is no warning, because that would fail every member whose stored trustee was never confirmed. */
 function unchosenTrustee(folder: string, name: string, recoveryKey: string | undefined): Finding {
   const other = recoveryKey === undefined ? 'make a recovery file' : 'remove it'
   return ok(

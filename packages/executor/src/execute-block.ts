@@ -96,7 +96,7 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   /**
-   * Handles a committed block whose roots differ from this node's result. An earlier release may
+   * Handles a committed block whose roots differ from this node's result. The group may
    * have committed it without today's checks on custom native contracts. So this executes the block
    * again without those checks, and returns that result if it matches. A proposed block, recognised
    * by its empty receipts root, never gets this second chance.

@@ -28,7 +28,7 @@ import { type BlockTime, RecordList } from './store/record-list.ts'
 /** An index of another format is built again. One of the first format keeps its rows. */
 export const FORMAT = 2
 export const FIRST_FORMAT = 1
-/** The same with volumes in an archive. An older release could not read those, so it builds the index again. */
+/** The same with volumes in an archive. A program that knows only a lower format builds the index again. */
 export const ARCHIVED_FORMAT = 3
 
 export interface Head {

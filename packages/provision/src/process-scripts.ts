@@ -153,7 +153,7 @@ function forgetCrash(pidFile: string): string {
   return `    [ -n "$hidden" ] || rm -f ${pidFile} 2>/dev/null\n`
 }
 
-/** Adds the line that removes a crashed process's pid file to a stop script of an earlier release, which lacks it. */
+/** Adds the line that removes a crashed process's pid file to a stored stop script that lacks it. */
 export function withForgottenCrash(script: string, pidFile: string): string {
   const line = forgetCrash(pidFile)
   return script.includes(line) ? script : script.replace(NOT_RUNNING, () => NOT_RUNNING + line)

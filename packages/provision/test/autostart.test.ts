@@ -182,7 +182,7 @@ describe('bcos-ts autostart', () => {
       const { status, stderr } = verify('info')
       expect([status, stderr.includes('member.service')]).toEqual([0, false])
       // The dump has the quotes of a shell. Variables are replaced only at the start, which makes one dollar of two.
-      const [, line = ''] = /Command Line: (.* --watch)/.exec(verify('debug').stdout) ?? []
+      const [, line = ''] = /Command Line: (.* run .*)/.exec(verify('debug').stdout) ?? []
       const words = spawnSync('sh', ['-c', `printf '%s\\n' ${line}`], { encoding: 'utf8' }).stdout
       expect(words.split('\n')[3]).toBe(folder.replaceAll('$', () => '$$'))
     },

@@ -48,7 +48,7 @@ function timesIn(place: string): readonly number[] {
 
 /**
  * Detects that a later recovery file has replaced this one, and returns a reason to distrust the access policy for each
- * such file. Releases up to 0.3.0 left no marker for that. So this looks for sibling folders of the same member whose
+ * such file. Stored backups can lack a marker for that. So this looks for sibling folders of the same member whose
  * backups both began and ended later.
  */
 export function distrustReasonsFromSiblings({

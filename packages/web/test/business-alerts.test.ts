@@ -130,13 +130,16 @@ it('tells of replaced blocks, and delivers only the messages of the new ones', a
   await add('restored', { kinds: ['payment'] })
   await add('events', { kinds: ['event'], contract: '', event: '' })
   const stored = readFileSync(file, 'utf8')
-  // These are the positions as 0.3.0 stores them.
-  expect(stored).toMatch(/"stampedCursor":"\d+\.\d+_[\da-f]{12}-\d+-0"/)
+  expect(stored).toMatch(/"cursor":"\d+\.\d+_[\da-f]{12}-\d+-0"/)
   expect(stored).toMatch(/"bookmark":\{"nextBlock":\d+,"stamp":"[\da-f]{12}-\d+-0"\}/)
   await test.restart({ alertPeriodMs: 50 }, async () => {
     // Both have read a branch up to block 9000, whose time is before the next payment.
     const abandoned = stored.replaceAll(/("nextBlock":|ursor":")\d+/g, (_, name) => `${name}9001`)
-    writeFileSync(file, abandoned)
+    // A stored position can also have its stamp in a second field.
+    writeFileSync(
+      file,
+      abandoned.replaceAll(/"cursor":"([\d.]+)(_[^"]+)"/g, '"cursor":"$1","stampedCursor":"$1$2"'),
+    )
     await payBack('12.25')
   })
   const id = expect.stringMatching(/-0-[\da-f]{12}$/)

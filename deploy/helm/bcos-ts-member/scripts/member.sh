@@ -114,7 +114,7 @@ start_and_wait() {
 # Only the present values decide on the web console, and its failure must not keep the node from being ready.
 forget_console() {
     [ ! -d alliance/web ] || run bcos-ts web alliance --no-keep >/dev/null ||
-        echo '{}' >alliance/web/settings.json # An image of 0.2.0 lacks that option.
+        echo '{}' >alliance/web/settings.json
 }
 
 rm -f started
@@ -131,5 +131,4 @@ if [ -n "$WEB_OPTIONS" ]; then
     sh "$(dirname "$0")/web.sh" &
     helpers="$helpers $!"
 fi
-# This is "bcos-ts run", by the name that an image of 0.2.0 knows too.
-run bcos-ts autostart alliance --watch
+run bcos-ts run alliance

@@ -8,12 +8,7 @@ set_up() {
         bcos-ts web --users web-users --add-user admin --password-file "$PASSWORD_FILE" || return
     fi
     set -- web alliance $WEB_OPTIONS ${PASSWORD_FILE:+--users=web-users} ${OIDC_FILE:+--oidc=$OIDC_FILE}
-    bcos-ts "$@" --keep && return
-    case $(bcos-ts web --help) in *--keep* | '') return 1 ;; esac
-    # An image of 0.2.0 cannot keep a console, so this script runs it.
-    bcos-ts "$@" &
-    trap 'kill $! 2>/dev/null; exit 0' TERM INT
-    wait $!
+    bcos-ts "$@" --keep
 }
 
 until set_up; do

@@ -71,8 +71,8 @@ export class RemoteLog implements StatementLog {
   }
 
   /**
-   * Asks for the hash of a block, for a caller with a root key. Resolves with `undefined` if the member declines to
-   * answer, as release 0.2.0 always does.
+   * Asks for the hash of a block, for a caller with a root key. Resolves with `undefined` if the member declines
+   * to answer.
    */
   async blockHash(group: number, number: number): Promise<BlockAnswer | undefined> {
     const answer = await this.#ask({ kind: 'blockHash', group, number })

@@ -1,5 +1,4 @@
 import { BcosError, recordOf } from '@bcos-ts/common'
-import { detailsOfText } from '@bcos-ts/common/internal'
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
@@ -32,10 +31,10 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
   })
 }
 
-/** Rebuilds the error in an agent's response. Release 0.2.0 sends no `reason`, so it is then derived from the message. */
+/** Rebuilds the error in an agent's response. */
 function errorIn(fields: Fields): BcosError {
   const [code, message] = [fields.text('code', /./), fields.text('message', /./)]
   const [reason] = fields.textsIfValid('reason', (text) => text !== '')
-  const details = reason === undefined ? detailsOfText(code, message) : { reason }
+  const details = reason === undefined ? {} : { reason }
   return new BcosError(code, message, { details })
 }

@@ -56,7 +56,7 @@ export interface ConsentView {
   readonly isBeingReplaced?: boolean
   /** The recovery key of the root key that this one replaces. */
   readonly formerRecoveryKey: string | undefined
-  /** Why the log cannot accept mandates yet, such as members with an older release. `undefined` if it can. */
+  /** Why the log cannot accept mandates yet, such as members with a lower revision. `undefined` if it can. */
   readonly obstacle: string | undefined
   /** The numbers of the organisation's groups that lack the extension `consent`. */
   readonly groupsWithoutRule: readonly number[]

@@ -1,6 +1,6 @@
 /**
  * Checks that an agent makes before it agrees to a group with extensions. The log's rules cannot make them, because
- * earlier releases accept such statements and all members must compute the same state.
+ * stored logs can have such statements, and all members must compute the same state.
  * @module
  */
 import type { SuiteName } from '@bcos-ts/crypto'
@@ -11,7 +11,7 @@ import { membersUnawareOf } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 
 /**
- * Throws `ALLIANCE_REFUSED` unless the agents of all `members` know these extensions. An older agent would write a
+ * Throws `ALLIANCE_REFUSED` unless the agents of all `members` know these extensions. An agent of a lower revision would write a
  * different genesis file.
  */
 export function assertUpdated(

@@ -1,8 +1,7 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
 import { systemRandom, utf8 } from '@bcos-ts/common'
-import { readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { RefusedError } from '../errors.ts'
 import { controlClient } from './client.ts'
 import type { AllianceControl } from './control.ts'
@@ -54,7 +53,7 @@ it('refuses a wrong token and an unknown method', async () => {
 
 const VOTE = { request: 'ab', isFor: true }
 
-it('passes the reason of a refusal, beside the code and message that a client of 0.2.0 reads', async () => {
+it('passes the reason of a refusal, beside the code and message', async () => {
   await expect(controlClient(target).vote(VOTE)).rejects.toMatchObject({
     details: { reason: 'wrongWords' },
   })
@@ -73,21 +72,4 @@ it('passes the reason of a refusal, beside the code and message that a client of
       },
     },
   ])
-})
-
-it('calls an agent of 0.2.0, and finds the reason in its text', async () => {
-  const error = { code: 'ALLIANCE_REFUSED', message: 'these are not the words of the request' }
-  const received: unknown[] = []
-  const older = await serveHttp({ host: '127.0.0.1', port: 0 }, async (exchange) => {
-    const { url, headers } = exchange.request
-    received.push(url, headers.authorization, await readBody(exchange.request, 1000))
-    sendJson(exchange, 400, { error })
-  })
-  onTestFinished(() => older.stop())
-  const client = controlClient({ ...target, url: `http://127.0.0.1:${older.port}`, token: 'a' })
-  await expect(client.vote(VOTE)).rejects.toMatchObject({
-    ...error,
-    details: { reason: 'wrongWords' },
-  })
-  expect(received).toEqual(['/vote', 'Bearer a', '{"request":"ab","isFor":true}'])
 })

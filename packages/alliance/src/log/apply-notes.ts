@@ -1,6 +1,6 @@
 /**
- * Applies notes: statements that change only `AllianceState.notes`. Earlier releases ignore them. Notes therefore have
- * their own replay counter, so that all releases accept and reject exactly the same other statements.
+ * Applies notes: statements that change only `AllianceState.notes`. Agents of a lower revision ignore them. Notes therefore have
+ * their own replay counter, so that all revisions accept and reject exactly the same other statements.
  * @module
  */
 import { fromHex, toHex, unreachable } from '@bcos-ts/common'
@@ -124,8 +124,8 @@ function report(state: AllianceState, note: Upgraded, by: string): Changed {
   // Reject a downgrade below this revision, with which a member could veto another member's new root key.
   if (revision < SINCE.recovery && (revisions.get(by) ?? 0) >= SINCE.recovery)
     return 'this organisation has reported a newer release'
-  // Ignore an outdated policy version or an unknown trustee key instead of rejecting the note, because earlier releases
-  // accept it.
+  // Ignore an outdated policy version or an unknown trustee key instead of rejecting the note, because stored logs can have
+  // it as accepted.
   const isNewer = guards !== undefined && guards.number > (versions.get(by)?.number ?? 0)
   const isKnown = state.members.has(trustee) || state.former.has(trustee)
   return {
@@ -259,7 +259,7 @@ function addNode(
   suite: CryptoSuite,
 ): Changed {
   const { nodes, revisions } = notesOf(state)
-  // Older agents would reject the node and vote to remove it, so all members must have upgraded. For a standby,
+  // Agents of a lower revision would reject the node and vote to remove it, so all members must have upgraded. For a standby,
   // `readingOf` has checked that already.
   const behind = [...state.members.values()].filter(
     ({ id }) => (revisions.get(id) ?? 0) < SINCE.furtherNodes,

@@ -179,7 +179,7 @@ export interface Left {
 
 /** The fields in which statements name a group's initial extensions. `extensionsOf` merges them into one set. */
 export interface GroupExtensionFields {
-  /** The Ethereum chain id, if the group starts with the extension `ethereum`. Earlier releases ignore it. */
+  /** The Ethereum chain id, if the group starts with the extension `ethereum`. Lower revisions ignore it. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
   readonly privateExtensions?: readonly PrivateExtension[]
@@ -266,7 +266,7 @@ export interface GuardsVersion {
 /**
  * Reports the revision of the log's rules that the organisation's agent understands. The agent sends it once, and again
  * whenever it has a new value for an optional field. Those fields are not separate kinds of statement, because an
- * unknown kind would stop the organisation's agents that run an earlier release.
+ * unknown kind would stop the organisation's agents that have a lower revision.
  */
 export interface Upgraded {
   readonly kind: 'revision'
@@ -365,7 +365,7 @@ export interface ExtensionsSigned extends Pick<ExtensionsProposed, 'signatures'>
 }
 
 /**
- * The statements that earlier releases can safely ignore, because they never change members, requests, votes or groups.
+ * The statements that lower revisions can safely ignore, because they never change members, requests, votes or groups.
  */
 export type Note =
   | Upgraded

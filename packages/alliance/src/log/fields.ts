@@ -67,7 +67,7 @@ export class Fields {
   }
 
   /**
-   * Whether a field has exactly this value. Never throws: earlier releases ignore newer fields, so an invalid one must
+   * Whether a field has exactly this value. Never throws: lower revisions ignore newer fields, so an invalid one must
    * not invalidate a statement.
    */
   is(name: string, value: string | boolean): boolean {

@@ -9,13 +9,13 @@ import type { Fields } from './fields.ts'
 
 /**
  * Reads a statement's extension fields. Invalid values and unknown names are dropped instead of rejected, because
- * earlier releases accept such a statement.
+ * stored logs can have such a statement as accepted.
  */
 export function readGroupExtensions(fields: Fields): GroupExtensionFields {
   const ethereumChainId = fields.countIfValid('ethereumChainId', ETHEREUM_CHAIN_ID_MAX)
   const hasHiddenTransfers = fields.is('hasHiddenTransfers', true)
   const hasBase = (name: string): boolean => hasHiddenTransfers || name !== 'hidden_settlement'
-  // Accept each extension only in the list to which it belongs, because earlier releases look for it only there.
+  // Accept each extension only in the list to which it belongs, because lower revisions look for it only there.
   const { privateExtensions } = extensionListsOf(
     new Set(fields.textsIfValid('privateExtensions', hasBase)),
   )

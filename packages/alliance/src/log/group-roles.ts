@@ -1,6 +1,6 @@
 /**
  * The roles of members in a group. Statements and views represent a writer or a witness as an observer with a flag, so
- * that earlier releases can still read them.
+ * that lower revisions can still read them.
  * @module
  */
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'

@@ -108,7 +108,7 @@ export function openInvitations(
 }
 
 /**
- * Whether a candidate joined with a withdrawn invitation. The log accepts that, because earlier releases ignore
+ * Whether a candidate joined with a withdrawn invitation. The log accepts that, because lower revisions ignore
  * withdrawals.
  */
 export function isUninvited(state: AllianceState, { place }: Member): boolean {

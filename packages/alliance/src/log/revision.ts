@@ -1,6 +1,6 @@
 /**
  * Keeps members with different releases in agreement. Newer parts of statements (writers, witnesses, standbys, new root
- * keys and extensions) are ignored by earlier releases. So they take effect only once all members have reported a
+ * keys and extensions) are ignored by agents of a lower revision. So they take effect only once all members have reported a
  * revision that knows them.
  * @module
  */
@@ -60,7 +60,7 @@ function needsMemberKinds(content: Content): boolean {
 }
 
 /**
- * Returns why a statement of a newer kind cannot be accepted yet. Earlier releases reject such a statement entirely, so
+ * Returns why a statement of a newer kind cannot be accepted yet. Lower revisions reject such a statement entirely, so
  * this one must too.
  */
 export function obstacleToKind(state: AllianceState, content: Content): string | undefined {

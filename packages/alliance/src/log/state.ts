@@ -208,7 +208,7 @@ export interface ProposedExtensions {
 }
 
 /**
- * The state built from notes, the statements that earlier releases ignore. Other rules may depend on it only once all
+ * The state built from notes, the statements that lower revisions ignore. Other rules may depend on it only once all
  * members understand those notes.
  */
 export interface Notes {

@@ -299,7 +299,7 @@ export function readSignedText(fields: Fields): SignedText {
 }
 
 /**
- * Reads a signed text, or nothing if it is invalid. It must not throw, because earlier releases ignore the field and
+ * Reads a signed text, or nothing if it is invalid. It must not throw, because lower revisions ignore the field and
  * accept the statement.
  */
 function signedTextIfValid(fields: Fields): readonly SignedText[] {
@@ -309,7 +309,7 @@ function signedTextIfValid(fields: Fields): readonly SignedText[] {
 }
 
 /**
- * Reads a version of an access policy, or nothing if it is invalid. It must not throw, because earlier releases ignore
+ * Reads a version of an access policy, or nothing if it is invalid. It must not throw, because lower revisions ignore
  * the field and accept the statement.
  */
 function policyVersionIfValid(fields: Fields): readonly GuardsVersion[] {
@@ -335,7 +335,7 @@ function readContent(fields: Fields): Content {
 }
 
 /**
- * Reads a member's kind and witness flag. It must not throw, because earlier releases ignore these fields and accept
+ * Reads a member's kind and witness flag. It must not throw, because lower revisions ignore these fields and accept
  * the statement.
  */
 function readStanding(fields: Fields): MemberStanding {
@@ -346,7 +346,7 @@ function readStanding(fields: Fields): MemberStanding {
 }
 
 /**
- * Reads the organisations that a group expects. Invalid entries are dropped, because earlier releases ignore the field
+ * Reads the organisations that a group expects. Invalid entries are dropped, because lower revisions ignore the field
  * and accept the statement.
  */
 export function readExpected(fields: Fields): readonly Expected[] {

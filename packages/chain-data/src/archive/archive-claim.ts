@@ -21,16 +21,13 @@ export async function withClaim<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const node = self.slice(0, 16)
-  // Release 0.2.0 sees only the second name, and takes any longer form of it for the claim of another node.
-  const own = [
-    `group${groupId}-from-${first}-claimed-by-${node}`,
-    `group${groupId}-claimed-by-${node}`,
-  ]
+  const own = [`group${groupId}-from-${first}-claimed-by-${node}`]
   try {
-    for (const name of own) await target.put(name, EMPTY_BYTES)
-    const other = openClaims(await target.names(`group${groupId}-`), groupId).find(
-      (claim) => claim.node !== node,
-    )
+    await target.put(own[0]!, EMPTY_BYTES)
+    const names = await target.names(`group${groupId}-`)
+    // A crash can have left a claim of this node that names no block, and so never ends by itself.
+    own.push(...names.filter((name) => name === `group${groupId}-claimed-by-${node}`))
+    const other = openClaims(names, groupId).find((claim) => claim.node !== node)
     if (other === undefined) return await work()
     const remedy = `give each node its own place, or delete the files group${groupId}-*claimed-by-${other.node} if that node is gone`
     throw new ArchiveError(target.place, `another node archives there; ${remedy}`)

@@ -92,7 +92,7 @@ function readFile(file: string, cipher?: EntryCipher): ExecutionDifference | und
   return isDifference(difference) ? difference : undefined
 }
 
-/** A truncated file of an older release counts as missing. */
+/** A truncated file counts as missing. */
 function parse(text: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text)

@@ -158,7 +158,7 @@ async function takeVotes(
   const lock = type === 'raft' ? undefined : readFormerLock(init)
   if (typeof lock === 'string') {
     logger.error('The last vote of the C++ node in pbftMsgBackup is unreadable', { reason: lock })
-    // An earlier release may have voted here for years.
+    // A node of this implementation may have voted here for years.
     const isPast = isFirst && votes.restore().length > 0
     if (!isPast && canGoOnWithout({ chain: store, self, type })) {
       waitFor(votesFolder(dataFolder, type), store.height() + 1)

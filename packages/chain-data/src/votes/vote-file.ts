@@ -36,7 +36,7 @@ export function votesFolder(dataFolder: string, type: ConsensusType): string {
  * the newest record is written first.
  *
  * The node id and a second checksum follow, which covers everything except the record. When it matches, the write was
- * complete, so an invalid record was damaged later. Older releases ignore this part.
+ * complete, so an invalid record was damaged later. A stored file can lack this part.
  */
 export class VoteFile implements Startable {
   readonly #paths: readonly string[]
@@ -143,7 +143,7 @@ interface Slot {
   readonly isWhole: boolean
   /** The write was complete, but the record is damaged. */
   readonly isDamaged: boolean
-  /** Absent in files of older releases. */
+  /** A stored file can lack it. */
   readonly owner: Uint8Array | undefined
 }
 

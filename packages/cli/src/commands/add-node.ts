@@ -9,12 +9,11 @@ import {
   writeNode,
 } from '@bcos-ts/provision'
 import { addTwin } from '@bcos-ts/provision/internal'
-import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
+import { filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { UsageError } from '@bcos-ts/shell'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
-import { assertNewAgent } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
 
@@ -128,7 +127,6 @@ async function addToMember(
 ): Promise<void> {
   const command = [process.execPath, MAIN_FILE]
   const onProgress = (text: string): void => terminal.status(text)
-  if (request.isStandby === true) await assertNewAgent(connectAgent(request.folder))
   const { folder, nodeId, settings, isStarted } = await addFurtherNode(request, {
     command,
     clock,

@@ -69,7 +69,7 @@ import {
   type TrusteeFlags,
   withTrusteeFlags,
 } from './alliance/trustee-question.ts'
-import { assertNewAgent, warnOfFewSealers } from './alliance/warnings.ts'
+import { warnOfFewSealers } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
@@ -268,8 +268,6 @@ function addInvite({ alliance, terminal }: Parts): void {
       const view = await control.view()
       for (const name of names) {
         const partner = partnerOf(name, flags, view)
-        if (partner.memberKind !== undefined)
-          await assertNewAgent(control, { hasMemberKinds: true })
         for (const { by } of view.invitations.filter(
           (one) => one.name.toLowerCase() === name.toLowerCase(),
         )) {

@@ -2,7 +2,6 @@ import { connectAgent, followAgent } from '@bcos-ts/provision/organisation'
 import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell'
 import { completeTrusteeAnswer, type FileFlags } from './alliance/consent.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
-import { assertNewAgent } from './alliance/warnings.ts'
 import { Answers } from './approve/answers.ts'
 import { decideNamed, type ApprovalSession, printInbox } from './approve/decide.ts'
 import { walkThrough } from './approve/walk.ts'
@@ -28,7 +27,6 @@ export function addApprove({ program, action, ...context }: CommandContext): voi
         const { folder, decline = false, json = false } = flags
         if (decline && item === undefined) throw new UsageError('--decline', 'name the item')
         const control = connectAgent(folder)
-        await assertNewAgent(control, { hasMemberKinds: true })
         if ((await control.view()).phase === 'joining') {
           context.terminal.status('approved; fetching the ledger')
           await followAgent(folder, ({ phase }) => phase !== 'joining')

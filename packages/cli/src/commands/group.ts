@@ -8,7 +8,7 @@ import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ether
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { printGroup } from './alliance/print-group.ts'
 import { printGroups } from './alliance/print-view.ts'
-import { assertNewAgent, warnOfAssets, warnOfMissingTerms } from './alliance/warnings.ts'
+import { warnOfAssets, warnOfMissingTerms } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 
@@ -85,14 +85,9 @@ function addCreate({ group, terminal }: Parts): void {
     .action(async (name: string, flags: CreateFlags) => {
       const ethereumChainId = chainIdOf(flags)
       const control = connectAgent(flags.folder)
-      const chosen = chosenExtensions(flags)
-      const extensions = requestFieldsOf(chosen)
-      const hasPrivateExtensions = extensions.privateExtensions !== undefined
+      const extensions = requestFieldsOf(chosenExtensions(flags))
       const { observers, witnesses } = observersOf(flags, await control.view())
       const isBusiness = flags.business === true
-      const hasMemberKinds = isBusiness || witnesses.length > 0 || chosen.includes('table_owners')
-      if (flags.writers !== '' || chosen.length > 0 || hasMemberKinds)
-        await assertNewAgent(control, { hasPrivateExtensions, hasMemberKinds })
       await control.proposeGroup({
         name,
         sealers: namesIn(flags.with),
@@ -106,11 +101,6 @@ function addCreate({ group, terminal }: Parts): void {
       await printGroup(terminal, control, name)
       const proposed = (await control.view()).groups.findLast((one) => one.name === name)
       if (proposed !== undefined) warnOfMissingTerms(terminal, proposed)
-      if (proposed?.ethereumChainId === ethereumChainId) return
-      throw new UsageError(
-        '--ethereum',
-        'the running agent is of an earlier release, and has ignored it; restart the agent',
-      )
     })
 }
 
@@ -188,8 +178,6 @@ function addRoles({ group, terminal }: Parts): void {
     { folder }: FolderFlag,
   ): Promise<void> => {
     const control = connectAgent(folder)
-    const hasMemberKinds = init.isWitness === true
-    if (init.isWriter === true || hasMemberKinds) await assertNewAgent(control, { hasMemberKinds })
     await control.changeRole(init)
     for (const name of init.groups) await printGroup(terminal, control, name)
   }

@@ -41,15 +41,15 @@ const PIECE = 0x48
 const TOO_MUCH_WORK = 0x49
 /**
  * The kinds of unsafe behaviour (hazards) that a `tooMuchWork` packet can report, by their number
- * in the packet. That number follows the version field, so older releases ignore it and take the
- * transaction to be too expensive.
+ * in the packet. That number follows the version field, and a packet without it says
+ * that the transaction is too expensive.
  */
 const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
 /** Format version of the packet types that only bcos-ts has. */
 const VERSION = 1
 /**
  * Format version of snapshot offers. Snapshots of version 2 contain headers instead of whole
- * blocks. Older releases cannot read them, and refuse such offers.
+ * blocks.
  */
 const SNAPSHOTS_VERSION = 2
 /** Maximum number of snapshots that a node offers. */
@@ -431,7 +431,7 @@ function encodeSnapshot({ height, hash, digest }: SnapshotPoint): Uint8Array {
 }
 
 function readSnapshots(items: RlpList): SyncPacket {
-  // Ignores the offers of older releases, whose snapshots contain no headers.
+  // Ignores the offers of version 1, whose snapshots contain no headers.
   if (versionOf(items, 1) < SNAPSHOTS_VERSION) return { type: 'snapshots', points: [] }
   const list = items.list(0, PACKET_SNAPSHOTS_MAX)
   const points = list.items.map((_, i): SnapshotPoint => {

@@ -9,14 +9,8 @@ import {
   type GuardsVersion,
   type NamedOrganisation,
 } from '@bcos-ts/alliance'
-import { isBcosError } from '@bcos-ts/common'
 import { connectAgent } from './connect-agent.ts'
 import { savedGroups } from './known-groups.ts'
-
-/**
- * The error message of an agent of an earlier release for an unknown method. It has no reason code to match instead.
- */
-const NO_SUCH_METHOD = 'no such method'
 
 export interface OwnGroup {
   readonly number: number
@@ -51,17 +45,9 @@ export async function register(
   return agent.ownerToAccept({ account, group })
 }
 
-/**
- * Asks the agent what the alliance log records about this member's access policy. Returns `undefined` if the agent is
- * of an earlier release without this method.
- */
-export async function guardsInLog(folder: string): Promise<GuardsInLog | undefined> {
-  try {
-    return await connectAgent(folder).guardsInLog()
-  } catch (error) {
-    if (isBcosError(error, 'ALLIANCE_REFUSED') && error.message === NO_SUCH_METHOD) return undefined
-    throw error
-  }
+/** Asks the agent what the alliance log records about this member's access policy. */
+export function guardsInLog(folder: string): Promise<GuardsInLog> {
+  return connectAgent(folder).guardsInLog()
 }
 
 export function noteGuards(folder: string, version: GuardsVersion): Promise<void> {

@@ -31,8 +31,7 @@ export function hasAgentProcess(folder: string): boolean {
 }
 
 /**
- * Reads the service's status file. Returns `undefined` if the agent is stopped, or is of an earlier release that runs
- * no service.
+ * Reads the service's status file. Returns `undefined` if the agent is stopped.
  */
 export function readServiceStatus(folder: string): ServiceStatus | undefined {
   try {

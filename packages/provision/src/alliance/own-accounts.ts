@@ -51,7 +51,7 @@ export async function registerOwnAccount(
       say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
     const asked = control.ownerToAccept({ account: signer.address, group: signer.groupId })
     return await asked.catch((error: unknown) => {
-      // Stay silent on a refusal, which is what an agent of an earlier release answers to this request.
+      // A refusal is not shown, because the account is registered and can write without an owner.
       if (!isBcosError(error, 'ALLIANCE_REFUSED'))
         say(`the account has no owner yet: ${messageOf(error)}`)
       return {}

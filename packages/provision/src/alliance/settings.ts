@@ -25,7 +25,7 @@ export interface AllianceSettings {
   readonly isLocalHost: boolean
   readonly ports: AlliancePorts
   readonly isGuomi: boolean
-  /** How the alliance that this organisation founded protects its groups. @default 'open' */
+  /** How the alliance that this organisation founded protects its groups. A stored founder without it has an open one. */
   readonly protection?: Protection | undefined
   /** The trustee that the organisation asked for. The alliance log says which one is in force. */
   readonly trustee?: TrusteeChoice | undefined

@@ -140,7 +140,7 @@ function assertPossible(folder: string, machine: Machine): void {
 }
 
 /**
- * Updates a stop script of an earlier release so that it also removes the pid file of a crashed process. Otherwise the
+ * Updates a stored stop script so that it also removes the pid file of a crashed process. Otherwise the
  * watcher would restart that process after an intended stop.
  */
 function updateStopScript(script: string, pidFile: string): void {

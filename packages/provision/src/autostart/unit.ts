@@ -24,12 +24,9 @@ export function unitNameOf(folder: string): string {
   return `bcos-ts-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}.service`
 }
 
-/**
- * The command line that runs a member, and restarts its processes after a crash. It uses `autostart --watch` instead of
- * `run`, because release 0.2.0 knows only that form.
- */
+/** The command line that runs a member, and restarts its processes after a crash. */
 export function watchCommand(folder: string): readonly string[] {
-  return ['/bin/sh', join(folder, LAUNCHER), 'autostart', folder, '--watch']
+  return ['/bin/sh', join(folder, LAUNCHER), 'run', folder]
 }
 
 /**

@@ -16,7 +16,7 @@ export const REPLACED_BLOCKS: string =
 /** What a reader stores between two pages. */
 export interface Bookmark {
   readonly nextBlock: number
-  /** `HASH-TIME-REUSED`: the block before, and the highest number that a replaced block had. A bookmark of 0.2.0 has none. */
+  /** `HASH-TIME-REUSED`: the block before, and the highest number that a replaced block had. A stored bookmark can lack it. */
   readonly stamp?: string | undefined
 }
 

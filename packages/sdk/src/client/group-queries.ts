@@ -121,7 +121,7 @@ export class GroupQueries {
     try {
       return Number(await this.getSystemConfigByKey(ETHEREUM_CHAIN_ID_KEY)) || undefined
     } catch (error) {
-      // C++ nodes and older releases refuse the key.
+      // C++ nodes refuse the key.
       if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
       throw error
     }

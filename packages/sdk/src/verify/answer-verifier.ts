@@ -148,7 +148,7 @@ export class AnswerVerifier {
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
-  /** C++ nodes and nodes of 0.5.0 refuse the method, and so have no proof. */
+  /** A node that refuses the method, such as a C++ node, has no proof. */
   async #commitProof(hash: Uint8Array): Promise<Uint8Array | undefined> {
     const method = 'getCommitProof'
     try {

@@ -52,11 +52,11 @@ export class HeadFile {
     this.#file = openSync(this.#path, isNew ? 'w+' : 'r+')
     this.#block = Math.max(this.#block, block)
     this.#write()
-    // An older release must see the format before it can meet data that it cannot read.
+    // A program of a lower format must see the new one before it can meet data that it cannot read.
     fsyncSync(this.#file)
   }
 
-  /** Called before rows are written. An older release can still open a database that was only read. */
+  /** Called before rows are written. A database that was only read keeps its format. */
   upgrade(): void {
     if (this.#storedFormat === this.#format || this.#file === undefined) return
     this.#write(this.#format)

@@ -170,7 +170,7 @@ export class UndoRecord {
     this.weight = 2 * bytes.length + (count + this.#places.size + 10) * INDEX_BYTES
   }
 
-  /** `undefined` in a record of an earlier release. */
+  /** A stored record can lack it. */
   get notes(): string | undefined {
     return this.#places.get(NOTES)?.keys().next().value
   }

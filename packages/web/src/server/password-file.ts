@@ -21,7 +21,7 @@ const RANDOM_PASSWORD_BYTES = 10
 const PASSWORD_MIN = 8
 const PASSWORD_MAX = 1024
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
-/** A salt begins with its source. Earlier releases keep a salt as it is, and would refuse a further field. */
+/** A salt begins with its source. A stored salt can lack it. */
 const SALT_STARTS: Readonly<Record<SecretSource, string>> = { owner: '6f776e72', user: '75736572' }
 /** Password checks at the same time. Each needs 32 MB. */
 const CHECKS_MAX = 4

@@ -22,7 +22,7 @@ export const WEB_ROLES = [
  */
 export type WebRole = (typeof WEB_ROLES)[number]
 
-/** Who has first known a password or token: the owner of the files, or a user of the console. Releases up to 0.3.0 have not stored that. */
+/** Who has first known a password or token: the owner of the files, or a user of the console. A stored login can lack it. */
 export type SecretSource = 'owner' | 'user'
 
 /** Somebody who has logged in. The name is empty for the link of the command. */

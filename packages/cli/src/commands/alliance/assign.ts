@@ -2,7 +2,7 @@ import { connectAgent } from '@bcos-ts/provision/organisation'
 import type { Command } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
-import { assertNewAgent, warnOfOnlySealer } from './warnings.ts'
+import { warnOfOnlySealer } from './warnings.ts'
 
 /** The command that lets a further machine add capacity. */
 export function addAssign(
@@ -36,7 +36,6 @@ export function addAssign(
       ) => {
         const { assignGroup } = await import('@bcos-ts/provision/internal')
         const { hasChannel } = await import('@bcos-ts/relay/internal/partners')
-        await assertNewAgent(connectAgent(flags.folder), { hasMemberKinds: true })
         const onProgress = (text: string): void => terminal.status(text)
         const { groups } = await connectAgent(flags.folder).view()
         const done = await assignGroup(

@@ -7,12 +7,9 @@ import {
   type AllianceControl,
   type GroupView,
   type Holding,
-  RefusedError,
   type Replacement,
   type RunningView,
 } from '@bcos-ts/alliance'
-import { SINCE } from '@bcos-ts/alliance/internal'
-import { isBcosError } from '@bcos-ts/common'
 import type { AccountRight } from '@bcos-ts/protocol'
 import {
   extensionsOf,
@@ -90,18 +87,15 @@ export async function warnOfAssets(
   control: Required<AllianceControl>,
   { isConcerned = () => true }: AssetsInit = {},
 ): Promise<boolean> {
-  const found = await control.holdings().catch((error: unknown) => {
-    // The agent is of an earlier release.
-    if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
-  })
-  const unknown = found?.unknown.filter((group) => isConcerned({ group })) ?? ['all groups']
-  const items = found?.items.filter(isConcerned) ?? []
+  const found = await control.holdings()
+  const unknown = found.unknown.filter((group) => isConcerned({ group }))
+  const items = found.items.filter(isConcerned)
   if (items.length > 0) {
     terminal.say('Warning: these assets cannot move while their account may not write:')
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
-  const hidden = found?.hidden
+  const { hidden } = found
   const hasHidden = warnOfHiddenAssets(terminal, hidden?.filter(isConcerned))
   terminal.say(uncheckedText(unknown, hidden !== undefined))
   return items.length > 0 || hasHidden
@@ -163,19 +157,4 @@ export function warnOfMissingTerms(terminal: Terminal, group: GroupView): void {
       `Warning: ${regulators.join(', ')} has named no viewing key, so the assets of ${name} need no auditor yet. Propose its key in the console with: requireHiddenAuditor KEY`,
     )
   }
-}
-
-/** An agent of an earlier release would ignore options for writers, witnesses, standbys and extensions. Throws `ALLIANCE_REFUSED`. */
-export async function assertNewAgent(
-  control: AllianceControl,
-  needs: { readonly hasPrivateExtensions?: boolean; readonly hasMemberKinds?: boolean } = {},
-): Promise<void> {
-  const { revision = 0, ledger } = await control.view()
-  const least = needs.hasMemberKinds
-    ? SINCE.memberKinds
-    : needs.hasPrivateExtensions
-      ? SINCE.privateExtensions
-      : 0
-  if (revision >= least && ledger?.needsAllSealers !== undefined) return
-  throw new RefusedError('the running agent is of an earlier release; restart node and agent')
 }

@@ -58,8 +58,8 @@ interface Round {
   readonly askAtMs: number
   readonly answered: Set<NodeId>
   /**
-   * The peers that have answered the request for their height, or sent a status. Older releases of
-   * bcos-ts only send a status.
+   * The peers that have answered the request for their height, or sent a status. Either shows
+   * the height of the peer.
    */
   readonly heard: Set<NodeId>
   /**

@@ -79,7 +79,8 @@ export interface OrganisationParts {
 }
 
 /**
- * Creates an organisation's folder, and starts its node and agent. Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, file
+ * Creates an organisation's folder, and starts its node and agent. A founder's alliance is closed unless `protection`
+ * says otherwise. Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, file
  * errors, or `CLI_NODE_NOT_ADDED` if a process does not start.
  */
 export async function createOrganisation(
@@ -87,7 +88,8 @@ export async function createOrganisation(
   parts: OrganisationParts,
 ): Promise<AllianceSettings> {
   const { command, clock, onProgress, onBackups } = parts
-  const { folder, name, isGuomi, origin, protection } = request
+  const { folder, name, isGuomi, origin } = request
+  const protection = request.protection ?? (origin.kind === 'founder' ? 'closed' : undefined)
   const displayName = typedName(request.displayName ?? '') || undefined
   assertNew({ ...request, displayName })
   const settings = {

@@ -2,7 +2,6 @@
  * Sets up and runs an organisation's backups, by connecting the package `recovery` to the node and the agent.
  * @module
  */
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AllianceAgent } from '@bcos-ts/alliance/agent'
 import { type Clock, type Logger, type Startable, systemClock, systemTimers } from '@bcos-ts/common'
@@ -22,10 +21,8 @@ import {
 } from '@bcos-ts/recovery'
 import type { Client } from '@bcos-ts/sdk'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
-import { memberPath } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../../url-of-node.ts'
 import { isWaiting } from '../agent/twin-files.ts'
-import { runScript } from '../keys/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'
 
 /** The result of setting up backups: the destination, recovery file and passphrase, which the user must keep safe. */
@@ -72,11 +69,6 @@ export async function setUpBackups(
       'this is a further node, which "add-node" makes again; back up the first node',
     )
   const start = await prepareBackups(folder, settings, request)
-  // Restart an agent of an earlier release: it makes no backups, and does not save the member addresses that a recovery
-  // needs.
-  if (existsSync(filesOf(folder).control) && !existsSync(memberPath(folder, 'knownMembers')))
-    for (const script of ['stop.sh', 'start.sh'])
-      await runScript(join(memberPath(folder, 'agent'), script))
   return start(clock)
 }
 

@@ -189,7 +189,7 @@ async function usualFolder(backup: OpenBackup): Promise<string> {
  */
 function assertMembersAnswer({ losses, request }: Run): void {
   const { members, asked, config, isFormerMember } = losses
-  // An agent of an earlier release saved no addresses. A second entry in the node's allow list then shows that other
+  // A backup can lack the addresses of the members. A second entry in the node's allow list then shows that other
   // members exist.
   const isAlone = asked.length === 0 && (losses.knowsMembers || !/^\s*cal\.1\s*=/m.test(config))
   if (members !== undefined || isFormerMember || isAlone || request.allLost === true) return

@@ -277,7 +277,7 @@ async function askKnownMembers(
     return undefined
   const members = await askMembers(readKnownMembers(folder).addresses, keys, parts).catch(
     (error: unknown) => {
-      // Ignore a refusal, as from a member on an earlier release. The key copy in the folder may still work.
+      // Ignore a refusal of that member. The key copy in the folder may still work.
       if (!isBcosError(error)) throw error
       return undefined
     },

@@ -26,7 +26,7 @@ export async function loadTransaction(
 
 const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
 
-/** C++ nodes and earlier releases answer so for traces and for the index, as does a node without an index. */
+/** C++ nodes answer so for traces and for the index, as does a node without an index. */
 export function isUnknownMethod(error: unknown): boolean {
   return isBcosError(error, 'SDK_RPC_ERROR') && NO_METHOD.has(error.details['rpcCode'])
 }

@@ -93,7 +93,7 @@ export const PAYMENT_CAUSES: Causes = [
     '该操作在从备份恢复记录之前已经结束，没有生效。',
   ],
   [
-    /a program of an earlier release runs|^the running service is of another release/,
+    /^the running service is of another release/,
     'The upgrade of this organisation is not finished. Ask your operator to restart it.',
     '本机构的升级尚未完成，请联系运维人员重启。',
   ],

@@ -28,8 +28,9 @@ export interface ChosenBusiness {
 
 /** The position in the messages of the service that follows the waiting ones. */
 export interface BusinessPosition {
-  /** In the form of 0.2.0, to which a member can return. Without one, the reading starts now. */
+  /** Without one, the reading starts now. */
   cursor?: string | undefined
+  /** A stored position can have the whole cursor here. It counts only if `cursor` is its part before the stamp. */
   stampedCursor?: string | undefined
 }
 
@@ -45,7 +46,6 @@ export async function readBusiness(
 ): Promise<{ news: readonly News[]; position: BusinessPosition }> {
   if (service === undefined)
     throw new UsageError(kinds.join(', '), 'start the console with the folder of the organisation')
-  // Release 0.2.0 moves only `cursor`.
   const from = stampedCursor.startsWith(`${cursor}_`) ? stampedCursor : cursor
   const page = await service.call('listMessages', { group: String(group), cursor: from })
   const { items, next, gaps = [] } = page
@@ -60,7 +60,7 @@ export async function readBusiness(
     }))
   return {
     news: [...gapNews(gaps, group, from, language), ...news],
-    position: { cursor: next.split('_')[0], stampedCursor: next },
+    position: { cursor: next, stampedCursor: undefined },
   }
 }
 

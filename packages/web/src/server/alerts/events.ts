@@ -22,7 +22,7 @@ export interface ChosenEvent {
 export interface EventPosition {
   /** The first block whose events are not among the messages yet. */
   nextBlock: number
-  /** It counts only if it has that block, because release 0.2.0 moves `nextBlock` alone. */
+  /** It counts only if it has that block, because a stored `nextBlock` can be ahead of it. */
   bookmark?: Bookmark
 }
 
