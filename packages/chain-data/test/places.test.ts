@@ -272,8 +272,6 @@ describe('the place of an archive', () => {
       work = () => place.put(archiveFileName(1, first, first), TEXT),
     ) => withClaim(place, { groupId: 1, self, first }, work)
     await write('old', 1)
-    // Release 0.2.0 takes every other name with this start for the claim of another node.
-    expect(await place.names('group1-claimed-by-')).toEqual(['group1-claimed-by-old'])
     await expect(write('old', 2, () => write('other', 2))).rejects.toThrow('another node')
     await place.put(archiveFileName(1, 2, 2), TEXT)
     await write('old', 2)

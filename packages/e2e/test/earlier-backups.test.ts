@@ -41,7 +41,7 @@ it.skipIf(!hasEarlierRelease).for(RELEASES)(
     await Promise.all([bank.stop(), shop.stop()])
 
     const spare = alliance.addMachine('spare')
-    await type(spare, `recover ${file} ${words}`)
+    await type(spare, `recover ${file} ${words} --all-lost`)
     await payOnce(spare)
     await type(spare, 'pay shop 100 cny')
     expect(await type(spare, 'balance')).toContain('775.00')

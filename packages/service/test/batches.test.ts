@@ -9,6 +9,7 @@ import { type Api, type ListBatch, LOCAL_ACTOR, ServiceClient } from '../src/int
 import { GROUP as group, type Members, startMembers } from './members.ts'
 import { cancelLatest, interruptedAfter } from './run-command.ts'
 import { quickTime, write } from './support.ts'
+import { payUnbatchedRow } from './unbatched-rows.ts'
 
 type Options = Partial<Api['payList'][0]>
 
@@ -351,10 +352,10 @@ describe('a batch under an approval rule', { concurrent: false }, () => {
     expect(latest).toMatchObject({ kind: 'pay', requestedBy: 'ann', approvedBy: ['bo'] })
   })
 
-  it('declines the rows that an earlier release has sent for approval when it is cancelled', async () => {
+  it('declines the waiting rows without a batch when it is cancelled', async () => {
     const [{ key } = { key: '' }] = (await check('q', 'shop,670')).rows
     const { token: asset = '' } = await client.call('getAsset', { group, asset: 'cny' })
-    await write(as(ann), 'pay', { to: 'shop', amount: '670', asset }, key)
+    await payUnbatchedRow(as(ann), { to: 'shop', amount: '670', asset }, key)
     const batch = await store('q', 'shop,670', {}, ann)
     expect(batch.counts).toMatchObject({ awaitingApproval: 1 })
     await cancelLatest(as(ann), group)

@@ -11,6 +11,7 @@ export const quickTime: NonNullable<NonNullable<ServiceInit['parts']>['time']> =
   after: (delayMs, run) => systemTimers.after(delayMs === 1000 ? 20 : delayMs, run),
 }
 
+/** The keys also have the id of this process, because a fixture has those of the process that has recorded it. */
 let keys = 0
 
 /** A write that has succeeded. A wait can end first on a slow machine, so the request is repeated. */
@@ -18,7 +19,7 @@ export async function write<TKind extends Kind>(
   service: ServiceClient,
   kind: TKind,
   request: Omit<Api[TKind][0], 'group'>,
-  key = `key-${keys++}`,
+  key = `key-${process.pid}-${keys++}`,
 ): Promise<Operation> {
   for (;;) {
     const operation: Operation = await service.call<Kind>(kind, Object({ group, ...request }), {

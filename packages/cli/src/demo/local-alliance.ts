@@ -176,7 +176,7 @@ export class LocalAlliance {
       host: HOST,
       ports: this.#ports[MEMBERS.indexOf(name)],
       hasClosedPorts: true,
-      ...(isFounder && { protection: 'closed', backups: { destination: join(folder, 'backups') } }),
+      ...(isFounder && { backups: { destination: join(folder, 'backups') } }),
     }
     return this.#launch(() =>
       createOrganisation(request, {
