@@ -12,7 +12,6 @@ export {
 } from './control/methods.ts'
 export { isNamedBy, type TrusteeChoice, type TrusteeOffer } from './control/trustee-choice.ts'
 export { Fields } from './log/fields.ts'
-export { SINCE } from './log/notes.ts'
 export { digitsOf, isPhraseOf } from './phrase.ts'
 export { NO_BYTES, type PhraseName, sentenceOf } from './inbox/item.ts'
 export {

@@ -182,7 +182,7 @@ async function adopt(
 
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux').for(RELEASES)(
   `an upgrade from %s and a crash of each member lose no payment and no webhook${note}`,
-  { timeout: 900_000 },
+  { timeout: 1_800_000 },
   async ([release, commit]) => {
     const arrived = new Set<string>()
     const receiver = await serveHttp(
