@@ -3,12 +3,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import {
-  installEachAlone,
-  installedEntries,
-  loadFailures,
-  typeErrors,
-} from '../../../../scripts/api/installed.ts'
+import { installEachAlone, loadFailures, typeErrors } from '../../../../scripts/api/installed.ts'
 import { untestedPackages } from '../untested-packages.ts'
 import { ROOT } from './blocks.ts'
 import { type LocalRegistry, startRegistry } from './local-registry.ts'
@@ -87,6 +82,6 @@ describe('a registry', { timeout: TIMEOUT_MS }, () => {
     writeFileSync(join(folder, '.npmrc'), `@bcos-ts:registry=${registry.url}\n`)
     await installEachAlone(folder, () => version, { cacheDir: join(shell.root, 'pnpm-cache') })
     test.expect(await loadFailures(folder)).toBe('')
-    test.expect(typeErrors(installedEntries(folder))).toEqual([])
+    test.expect(typeErrors(folder)).toEqual([])
   })
 })
