@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { errorHelp } from '../packages/cli/src/index.ts'
+import { errorHelp } from '../packages/cli/src/explain/error-help.ts'
 import { errorPages } from './error-pages.ts'
 import { listSourceFiles } from './source-files.ts'
 

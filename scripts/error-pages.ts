@@ -2,7 +2,7 @@
  * The error pages of the site, made from the error guides in the code: one page for each area.
  * @module
  */
-import { errorHelp, numberText } from '../packages/cli/src/index.ts'
+import { errorHelp, numberText } from '../packages/cli/src/explain/error-help.ts'
 
 type Help = (typeof errorHelp)[number]
 

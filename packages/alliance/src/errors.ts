@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails, recordOf } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, recordOf } from '@bcos-ts/common/internal'
 import type { AllianceErrorCode } from './error-guide.ts'
 
 export type { AllianceErrorCode }

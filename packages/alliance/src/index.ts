@@ -4,7 +4,7 @@
  *
  * @example
  * ```ts
- * import { type AllianceControl, controlClient, NoAgentError } from '@bcos-ts/alliance'
+ * import { type AllianceControl, controlClient, NoAgentError } from '@bcos-ts/alliance/internal'
  *
  * const alliance: AllianceControl = controlClient({
  *   url: 'http://127.0.0.1:40123',
@@ -16,70 +16,7 @@
  * ```
  * @module
  */
-export { type ChainView, type NodeView, stopText } from './control/chain-view.ts'
-export { agentClient, controlClient, type ControlTarget } from './control/client.ts'
-export type {
-  AccountView,
-  AllianceControl,
-  AllianceDirectory,
-  GuardsInLog,
-  Holding,
-  Holdings,
-  NamedOrganisation,
-  NewInvitation,
-  NewNode,
-  Registration,
-  Replacement,
-} from './control/control.ts'
-export type {
-  AllianceView,
-  GroupChangeView,
-  GroupView,
-  InvitationView,
-  MemberView,
-  ParticipantView,
-  Phase,
-  RequestView,
-  RunningView,
-} from './control/view.ts'
-export { unreachableIn } from './control/view.ts'
-export { DISPLAY_NAME_RULE, isDisplayName, typedName } from './display-names.ts'
-export { allianceErrorGuide } from './error-guide.ts'
-export {
-  AllianceError,
-  type AllianceErrorCode,
-  InvalidStatementError,
-  InvitationError,
-  NoAgentError,
-  RefusedError,
-  UnreachableError,
-  UntrustedError,
-  WaitingError,
-} from './errors.ts'
+export { agentClient, controlClient } from './control/client.ts'
+export type { AllianceControl } from './control/control.ts'
 export type { Inbox, InboxAnswer, InboxItem, InboxOutcome, VoteCount } from './inbox/item.ts'
-export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
-export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
-export type {
-  Approvals,
-  Content,
-  Expected,
-  GuardsVersion,
-  MemberKind,
-  MemberStanding,
-  Organisation,
-  Place,
-  Protection,
-  Role,
-} from './log/content.ts'
-export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
-export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
-export {
-  type LogEntry,
-  nodeDigest,
-  readStatement,
-  signStatement,
-  type Statement,
-} from './log/statement.ts'
-export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
-export { isSamePhrase, phraseOf } from './phrase.ts'
-export type { ConsentView } from './control/consent-view.ts'
+export { decodeInvitation, qrCodeOf } from './invitation.ts'

@@ -2,6 +2,7 @@
  * What only other packages of bcos-ts use. It can change in any release.
  * @module
  */
+export * from './index.ts'
 export { type Founding, invitePartner, invitePartners, partnersOf } from './control/founding.ts'
 export { readAccountInGroup, type WebCall, webCallOf } from './control/methods.ts'
 export { isNamedBy, type TrusteeChoice, type TrusteeOffer } from './control/trustee-choice.ts'
@@ -19,3 +20,48 @@ export {
   type OpenVotes,
   type VoteCall,
 } from './inbox/ports.ts'
+export { type ChainView, stopText } from './control/chain-view.ts'
+export type {
+  AccountView,
+  AllianceDirectory,
+  GuardsInLog,
+  Holding,
+  NamedOrganisation,
+  NewInvitation,
+  Registration,
+  Replacement,
+} from './control/control.ts'
+export {
+  type AllianceView,
+  type GroupView,
+  type MemberView,
+  type ParticipantView,
+  type RequestView,
+  type RunningView,
+  unreachableIn,
+} from './control/view.ts'
+export { DISPLAY_NAME_RULE, isDisplayName, typedName } from './display-names.ts'
+export { allianceErrorGuide } from './error-guide.ts'
+export {
+  AllianceError,
+  InvitationError,
+  NoAgentError,
+  RefusedError,
+  UntrustedError,
+} from './errors.ts'
+export { encodeInvitation } from './invitation.ts'
+export { applyAll } from './log/apply.ts'
+export type {
+  Approvals,
+  Expected,
+  GuardsVersion,
+  MemberStanding,
+  Organisation,
+  Protection,
+  Role,
+} from './log/content.ts'
+export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
+export { type LogEntry, nodeDigest } from './log/statement.ts'
+export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
+export { phraseOf } from './phrase.ts'
+export type { ConsentView } from './control/consent-view.ts'

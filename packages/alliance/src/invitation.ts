@@ -13,7 +13,7 @@ import {
   textToBytes,
   toHex,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { type CryptoSuite, guomiSuite, type KeyPair, sha256, standardSuite } from '@bcos-ts/crypto'
 import { renderUnicodeCompact } from 'uqr'
 import { InvitationError } from './errors.ts'

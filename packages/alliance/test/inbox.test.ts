@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol'
+import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { AgentControl } from '../src/control/agent-control.ts'
 import { answerStatement } from '../src/control/group-statements.ts'

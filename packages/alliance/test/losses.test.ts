@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import type { GroupMember } from '@bcos-ts/protocol'
+import type { GroupMember } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { FollowedLog } from '../src/agent/followed-log.ts'
 import { Seats } from '../src/agent/seats.ts'

@@ -4,7 +4,7 @@ import { certificatesToPem, issueChainCa, issueLeaf } from '@bcos-ts/crypto/cert
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { consentDigest } from '@bcos-ts/protocol/internal/groups'
-import type { Credentials } from '@bcos-ts/secure-link'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import type { TrusteeChoice } from '../src/control/trustee-choice.ts'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
 import type {

@@ -1,4 +1,4 @@
-import type { GroupMember } from '@bcos-ts/protocol'
+import type { GroupMember } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { listsOf } from '../src/control/view.ts'
 import { agreedGroups } from '../src/log/agreed-group.ts'

@@ -1,5 +1,5 @@
 /** Another member changes what an organisation has signed, or posts it again. The log takes only what its author meant. */
-import { concatBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromUtf8, silentLogger, toHex, utf8 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { encodeMandate, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it, onTestFinished } from 'vitest'

@@ -5,7 +5,7 @@
 import { cpus, totalmem } from 'node:os'
 import { toHex, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import { BINARY_VERSION } from '@bcos-ts/protocol'
+import { BINARY_VERSION } from '@bcos-ts/protocol/internal'
 import { accountOf, NodeApi } from '@bcos-ts/sdk'
 import type { Measurement } from './measurement.ts'
 import { type BenchRun, type LoadPlan, runBench, type TimedMeasurement } from './run.ts'

@@ -2,17 +2,17 @@
  * Sends transactions to Channel ports in the way of java-sdk.
  * @module
  */
-import { fromUtf8, messageOf, utf8 } from '@bcos-ts/common'
+import { fromUtf8, messageOf, utf8 } from '@bcos-ts/common/internal'
 import {
   blockTopicOf,
   type ChannelFrame,
   ChannelFrameDecoder,
   ChannelType,
   encodeChannelFrame,
-} from '@bcos-ts/protocol/channel'
-import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/channel'
+import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/internal/ports'
 import { secureLinks } from '@bcos-ts/secure-link'
-import { BenchFailedError, readSdkFiles } from '@bcos-ts/shell'
+import { BenchFailedError, readSdkFiles } from '@bcos-ts/shell/internal'
 import type { BatchOutcome } from './rpc-sender.ts'
 import type { SignedCall } from './transaction-source.ts'
 

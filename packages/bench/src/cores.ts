@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 
 /** The numbers in a list of the kernel, such as `0-3,8`. */
 function parseProcessors(list: string): number[] {

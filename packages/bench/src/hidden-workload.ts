@@ -16,7 +16,7 @@ import {
 } from '@bcos-ts/privacy'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Account, accountOf, NativeContract } from '@bcos-ts/sdk'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 import { progressBar } from './progress-bar.ts'
 import type { BenchCall, Workload, WorkloadSetup } from './workload-types.ts'
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { endProcess } from '@bcos-ts/provision'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { endProcess } from '@bcos-ts/provision/internal'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 
 /** A chain whose nodes share one separate process. */
 export interface MemoryChainProcess {

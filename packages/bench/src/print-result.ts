@@ -1,4 +1,4 @@
-import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import type { BenchResult } from './bench.ts'
 import type { Measurement, Tenth, ThreadTime } from './measurement.ts'
 import { printScaling } from './print-scaling.ts'

@@ -1,4 +1,4 @@
-import { tableOf, type Terminal } from '@bcos-ts/shell'
+import { tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import type { Measurement } from './measurement.ts'
 
 const BAR_WIDTH = 30

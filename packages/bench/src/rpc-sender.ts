@@ -1,5 +1,5 @@
-import { messageOf } from '@bcos-ts/common'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { messageOf } from '@bcos-ts/common/internal'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 import { HttpConnection } from './http-connection.ts'
 
 /** Results of a batch in order: `undefined` for an accepted transaction, otherwise the node's message. */

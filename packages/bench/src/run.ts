@@ -1,7 +1,7 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type Account, type Client, SystemConfig } from '@bcos-ts/sdk'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 import { BenchWatch, type SeenBlock } from './block-watch.ts'
 import {
   ChannelSender,

@@ -6,12 +6,17 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { OptionalExtension } from '@bcos-ts/protocol'
-import { withKeys } from '@bcos-ts/protocol/ini'
-import { type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
-import { allConnected, freePorts } from '@bcos-ts/provision/internal'
+import type { OptionalExtension } from '@bcos-ts/protocol/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import {
+  allConnected,
+  freePorts,
+  type NodeProcess,
+  prepareChain,
+  startNodes,
+} from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import { BenchFailedError } from '@bcos-ts/shell'
+import { BenchFailedError } from '@bcos-ts/shell/internal'
 import type { ChannelTarget } from './channel-sender.ts'
 import { ownProcessors, pinProcess } from './cores.ts'
 import { startMemoryChainProcess } from './memory-chain-process.ts'

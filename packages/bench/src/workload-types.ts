@@ -1,5 +1,5 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { Address, OptionalExtension } from '@bcos-ts/protocol'
+import type { Address, OptionalExtension } from '@bcos-ts/protocol/internal'
 import type { Account, Client } from '@bcos-ts/sdk'
 
 /** One unsigned transaction. */

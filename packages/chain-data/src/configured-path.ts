@@ -8,7 +8,7 @@ import { homedir } from 'node:os'
 import { dirname, resolve, sep } from 'node:path'
 import { textOfFile, utf8 } from '@bcos-ts/common'
 import { fromGbk, typedPath, withHome } from '@bcos-ts/common/internal'
-import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/internal/ini'
 
 /**
  * The path of an entry without quotes and comment, and with the home folder for `~`. A relative one starts at the folder

@@ -5,7 +5,7 @@
  */
 import { readFileSync, statfsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, type Logger, messageOf, type Startable } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf, type Startable } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 

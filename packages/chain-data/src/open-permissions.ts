@@ -1,5 +1,5 @@
 import type { Logger } from '@bcos-ts/common'
-import { type GenesisParameters, SystemTableName } from '@bcos-ts/protocol'
+import { type GenesisParameters, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 
 /** Warns of a committee that seems to protect a chain of 2.10 or later, but does not (protocol/permissions §2). */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { compareText } from '@bcos-ts/common'
+import { compareText } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 
 /** A checksum of rows that does not depend on the order of their keys or fields, which differs between engines. */

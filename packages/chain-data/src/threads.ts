@@ -3,7 +3,7 @@
  * The node provides the program of these threads, because only it knows the storage engine.
  * @module
  */
-import type { Served } from '@bcos-ts/common/threads'
+import type { Served } from '@bcos-ts/common/internal/threads'
 import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { type ArchiveJob, serveArchive } from './archive/serve-archive.ts'

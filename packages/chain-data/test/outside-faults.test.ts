@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { createMetrics, systemTimers, type Timers } from '@bcos-ts/common'
+import { createMetrics, systemTimers, type Timers } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { S3Bucket } from '../src/archive/s3-bucket.ts'

@@ -2,9 +2,13 @@
  * Formats the report on a block that has another result on this node.
  * @module
  */
-import type { DataComparison } from '@bcos-ts/chain-data'
-import type { DifferingField, DifferingRow, ExecutionDifference } from '@bcos-ts/protocol/ports'
-import { fieldsOf, tableOf, type Terminal, visible } from '@bcos-ts/shell'
+import type { DataComparison } from '@bcos-ts/chain-data/internal'
+import type {
+  DifferingField,
+  DifferingRow,
+  ExecutionDifference,
+} from '@bcos-ts/protocol/internal/ports'
+import { fieldsOf, tableOf, type Terminal, visible } from '@bcos-ts/shell/internal'
 
 const DIGITS = 16
 const WRITTEN_SHOWN = 20

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { Terminal } from '@bcos-ts/shell'
+import { Terminal } from '@bcos-ts/shell/internal'
 import { describe, expect, it } from 'vitest'
 import { main } from './main.ts'
 

@@ -2,8 +2,13 @@
  * Completes the options of every command from the folder of an organisation that it names, or beside which it runs.
  * @module
  */
-import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
-import { filesOf, FOLDER_DEFAULT, isOrganisation } from '@bcos-ts/provision/organisation'
+import {
+  filesOf,
+  FOLDER_DEFAULT,
+  isOrganisation,
+  organisationAtUrl,
+  resolveGroup,
+} from '@bcos-ts/provision/internal/organisation'
 import type { Command } from 'commander'
 import { organisationOf } from './organisation-of.ts'
 

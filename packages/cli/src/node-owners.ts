@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import type { Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { isBusiness } from './command-list.ts'
 

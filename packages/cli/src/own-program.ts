@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync, realpathSync } from 'node:fs'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { updateLauncher } from '@bcos-ts/provision/internal/autostart'
 import { MAIN_FILE } from './main-file.ts'
 

@@ -21,7 +21,7 @@ import {
   privateKeyToPem,
   publicKeyFromPem,
   publicKeyToPem,
-} from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/crypto/internal/key-file'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import vectors from '../vectors/accounts.json' with { type: 'json' }

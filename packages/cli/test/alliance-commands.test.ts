@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { encodeInvitation } from '@bcos-ts/alliance'
+import { encodeInvitation } from '@bcos-ts/alliance/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { bcosTs } from './support.ts'

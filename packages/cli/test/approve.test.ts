@@ -1,12 +1,12 @@
 import { PassThrough } from 'node:stream'
-import { phraseOf } from '@bcos-ts/alliance'
+import { phraseOf } from '@bcos-ts/alliance/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
+import { Terminal } from '@bcos-ts/shell/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { controlOf } from '../../alliance/test/inboxes.ts'
 import { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { Answers } from '../src/commands/approve/answers.ts'
 import { walkThrough } from '../src/commands/approve/walk.ts'
-import { Terminal } from '../src/index.ts'
 
 const [a, b, c] = [new TestOrganisation('a'), new TestOrganisation('b'), new TestOrganisation('c')]
 let log: TestLog

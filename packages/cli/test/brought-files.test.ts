@@ -3,12 +3,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { encodePkcs12, generateAccountKey } from '@bcos-ts/crypto/key-file'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
-import { readChainSettings } from '@bcos-ts/shell'
+import { readChainSettings, Terminal } from '@bcos-ts/shell/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { main, Terminal } from '../src/index.ts'
+import { main } from '../src/index.ts'
 import { bcosTs } from './support.ts'
 
 const GREEN_TEA_IN_GBK = fromHex('c2ccb2e8')

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
-import { parseNodeConfig } from '@bcos-ts/node'
+import { parseNodeConfig } from '@bcos-ts/node/internal'
 import { writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { outsideFile } from '../../crypto/test/outside-files.ts'

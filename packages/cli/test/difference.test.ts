@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
+import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { planChain } from '../../provision/test/support.ts'

@@ -2,12 +2,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { genesisHash } from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import {
   extensionNames,
   extensionsOf,
@@ -15,6 +14,7 @@ import {
   flagOfExtension,
   optionalExtensions,
 } from '@bcos-ts/protocol/internal/groups'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from './support.ts'

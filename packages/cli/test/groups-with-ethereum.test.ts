@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, to0x } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, to0x } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNode } from '@bcos-ts/node'
 import { compiledContract, connectChains } from '@bcos-ts/relay'

@@ -10,7 +10,7 @@ import {
   decodeEvent,
   decodeResult,
   encodeCall,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { accountOf } from '@bcos-ts/sdk'
 import { type CompiledContract, compileText } from '@bcos-ts/solidity'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

@@ -6,7 +6,7 @@ import {
   type KeyManagerInit,
   startKeyManager,
   SuperKeys,
-} from '@bcos-ts/chain-data/key-manager'
+} from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock, toHex, utf8 } from '@bcos-ts/common'
 import { afterEach, describe, expect, it } from 'vitest'
 import vectors from '../../crypto/vectors/disk-encryption.json' with { type: 'json' }

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { chownSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { setWebPassword } from '@bcos-ts/web'
+import { setWebPassword } from '@bcos-ts/web/internal'
 import { afterAll, describe, expect, it } from 'vitest'
 import { hasRocksDb, rocksDbNote } from '../../storage-crud/test/rocks-library.ts'
 
@@ -15,8 +15,8 @@ const isRoot = process.geteuid?.() === 0
 
 const PROGRAM = `
 import { TokenFolder } from '@bcos-ts/rpc/internal'
-import { createAccountFile } from '@bcos-ts/shell'
-import { addWebToken, removeWebToken, removeWebUser, setWebPassword } from '@bcos-ts/web'
+import { createAccountFile } from '@bcos-ts/shell/internal'
+import { addWebToken, removeWebToken, removeWebUser, setWebPassword } from '@bcos-ts/web/internal'
 const folder = process.argv[1]
 const steps = [
   () => addWebToken(folder + '/web', { name: 'erp' }),
@@ -39,7 +39,7 @@ const JOURNAL = new URL('../../service/dist/store/journal.js', import.meta.url)
 const WRITES = `
 import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { Journal } from '${JOURNAL.href}'
 const [, folder, library] = process.argv

@@ -11,8 +11,8 @@ import {
   connectChains,
   type ConnectedChain,
   findChannelProblems,
-} from '@bcos-ts/relay'
-import { guardianIn, relayChainsIn } from '@bcos-ts/relay/settings'
+} from '@bcos-ts/relay/internal'
+import { guardianIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
 import { Client, Contract, NoConnectionError, type Transport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChainPort } from '../../relay/src/chain-port.ts'

@@ -1,8 +1,9 @@
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { until } from '@bcos-ts/provision'
-import { main, Terminal } from '../src/index.ts'
+import { until } from '@bcos-ts/provision/internal'
+import { Terminal } from '@bcos-ts/shell/internal'
+import { main } from '../src/index.ts'
 
 export interface Typing {
   readonly url: string

@@ -3,7 +3,8 @@ import { once } from 'node:events'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { type Clock, systemClock, type Timers } from '@bcos-ts/common'
-import { main, Terminal } from '../src/index.ts'
+import { Terminal } from '@bcos-ts/shell/internal'
+import { main } from '../src/index.ts'
 
 /** What a command line did. */
 export interface Outcome {

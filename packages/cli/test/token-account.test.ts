@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/internal/key-file'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import {

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import type { TrusteeOffer } from '@bcos-ts/alliance/internal'
-import { Terminal } from '@bcos-ts/shell'
+import { Terminal } from '@bcos-ts/shell/internal'
 import { expect, it } from 'vitest'
 import {
   assertSameTrustee,

@@ -2,6 +2,7 @@
  * For the sibling packages. This entry promises nothing to other programs.
  * @module
  */
+export * from './index.ts'
 export { Backoff } from './backoff.ts'
 export { groupBy } from './group-by.ts'
 export { createThrottle } from './throttle.ts'
@@ -33,3 +34,33 @@ export {
   isThenable,
   saysYes,
 } from './callbacks.ts'
+export { ACCEPT_LIMITS_DEFAULT, AcceptGate, type AcceptLimits } from './accept-gate.ts'
+export { InvariantViolation, messageOf, unreachable } from './errors.ts'
+export { readyOf, whenLoaded } from './loading.ts'
+export {
+  bareHex,
+  bigIntToMinimalBytes,
+  compareBytes,
+  EMPTY_BYTES,
+  isHex,
+  rangeToHex,
+  writeHex,
+} from './bytes.ts'
+export { decodeSnappy } from './snappy.ts'
+export { SteadyClock } from './steady-clock.ts'
+export { compareText, fromUtf8, withoutBidi } from './text.ts'
+export { listenAdvice } from './listen-advice.ts'
+export { JsonTextError, parseJsonText } from './json-text.ts'
+export { monotonicClock } from './clock.ts'
+export { recordOf } from './record.ts'
+export { sleep } from './timers.ts'
+export { randomBelow } from './random.ts'
+export { LOG_LEVELS, type LogFields } from './logger.ts'
+export { createMetrics, recorderById } from './metrics.ts'
+export { LruMap } from './lru.ts'
+export { Emitter } from './emitter.ts'
+export { type RateLimiter, TokenBucket, unlimited } from './rate-limit.ts'
+export { type ChannelMessage, moved, WorkerChannel } from './worker-channel.ts'
+export { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
+export type { NumberedGuide } from './error-guide.ts'
+export { csvHead, csvLine } from './csv.ts'

@@ -1,6 +1,7 @@
+import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { describe, expect, it } from 'vitest'
 import { committeeOf, leaderOf, NOT_A_SEALER } from './committee.ts'
-import { maxFaulty, quorumOf } from './index.ts'
+import { maxFaulty } from './index.ts'
 
 const ids = ['0a', '0b', '0c', '0d', '0e'].map((part) => part.repeat(64))
 

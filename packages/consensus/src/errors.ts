@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common/internal'
 import type { ConsensusErrorCode } from './error-guide.ts'
 
 export type { ConsensusErrorCode }

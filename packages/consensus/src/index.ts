@@ -10,10 +10,9 @@
  * ```
  * @module
  */
-export { type Committee, committeeOf, isSealer, leaderOf, NOT_A_SEALER } from './committee.ts'
+export { type Committee, committeeOf, isSealer } from './committee.ts'
 export {
   ConsensusError,
-  type ConsensusErrorCode,
   CorruptVotesError,
   HostFailedError,
   InvalidOrdererError,
@@ -38,40 +37,38 @@ export type {
 } from './ordering/init.ts'
 export { createOrderer } from './ordering/orderer.ts'
 export type { ListedMember, MemberStatus, OpenVote, ReplicaStatus } from './ordering/status.ts'
-export * from './pbft/index.ts'
-export { maxFaulty, quorumOf } from '@bcos-ts/protocol/internal/quorum'
-export * from './raft/index.ts'
-export { rotationDue, type RotationDue } from './rpbft/due.ts'
-export { createRpbftEngine, rpbftParts } from './rpbft/engine.ts'
-export { RPBFT_DEFAULTS, type RpbftHost, type RpbftOptions, type VrfProver } from './rpbft/host.ts'
-export { Rotation } from './rpbft/rotation.ts'
 export {
-  isRotation,
-  rotationTransaction,
-  type RotationTerms,
-} from './rpbft/rotation-transaction.ts'
+  assertStep,
+  createPbftEngine,
+  deadlineMs,
+  type PbftEffect,
+  type PbftEvent,
+  type PbftHost,
+  type PbftInit,
+  type PbftOptions,
+  type PbftState,
+  type Proposal,
+  type SignedBody,
+  startPbft,
+  step,
+  type Transition,
+  type VoteStore,
+} from './pbft/index.ts'
+export { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 export {
-  afterCommit,
-  afterTimeout,
-  type BlockSize,
-  initialBlockSize,
-  withLimit,
-} from './sealer/block-size.ts'
-export {
-  decideSealing,
-  EMPTY_BLOCK_INTERVAL_MS,
-  type SealingDecision,
-  type SealingView,
-} from './sealer/policy.ts'
+  createRaftEngine,
+  type RaftEffect,
+  type RaftEvent,
+  type RaftHost,
+  type RaftInit,
+  type RaftOptions,
+  type RaftState,
+  raftStep,
+  type RaftTransition,
+  startRaft,
+} from './raft/index.ts'
+export { createRpbftEngine } from './rpbft/engine.ts'
+export type { RpbftHost, RpbftOptions } from './rpbft/host.ts'
 export { proposalBlock, type ProposalParts } from './sealer/proposal-block.ts'
-export {
-  checkSyncedBlock,
-  refusesSyncedHeader,
-  type SyncedBlockTerms,
-} from './synced-blocks/check-synced-block.ts'
-export {
-  createSyncedBlocks,
-  type SyncedBlocks,
-  type SyncedBlocksInit,
-} from './synced-blocks/synced-blocks.ts'
-export { consensusErrorGuide } from './error-guide.ts'
+export { checkSyncedBlock, type SyncedBlockTerms } from './synced-blocks/check-synced-block.ts'
+export type { SyncedBlocks } from './synced-blocks/synced-blocks.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { encodeInteger } from '@bcos-ts/protocol'
+import { encodeInteger } from '@bcos-ts/protocol/internal'
 
 export { safeInteger, unwrap } from '@bcos-ts/protocol/internal/quorum'
 

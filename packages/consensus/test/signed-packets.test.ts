@@ -12,7 +12,7 @@ import {
   encodeList,
   type RlpList,
   signTransaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'

@@ -1,10 +1,10 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   decodeTransaction,
   encodeSigned,
   signTransaction,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import { standardSuite as suite } from '../../crypto/test/fast-suites.ts'
 import { countWellSigned } from '../src/driver/transactions.ts'

@@ -9,7 +9,7 @@ import {
   type AbiValue,
   type DecodedAbiValue,
   parseAbiType,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { bytesOfText } from './bytes-value.ts'
 import { AbiArgumentError } from './errors.ts'
 import { contractAddressOf } from './forms.ts'

@@ -3,10 +3,10 @@
  * @module
  */
 import { join, resolve, sep } from 'node:path'
-import { bareHex } from '@bcos-ts/common'
-import { type CryptoSuite, signerOf, type SuiteName } from '@bcos-ts/crypto'
-import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, type Pkcs11Signer, tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
+import { bareHex } from '@bcos-ts/common/internal'
+import { type CryptoSuite, signerOf, type SuiteName } from '@bcos-ts/crypto/internal'
+import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
+import { isPkcs11Uri, type Pkcs11Signer, tokenKeyOf } from '@bcos-ts/crypto/internal/pkcs11'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
   accountFilesIn,
@@ -18,7 +18,7 @@ import {
   readAccountFileName,
   readText,
   SUITE_FOLDERS,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { ConsoleStateError } from './errors.ts'
 
 /** Where the new keys of an organisation go. */

@@ -2,7 +2,7 @@
  * Votes that the agent of an organisation signs, for a console whose account has no vote.
  * @module
  */
-import { fromHex, recordOf, toHex } from '@bcos-ts/common'
+import { fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import { Transaction, type TransactionFields } from '@bcos-ts/protocol'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import { json, type Output, toJson } from './output.ts'

@@ -2,7 +2,7 @@
  * Parses byte strings in the forms that the console and the Java SDK of 2.x accept and print.
  * @module
  */
-import { fromHex, isHex, utf8 } from '@bcos-ts/common'
+import { fromHex, isHex, utf8 } from '@bcos-ts/common/internal'
 import { fromBase64 } from './base64.ts'
 
 /**

@@ -1,17 +1,19 @@
 import type { HttpTransportInit, Transport } from '@bcos-ts/sdk'
 import { type ChannelCredentials, channelTransport } from '@bcos-ts/sdk/channel'
 import {
+  type AccessFiles,
   managingWebSocket,
   nodeTransport,
   parseEndpointText,
+  readAccess,
   readSdkFiles,
+  shownUrl,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 /**
  * Connections of the console to a node.
  * @module
  */
-import { type AccessFiles, readAccess, shownUrl } from '@bcos-ts/shell/internal'
 import { formOf } from './forms.ts'
 
 export interface ConnectionOptions extends AccessFiles {

@@ -6,11 +6,11 @@ import { type AbiItem, type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
 import {
   type AbiErrorItem,
   AmbiguousFunctionError,
+  assertPayableCall,
   Contract,
   type NativeUser,
   UnknownFunctionError,
-} from '@bcos-ts/sdk'
-import { assertPayableCall } from '@bcos-ts/sdk/internal'
+} from '@bcos-ts/sdk/internal'
 import { decodedToJson, isReadOnly, parseAbiValues } from './abi-value.ts'
 import { eventsToJson } from './event-json.ts'
 import { splitAtCommas, type TypedValues } from './line.ts'

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, extname, join, relative, resolve } from 'node:path'
-import { fromHex, isBcosError, isHex, LruMap } from '@bcos-ts/common'
+import { fromHex, isBcosError, isHex, LruMap } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { artifactCode, readArtifact } from '@bcos-ts/sdk'
 import { readText } from '@bcos-ts/shell'
@@ -18,7 +18,7 @@ import {
   INCLUDED_FOLDER,
   SourceNotFoundError,
   sourcesOfFile,
-} from '@bcos-ts/solidity'
+} from '@bcos-ts/solidity/internal'
 import { ConsoleStateError } from './errors.ts'
 
 const DEPTH_MAX = 6

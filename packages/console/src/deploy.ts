@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { publishedData } from '@bcos-ts/sdk'
+import { publishedData } from '@bcos-ts/sdk/internal'
 import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { parseAbiValues } from './abi-value.ts'
 import { ConsoleStateError } from './errors.ts'

@@ -5,16 +5,16 @@
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import { NewerDataError } from '@bcos-ts/protocol'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
-import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
+import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk/internal'
 import {
   systemCodeOf,
   systemReasonOf,
   UnreadableFileError,
   UnwritableFileError,
-} from '@bcos-ts/shell'
-import { errorsOf } from '@bcos-ts/solidity'
+} from '@bcos-ts/shell/internal'
+import { errorsOf } from '@bcos-ts/solidity/internal'
 
 /** A group of a chain. Addresses are valid only within it. */
 export interface ChainGroup {

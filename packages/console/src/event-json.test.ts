@@ -1,6 +1,6 @@
 import { bigIntToBytes, utf8 } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { type AbiItem, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import { type AbiItem, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import { expect, it } from 'vitest'
 import { eventsToJson } from './event-json.ts'
 

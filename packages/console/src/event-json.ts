@@ -1,4 +1,4 @@
-import { bareHex, isBcosError, to0x } from '@bcos-ts/common'
+import { bareHex, isBcosError, to0x } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { decodeEventAs, eventItemOf, fitsAnyContract } from '@bcos-ts/protocol/internal/abi'

@@ -3,8 +3,8 @@
  * @module
  */
 import { homedir } from 'node:os'
-import { bareHex } from '@bcos-ts/common'
-import { isChainAddress } from '@bcos-ts/sdk'
+import { bareHex } from '@bcos-ts/common/internal'
+import { isChainAddress } from '@bcos-ts/sdk/internal'
 import type { ParameterKind } from './parameter.ts'
 
 interface Form {

@@ -1,4 +1,4 @@
-import { UnreadableFileError } from '@bcos-ts/shell'
+import { UnreadableFileError } from '@bcos-ts/shell/internal'
 import { formOf } from './forms.ts'
 
 /** File for a new group in the form of the 2.x console: a few lines of TOML. */

@@ -1,6 +1,6 @@
 import { appendFile, mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 import { nameOf } from './line.ts'
 
 const LINES_MAX = 1000

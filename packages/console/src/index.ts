@@ -13,4 +13,4 @@
  * @module
  */
 export { COMMANDS } from './commands/index.ts'
-export { type ConsoleOptions, runConsole } from './program.ts'
+export { runConsole } from './program.ts'

@@ -2,7 +2,7 @@
  * Formats results of native contracts.
  * @module
  */
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import { ContractRefusalError } from './errors.ts'
 import { type Json, json, type Output } from './output.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import { type Client, type ContractPlace, nativeAbi } from '@bcos-ts/sdk'
+import { type Client, type ContractPlace, nativeAbi } from '@bcos-ts/sdk/internal'
 import type { Arguments } from './arguments.ts'
 import type { ContractCall } from './contract-call.ts'
 import { ConsoleStateError } from './errors.ts'

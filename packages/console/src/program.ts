@@ -1,6 +1,12 @@
 import { type Clock, type TextFileOptions, textOfStream } from '@bcos-ts/common'
-import { askYesNo, existingPassword, isTty, newPassword, type Terminal } from '@bcos-ts/shell'
-import { readingIn } from '@bcos-ts/shell/internal'
+import {
+  askYesNo,
+  existingPassword,
+  isTty,
+  newPassword,
+  readingIn,
+  type Terminal,
+} from '@bcos-ts/shell/internal'
 import { COMMANDS } from './commands/index.ts'
 import { type ConnectionOptions, openConnection } from './connection.ts'
 import { History } from './history.ts'

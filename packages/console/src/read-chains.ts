@@ -1,5 +1,5 @@
 import { Chains } from '@bcos-ts/sdk'
-import { openChainSettings, readChainSettings } from '@bcos-ts/shell'
+import { openChainSettings, readChainSettings } from '@bcos-ts/shell/internal'
 import { ConsoleStateError } from './errors.ts'
 
 const ADVICE = 'create the file with bcos-ts relay connect, or name another one with --chains'

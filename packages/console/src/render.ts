@@ -1,4 +1,4 @@
-import { tableOf, type Terminal, visible } from '@bcos-ts/shell'
+import { tableOf, type Terminal, visible } from '@bcos-ts/shell/internal'
 import type { Json, Output } from './output.ts'
 
 /** Text for users without a newline at the end; empty for no output. */

@@ -1,6 +1,6 @@
 import { createInterface, type Interface } from 'node:readline'
-import { messageOf } from '@bcos-ts/common'
-import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
+import { messageOf } from '@bcos-ts/common/internal'
+import { EXIT_OK, type Terminal } from '@bcos-ts/shell/internal'
 import { type CompletionSource, completionsOf } from './completion.ts'
 import type { History } from './history.ts'
 import type { Interpreter } from './interpreter.ts'

@@ -2,10 +2,9 @@
  * Prints results and errors of the console as text, or as one line of JSON per command.
  * @module
  */
-import { isBcosError, messageOf, to0x } from '@bcos-ts/common'
-import { hasWording } from '@bcos-ts/common/internal'
+import { hasWording, isBcosError, messageOf, to0x } from '@bcos-ts/common/internal'
 import { isOutcomeUnknown } from '@bcos-ts/sdk'
-import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell'
+import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell/internal'
 import { type Output, toJson } from './output.ts'
 import { dataOf, render } from './render.ts'
 import type { UnsettledTransactions } from './unsettled.ts'

@@ -1,4 +1,4 @@
-import { EXIT_OK, exitCodeOf } from '@bcos-ts/shell'
+import { EXIT_OK, exitCodeOf } from '@bcos-ts/shell/internal'
 import type { Interpreter } from './interpreter.ts'
 import { splitCommands } from './line.ts'
 import { assertReadable } from './readable-text.ts'

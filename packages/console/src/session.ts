@@ -1,6 +1,7 @@
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type VersionRules, versionRules } from '@bcos-ts/protocol'
+import type { Organisation } from '@bcos-ts/sdk/audit'
 import {
   type AbiErrorItem,
   acceptOwner,
@@ -10,8 +11,7 @@ import {
   type NativeUser,
   NodeApi,
   type SigningAccount,
-} from '@bcos-ts/sdk'
-import type { Organisation } from '@bcos-ts/sdk/audit'
+} from '@bcos-ts/sdk/internal'
 import {
   type CompiledContract,
   CompilerThread,

@@ -1,4 +1,4 @@
-import { editDistance } from '@bcos-ts/shell'
+import { editDistance } from '@bcos-ts/shell/internal'
 
 const SUGGESTIONS_MAX = 3
 

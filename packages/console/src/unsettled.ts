@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { bareHex, to0x } from '@bcos-ts/common'
+import { bareHex, to0x } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { ConsoleStateError } from './errors.ts'
 

@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
-import { LruMap, messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
+import { LruMap, messageOf, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { type PublishedSource, sourceOfBuildInfo } from '@bcos-ts/solidity'
 import { ConsoleStateError } from './errors.ts'
 

@@ -3,17 +3,14 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import smCrypto from 'sm-crypto'
 import { bench, describe } from 'vitest'
-import {
-  createStandardSuite,
-  guomiSuite,
-  portableEcdsa,
-  portableKeccak256,
-  type SignedBatch,
-  sm3,
-  standardSuite,
-} from '../src/index.ts'
-import { createNodeSuites, nativeEcdsa, opensslSm2, opensslSm3 } from '../src/node/index.ts'
+import { createStandardSuite, guomiSuite, portableEcdsa, sm3, standardSuite } from '../src/index.ts'
+import { createNodeSuites } from '../src/node/index.ts'
+import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
+import { opensslSm2 } from '../src/node/openssl-sm2.ts'
+import { opensslSm3 } from '../src/node/openssl-sm3.ts'
 import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import type { SignedBatch } from '../src/signature-batch.ts'
+import { portableKeccak256 } from '../src/standard.ts'
 import { createWasmSuites, wasmEcdsa, wasmKeccak256, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 
 /** Ratios that are promised, against the yardstick of the same run. */

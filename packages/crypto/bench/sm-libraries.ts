@@ -6,7 +6,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { cpus } from 'node:os'
-import { assert, EMPTY_BYTES, toHex } from '@bcos-ts/common'
+import { assert, EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
 import { generateAccountKey } from '@bcos-ts/crypto/key-file'
 import {
   nodeSm2,

@@ -1,10 +1,10 @@
 import { concatBytes } from '@bcos-ts/common'
 import { bench, describe } from 'vitest'
-import { type SignedBatch, sha256 } from '../src/index.ts'
+import { sha256 } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
-import { roomForSigners } from '../src/signature-batch.ts'
+import { roomForSigners, type SignedBatch } from '../src/signature-batch.ts'
 import { wasmSm2 } from '../src/wasm/index.ts'
 
 const { guomi } = await createNodeSuites()

@@ -5,8 +5,14 @@
  * and splits its scalars with the functions of this module.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, bytesToText, concatBytes, LruMap } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import {
+  bigIntToBytes,
+  bytesArgument,
+  bytesToBigInt,
+  bytesToText,
+  concatBytes,
+  LruMap,
+} from '@bcos-ts/common/internal'
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js'
 import { bn254 } from '@noble/curves/bn254.js'
 

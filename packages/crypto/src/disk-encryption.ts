@@ -5,8 +5,16 @@
  * its database, after compression, and its private key file with the data key.
  * @module
  */
-import { concatBytes, fromHex, fromUtf8, isHex, toHex, utf8 } from '@bcos-ts/common'
-import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  fromHex,
+  fromUtf8,
+  isHex,
+  textArgument,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { portableAes256Cbc } from './aes.ts'
 import { assertChoice } from './arguments.ts'
 import type { CbcEngine } from './cbc.ts'

@@ -16,57 +16,22 @@
  * @module
  */
 export type { BatchSuite, CryptoSuite, KeyPair, SuiteName } from './suite.ts'
-export {
-  type BlockingSigner,
-  ecdsaSignatureOf,
-  nodeKeysOf,
-  type Signer,
-  signerOf,
-  signWith,
-} from './signer.ts'
-export {
-  type ManyAtOnce,
-  roomForSigners,
-  type SignatureBatch,
-  type SignedBatch,
-  type Signers,
-} from './signature-batch.ts'
-export {
-  createStandardSuite,
-  portableKeccak256,
-  type StandardEngines,
-  standardSuite,
-} from './standard.ts'
-export {
-  createGuomiSuite,
-  GUOMI_SIGNATURE_BYTES,
-  type GuomiEngines,
-  guomiSuite,
-  isValidGuomiSignature,
-  portableSm3,
-} from './guomi.ts'
-export {
-  ECDSA_SIGNATURE_BYTES,
-  type EcdsaBatchVerifier,
-  type EcdsaEngine,
-  type EcdsaKnownSigners,
-  type EcdsaVerifier,
-  isValidEcdsaSignature,
-  portableEcdsa,
-} from './secp256k1.ts'
+export { type BlockingSigner, ecdsaSignatureOf, nodeKeysOf, type Signer } from './signer.ts'
+export type { ManyAtOnce } from './signature-batch.ts'
+export { createStandardSuite, type StandardEngines, standardSuite } from './standard.ts'
+export { createGuomiSuite, type GuomiEngines, guomiSuite, portableSm3 } from './guomi.ts'
+export { type EcdsaEngine, type EcdsaVerifier, portableEcdsa } from './secp256k1.ts'
 export { portableSm2, type Sm2Engine, type Sm2Verifier } from './sm2.ts'
-export { inlineSignatureBatches, type SignatureBatches } from './signature-batches.ts'
-export { ADDRESS_BYTES, addressOf, nodeIdOf } from './address.ts'
+export type { SignatureBatches } from './signature-batches.ts'
+export { addressOf } from './address.ts'
 export { type HashEngine, type HashFunction, ripemd160, sha256 } from './hash.ts'
 export type { Bytes, WithBytes } from './bytes.ts'
 export { keccak256 } from './keccak256.ts'
 export { sm3 } from './sm3.ts'
 export {
   CertificateChainError,
-  type ChainFailure,
   CipherError,
   CryptoError,
-  type CryptoErrorCode,
   ForeignSignatureError,
   InvalidDerError,
   InvalidDigestError,
@@ -81,4 +46,3 @@ export {
   WrongPasswordError,
   WrongPinError,
 } from './errors.ts'
-export { cryptoErrorGuide } from './error-guide.ts'

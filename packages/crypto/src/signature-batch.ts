@@ -1,12 +1,17 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 /**
  * Buffers for batches of signatures.
  * @module
  */
-import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/internal/crypto'
 import { assertCount, sizeError } from './arguments.ts'
 
-export type { ManyAtOnce, SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/crypto'
+export type {
+  ManyAtOnce,
+  SignatureBatch,
+  SignedBatch,
+  Signers,
+} from '@bcos-ts/common/internal/crypto'
 
 /** Memory for {@link Signers}. Callers may use their own. */
 export function roomForSigners(count: number): Signers {

@@ -2,8 +2,16 @@
  * Signatures with keys outside of this process: in a hardware module or a key service.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, equalBytes, isBcosError, messageOf } from '@bcos-ts/common'
-import { bytesArgument, catchRejection, isThenable } from '@bcos-ts/common/internal'
+import {
+  bigIntToBytes,
+  bytesArgument,
+  bytesToBigInt,
+  catchRejection,
+  equalBytes,
+  isBcosError,
+  isThenable,
+  messageOf,
+} from '@bcos-ts/common/internal'
 import { signatureFromDer } from './der/signature.ts'
 import { CryptoError, ForeignSignatureError, InvalidKeyError } from './errors.ts'
 import { copyOfKeys, digestArgument, publicKeyArgument } from './key-arguments.ts'

@@ -8,6 +8,7 @@
  */
 import {
   bigIntToBytes,
+  bytesArgument,
   bytesToBigInt,
   concatBytes,
   EMPTY_BYTES,
@@ -15,10 +16,10 @@ import {
   isHex,
   type RandomSource,
   systemRandom,
+  textArgument,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js'
 import { sha3_512 } from '@noble/hashes/sha3.js'
 import { assertChoice } from './arguments.ts'

@@ -3,17 +3,12 @@ import { bigIntToBytes, bytesToBigInt, concatBytes, equalBytes, toHex } from '@b
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import {
-  createStandardSuite,
-  type EcdsaBatchVerifier,
-  type EcdsaVerifier,
-  portableEcdsa,
-  portableKeccak256,
-  type SignedBatch,
-} from '../src/index.ts'
+import { createStandardSuite, type EcdsaVerifier, portableEcdsa } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
 import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
-import { SECP256K1_ORDER as N } from '../src/secp256k1.ts'
+import { type EcdsaBatchVerifier, SECP256K1_ORDER as N } from '../src/secp256k1.ts'
+import type { SignedBatch } from '../src/signature-batch.ts'
+import { portableKeccak256 } from '../src/standard.ts'
 import { createWasmSuites, wasmEcdsa } from '../src/wasm/index.ts'
 
 const node = (await createNodeSuites()).standard

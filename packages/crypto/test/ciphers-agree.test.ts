@@ -8,12 +8,12 @@ import type { CbcEngine } from '../src/cbc.ts'
 import type { EcbEngine } from '../src/ecb.ts'
 import { tripleDesCbc } from '../src/key-file/triple-des.ts'
 import {
-  opensslAes256Cbc,
   opensslSm4Cbc,
   opensslSm4CbcNoPadding,
   opensslSm4Ecb,
   opensslSm4EcbNoPadding,
 } from '../src/node/index.ts'
+import { opensslAes256Cbc } from '../src/node/openssl-ciphers.ts'
 import {
   portableSm4Cbc,
   portableSm4CbcNoPadding,

@@ -6,23 +6,20 @@ import { describe, expect, it } from 'vitest'
 import {
   keccak256,
   portableEcdsa,
-  portableKeccak256,
   portableSm2,
   portableSm3,
   sm3,
   standardSuite,
 } from '../src/index.ts'
-import {
-  createNodeSuites,
-  enginesInUse,
-  nativeEcdsa,
-  opensslSm2,
-  opensslSm3,
-} from '../src/node/index.ts'
+import { createNodeSuites, enginesInUse } from '../src/node/index.ts'
+import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
+import { opensslSm2 } from '../src/node/openssl-sm2.ts'
+import { opensslSm3 } from '../src/node/openssl-sm3.ts'
 import { wasmSigningEcdsa } from '../src/node/wasm-signing.ts'
 import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
 import { SM2_ORDER } from '../src/sm2.ts'
+import { portableKeccak256 } from '../src/standard.ts'
 import { wasmEcdsa, wasmKeccak256, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })

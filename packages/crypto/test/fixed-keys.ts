@@ -1,5 +1,6 @@
 import type { RandomSource } from '@bcos-ts/common'
-import { type EcKeyPair, ecKeyPair } from '../src/key-file/index.ts'
+import { ecKeyPair } from '../src/key-file/ec-key.ts'
+import type { EcKeyPair } from '../src/key-file/index.ts'
 
 /** A source whose bytes all have one value, as in `vectors/sm-messages.json`. */
 export const repeating = (byte: number): RandomSource => ({

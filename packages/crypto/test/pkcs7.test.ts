@@ -2,13 +2,8 @@ import { Buffer } from 'node:buffer'
 import { equalBytes, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import {
-  ecSigner,
-  issueAgency,
-  issueChainCa,
-  issueLeaf,
-  parseCertificate,
-} from '../src/certificate/index.ts'
+import { issueAgency, issueChainCa, issueLeaf, parseCertificate } from '../src/certificate/index.ts'
+import { ecSigner } from '../src/certificate/signer.ts'
 import { OID } from '../src/der/oid.ts'
 import * as der from '../src/der/write.ts'
 import { sha256 } from '../src/hash.ts'

@@ -6,7 +6,7 @@ import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { nativePoints, x64PointSums } from '../src/node/native-points.ts'
 import { loadAddon } from '../src/node/x64-ecdsa.ts'
 import { POINT_SLOTS, type PointSums, portablePointSums } from '../src/point-sums.ts'
-import { wasmPointSums } from '../src/wasm/index.ts'
+import { wasmPointSums } from '../src/wasm/point-sums.ts'
 import { WITHOUT_ADX } from './processor.ts'
 import { describeWide } from './wide-builds.ts'
 

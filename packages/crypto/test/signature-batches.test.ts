@@ -2,20 +2,15 @@
 import { concatBytes } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import {
-  type BatchSuite,
-  guomiSuite,
-  inlineSignatureBatches,
-  type SignatureBatches,
-  type SignedBatch,
-  standardSuite,
-} from '../src/index.ts'
+import { type BatchSuite, guomiSuite, type SignatureBatches, standardSuite } from '../src/index.ts'
 import { MEASUREMENTS } from '../src/node/batches/sharing.ts'
 import {
   createNodeSuites,
   createSignatureBatches,
   type SignatureBatchesOptions,
 } from '../src/node/index.ts'
+import type { SignedBatch } from '../src/signature-batch.ts'
+import { inlineSignatureBatches } from '../src/signature-batches.ts'
 import { createWasmSuites } from '../src/wasm/index.ts'
 
 const native = await createNodeSuites()

@@ -1,5 +1,12 @@
 import { createHmac } from 'node:crypto'
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import {
+  bigIntToBytes,
+  concatBytes,
+  EMPTY_BYTES,
+  fromHex,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { sm2 as smCryptoV2 } from 'sm-crypto-v2'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite } from '../src/index.ts'
@@ -10,13 +17,8 @@ import {
   sm2KeyPairOf,
   sm2PublicKeyOf,
 } from '../src/key-file/index.ts'
-import {
-  createNodeSuites,
-  nodeSm2,
-  nodeSm4Gcm,
-  opensslSm2,
-  opensslSm4Ecb,
-} from '../src/node/index.ts'
+import { createNodeSuites, nodeSm2, nodeSm4Gcm, opensslSm4Ecb } from '../src/node/index.ts'
+import { opensslSm2 } from '../src/node/openssl-sm2.ts'
 import { decryptSm2, encryptSm2 } from '../src/sm2-encryption.ts'
 import { portableSm2, Sm2Point } from '../src/sm2.ts'
 import { hmacSm3 } from '../src/sm3.ts'

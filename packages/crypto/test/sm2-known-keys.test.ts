@@ -2,7 +2,7 @@
 import { bigIntToBytes, concatBytes } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import { portableSm2, sm3 } from '../src/index.ts'
-import { opensslSm2 } from '../src/node/index.ts'
+import { opensslSm2 } from '../src/node/openssl-sm2.ts'
 import { x64Sm2 } from '../src/node/x64-sm2.ts'
 import { signSm2Digest, type Sm2KeyPair, Sm2Point, sm2Z } from '../src/sm2.ts'
 import { wasmSm2, wasmSm3 } from '../src/wasm/index.ts'

@@ -8,14 +8,14 @@ import {
   certificatesToPem,
   issueAgency,
   issueChainCa,
-  issueChannelCa,
-  issueChannelLeaf,
   issueLeaf,
   parseCertificate,
   verifyChain,
 } from '../src/certificate/index.ts'
+import { issueChannelCa, issueChannelLeaf } from '../src/certificate/issue.ts'
 import { generateNodeKey, privateKeyToPem } from '../src/key-file/index.ts'
-import { generateRsaKey, rsaKeyFromPem, rsaVerifier } from '../src/node/index.ts'
+import { rsaVerifier } from '../src/node/index.ts'
+import { generateRsaKey, rsaKeyFromPem } from '../src/node/rsa.ts'
 
 /** Yesterday, so that clocks need not agree. */
 const options = { fromMs: systemClock.nowMs() - 86_400_000 }

@@ -2,9 +2,9 @@ import { utf8 } from '@bcos-ts/common'
 import { expect, it } from 'vitest'
 import { certificatesOfFile, certificatesToPem, issueChainCa } from '../src/certificate/index.ts'
 import { encodePem } from '../src/der/index.ts'
+import { encodeSpki } from '../src/key-file/ec-key.ts'
 import {
   encodePkcs8,
-  encodeSpki,
   privateKeyToPem,
   publicKeyFromPem,
   publicKeyToPem,

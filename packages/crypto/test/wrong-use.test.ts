@@ -1,25 +1,22 @@
 /** Wrong sizes, options and orders of calls. The tables in `packages/e2e/test/libraries` cover the types of bytes. */
 import { expect, it } from 'vitest'
 import { blake2F } from '../src/blake2f.ts'
-import { guomiSuite, keccak256, roomForSigners, sm3, standardSuite } from '../src/index.ts'
+import { guomiSuite, keccak256, sm3, standardSuite } from '../src/index.ts'
+import { ecKeyPair, encodeSpki } from '../src/key-file/ec-key.ts'
 import {
-  ecKeyPair,
   encodePkcs12,
   encodePkcs8,
-  encodeSpki,
   privateKeyFromPem,
   sm2KeyPairOf,
 } from '../src/key-file/index.ts'
-import {
-  createSignatureBatches,
-  nodeBlockEngines,
-  nodeSm2,
-  osakaCurves,
-} from '../src/node/index.ts'
+import { createSignatureBatches, nodeSm2, osakaCurves } from '../src/node/index.ts'
+import { nodeBlockEngines } from '../src/node/openssl-ciphers.ts'
+import { roomForSigners } from '../src/signature-batch.ts'
 import { portableSm2, signatureToDer, signSm2Digest } from '../src/sm2.ts'
 import { sm4 } from '../src/sm4.ts'
 import { vrfPublicKey } from '../src/vrf.ts'
-import { wasmSm2, wasmSm3, wasmSm4CbcDecryption } from '../src/wasm/index.ts'
+import { wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
+import { wasmSm4CbcDecryption } from '../src/wasm/sm4-gcm.ts'
 
 const of = (length: number): Uint8Array => new Uint8Array(length).fill(4)
 const keys = ecKeyPair('sm2', of(32))

@@ -3,9 +3,9 @@
  * @module
  */
 import { systemRandom, to0x } from '@bcos-ts/common'
-import { GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
+import type { AccountOverride } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { AccountOverride } from '@bcos-ts/protocol/ports'
 import {
   invalidParams,
   optional,
@@ -17,7 +17,7 @@ import {
   readObject,
   readQuantity,
   refused,
-} from '@bcos-ts/rpc/ethereum'
+} from '@bcos-ts/rpc/internal/ethereum'
 import { EVERYBODY } from './accounts.ts'
 import type { Ledger, Snapshot } from './ledger.ts'
 import type { Miner } from './miner.ts'

@@ -1,6 +1,12 @@
-import { bytesToBigInt, bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
-import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import {
+  bytesToBigInt,
+  bigIntToBytes,
+  concatBytes,
+  EMPTY_BYTES,
+  fromHex,
+} from '@bcos-ts/common/internal'
 import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
+import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 
 /** All that is signed. */
 export interface Unsigned extends EthereumFields {

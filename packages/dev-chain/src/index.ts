@@ -11,4 +11,4 @@
  * ```
  * @module
  */
-export { DEV_CHAIN_ID, type DevChainInit, startDevChain } from './start-dev-chain.ts'
+export { type DevChainInit, startDevChain } from './start-dev-chain.ts'

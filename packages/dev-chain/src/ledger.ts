@@ -1,6 +1,6 @@
-import { assert, Emitter, systemClock, systemTimers, toHex } from '@bcos-ts/common'
-import { applyOverride, createBlockExecutor, leastGas } from '@bcos-ts/executor'
-import { createTxPool, openBlockStore, type RunningTxPool } from '@bcos-ts/ledger'
+import { assert, Emitter, systemClock, systemTimers, toHex } from '@bcos-ts/common/internal'
+import { applyOverride, createBlockExecutor, leastGas } from '@bcos-ts/executor/internal'
+import { createTxPool, openBlockStore, type RunningTxPool } from '@bcos-ts/ledger/internal'
 import {
   type Block,
   type HashText,
@@ -12,8 +12,12 @@ import {
   TransactionStatus,
   TX_COUNT_LIMIT_DEFAULT,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { formerGasPriceKey, GAS_PRICE_KEY, TOTAL_SUPPLY_KEY } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import {
+  formerGasPriceKey,
+  GAS_PRICE_KEY,
+  TOTAL_SUPPLY_KEY,
+} from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountOverride,
   BlockCommitted,
@@ -23,9 +27,9 @@ import type {
   SubmissionOutcome,
   TrackedTables,
   TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import { type InspectedChain, openInspector } from '@bcos-ts/workers'
+import { type InspectedChain, openInspector } from '@bcos-ts/workers/internal'
 import { BlockTime, type TimeMark } from './block-time.ts'
 import { withConsoleLog } from './console-log.ts'
 import type { StorageMark, VersionedStorage } from './versioned-storage.ts'

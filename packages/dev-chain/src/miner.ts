@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { errorOf, every, plainErrorOf, systemTimers } from '@bcos-ts/common'
+import { errorOf, every, plainErrorOf, systemTimers } from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import type { Ledger } from './ledger.ts'
 

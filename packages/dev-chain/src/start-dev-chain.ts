@@ -2,6 +2,7 @@ import {
   assert,
   createMetrics,
   Emitter,
+  integerArgument,
   silentLogger as logger,
   startAll,
   stopAll,
@@ -10,8 +11,7 @@ import {
   systemTimers,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { integerArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 import {
   buildInfo,
@@ -23,7 +23,7 @@ import {
   observation,
   openChain,
   serviceOfGroups,
-} from '@bcos-ts/node'
+} from '@bcos-ts/node/internal'
 import {
   BINARY_VERSION,
   DEFAULT_RULES,
@@ -31,15 +31,15 @@ import {
   type GenesisParameters,
   InvalidGenesisError,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   extensionListsOf,
   extensionsOf,
   extensionsOfNewGroup,
 } from '@bcos-ts/protocol/internal/groups'
-import { JsonRpc, type OwnEthereumMethod } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
+import { JsonRpc, type OwnEthereumMethod } from '@bcos-ts/rpc/internal'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { wellKnownKeys, withImpersonation } from './accounts.ts'
 import { controlMethods } from './control-methods.ts'

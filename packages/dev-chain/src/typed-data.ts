@@ -4,14 +4,14 @@
  */
 import { bigIntToBytes, concatBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { keccak256 } from '@bcos-ts/crypto'
-import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import {
   invalidParams,
   readAddress,
   readBytes,
   readObject,
   unexpected,
-} from '@bcos-ts/rpc/ethereum'
+} from '@bcos-ts/rpc/internal/ethereum'
 
 type Given = JsonValue | undefined
 

@@ -1,4 +1,4 @@
-import { type ByteText, compareText } from '@bcos-ts/common'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 
 interface Version {

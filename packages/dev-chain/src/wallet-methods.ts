@@ -4,9 +4,9 @@
  */
 import { concatBytes, to0x, utf8 } from '@bcos-ts/common'
 import type { Address, CryptoSuite, KeyPair } from '@bcos-ts/protocol'
-import { isSkipped } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { OwnEthereumMethod } from '@bcos-ts/rpc'
+import { isSkipped } from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { OwnEthereumMethod } from '@bcos-ts/rpc/internal'
 import {
   failureOf,
   optional,
@@ -18,7 +18,7 @@ import {
   readQuantity,
   refused,
   unexpected,
-} from '@bcos-ts/rpc/ethereum'
+} from '@bcos-ts/rpc/internal/ethereum'
 import { EVERYBODY, signatureNaming } from './accounts.ts'
 import { encodeTransaction, type Unsigned } from './encode-transaction.ts'
 import type { Miner } from './miner.ts'

@@ -1,8 +1,8 @@
 // @module-tag system
 import { bytesToBigInt } from '@bcos-ts/common'
-import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { Client, generateAccount, Governance, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
 import { startDevChain } from '../src/index.ts'

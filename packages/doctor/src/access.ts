@@ -1,7 +1,7 @@
 import { isBcosError, type Timers } from '@bcos-ts/common'
 import type { NodeFiles } from '@bcos-ts/node'
 import { portAccess, readIssuerKeys } from '@bcos-ts/node/internal'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { httpTransport } from '@bcos-ts/sdk'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { type Finding, ok, warning, wrong } from './finding.ts'

@@ -3,9 +3,9 @@
  * @module
  */
 import { dirname, resolve } from 'node:path'
-import type { MemberView } from '@bcos-ts/alliance'
+import type { MemberView } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
-import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
+import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
 import { type Finding, ok, warning, wrong } from './finding.ts'
 import { checkLinks } from './links.ts'
 import { say } from './messages.ts'

@@ -4,15 +4,15 @@
  */
 import { spawnSync } from 'node:child_process'
 import { statSync } from 'node:fs'
-import { isBucketAddress } from '@bcos-ts/chain-data'
+import { isBucketAddress } from '@bcos-ts/chain-data/internal'
 import type { Clock } from '@bcos-ts/common'
-import { isOrganisation, readSettings } from '@bcos-ts/provision/organisation'
+import { isOrganisation, readSettings } from '@bcos-ts/provision/internal/organisation'
 import {
   type BackupSettings,
   type BackupStatus,
   readBackupSettings,
   readBackupStatus,
-} from '@bcos-ts/recovery'
+} from '@bcos-ts/recovery/internal'
 import { failed, type Finding, ok, warning } from './finding.ts'
 import { say } from './messages.ts'
 

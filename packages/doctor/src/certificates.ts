@@ -3,16 +3,16 @@
  * @module
  */
 import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto'
-import { type Clock, isBcosError, messageOf, toHex } from '@bcos-ts/common'
+import { type Clock, isBcosError, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   type Certificate,
   certificatesFromPem,
   nameText,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
-import type { Credentials } from '@bcos-ts/secure-link'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import { failed, type Finding, ok, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 

@@ -2,7 +2,7 @@
  * Says whether the other members could replace an organisation without its consent, and whether it can give that consent.
  * @module
  */
-import type { ConsentView } from '@bcos-ts/alliance'
+import type { ConsentView } from '@bcos-ts/alliance/internal'
 import { type Finding, ok, warning } from './finding.ts'
 
 const CHECK = 'consent to a new root key'

@@ -3,10 +3,10 @@
  * @module
  */
 import { join } from 'node:path'
-import { genesisHashOf } from '@bcos-ts/chain-data'
+import { genesisHashOf } from '@bcos-ts/chain-data/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GroupSettings, inspectDatabase } from '@bcos-ts/node'
-import { HeadFile } from '@bcos-ts/storage-crud/driver'
+import { HeadFile } from '@bcos-ts/storage-crud/internal/driver'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 

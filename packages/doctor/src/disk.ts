@@ -4,10 +4,9 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
-import { whyNoRoom } from '@bcos-ts/chain-data'
-import { daysUntilFull } from '@bcos-ts/chain-data/internal'
+import { daysUntilFull, whyNoRoom } from '@bcos-ts/chain-data/internal'
 import type { GroupSettings } from '@bcos-ts/node'
-import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell'
+import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell/internal'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 

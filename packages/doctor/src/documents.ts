@@ -1,4 +1,4 @@
-import { isBcosError, recordOf } from '@bcos-ts/common'
+import { isBcosError, recordOf } from '@bcos-ts/common/internal'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'

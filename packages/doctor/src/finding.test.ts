@@ -1,4 +1,4 @@
-import { ConfigUnreadableError, nodeErrorHelp } from '@bcos-ts/node'
+import { ConfigUnreadableError, nodeErrorHelp } from '@bcos-ts/node/internal'
 import { expect, it } from 'vitest'
 import { failed } from './finding.ts'
 

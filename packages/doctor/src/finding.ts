@@ -1,9 +1,9 @@
 import { type ErrorGuide, isBcosError } from '@bcos-ts/common'
-import { nodeErrorHelp } from '@bcos-ts/node'
-import { relayErrorGuide } from '@bcos-ts/relay'
-import { sdkErrorGuide } from '@bcos-ts/sdk'
-import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
-import { cliErrorGuide } from '@bcos-ts/shell'
+import { nodeErrorHelp } from '@bcos-ts/node/internal'
+import { relayErrorGuide } from '@bcos-ts/relay/internal'
+import { sdkErrorGuide } from '@bcos-ts/sdk/internal'
+import { secureLinkErrorGuide } from '@bcos-ts/secure-link/internal'
+import { cliErrorGuide } from '@bcos-ts/shell/internal'
 import { type Message, MESSAGES, say } from './messages.ts'
 
 /** Result of one check. */

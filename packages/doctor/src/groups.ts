@@ -2,15 +2,18 @@
  * Checks the groups of a running node: members, height and progress.
  * @module
  */
-import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
-import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common'
+import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data/internal'
+import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
-import { type NodeFolder } from '@bcos-ts/node'
-import { isAssignedAway } from '@bcos-ts/node/internal'
-import type { ConsensusType } from '@bcos-ts/protocol'
-import type { Stall } from '@bcos-ts/protocol/ports'
-import { forwardedSealers } from '@bcos-ts/provision/organisation'
+import {
+  type GroupSettings,
+  isAssignedAway,
+  type NodeFolder,
+  type StoredGroup,
+} from '@bcos-ts/node/internal'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
+import type { Stall } from '@bcos-ts/protocol/internal/ports'
+import { forwardedSealers } from '@bcos-ts/provision/internal/organisation'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'

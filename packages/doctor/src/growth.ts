@@ -2,17 +2,23 @@
  * Checks whether the storage of a group still suits its size.
  * @module
  */
-import { databaseOf, hasDatabase } from '@bcos-ts/chain-data'
 import {
   archiveProblemOf,
   type ArchiveReader,
   awaitsImport,
+  databaseOf,
+  hasDatabase,
   lastBlockIn,
   lostBlockIn,
   tableBytesOf,
   withStoppedReader,
 } from '@bcos-ts/chain-data/internal'
-import { archiveOf, archivePlaceOf, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
+import {
+  archiveOf,
+  archivePlaceOf,
+  inspectDatabase,
+  type StoredGroup,
+} from '@bcos-ts/node/internal'
 import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { type Ask, numberOf, type RunningNodeView } from './node-rpc.ts'

@@ -2,5 +2,10 @@
  * What the command needs of the doctor. It is not part of the public interface.
  * @module
  */
+export * from './index.ts'
 export { maintenanceNote } from './node-maintenance.ts'
 export { checkKeyFiles } from './key-files.ts'
+export { nodeIdOfPem } from './certificates.ts'
+export type { Finding } from './finding.ts'
+export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.ts'
+export { progressText } from './why-stuck.ts'

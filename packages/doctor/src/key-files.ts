@@ -2,7 +2,7 @@
  * Says which keys of a member are plain files. That is never a warning, because an encrypted volume can protect them unseen.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { findPlainFiles } from '@bcos-ts/provision/internal/encrypt'
 import { memberKeyId, pathIn } from '@bcos-ts/shell/internal/secrets'
 import { type Finding, ok } from './finding.ts'

@@ -1,9 +1,20 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { awaitsImport } from '@bcos-ts/chain-data/internal'
-import { type Clock, isBcosError, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  isBcosError,
+  recordOf,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import { isDenied } from '@bcos-ts/common/internal/files'
-import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import {
+  type NodeFiles,
+  type NodeFolder,
+  openNodeFolder,
+  type StoredGroup,
+} from '@bcos-ts/node/internal'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { checkAccess, checkIssuer, checkRulesInForce } from './access.ts'
 import { examineAlliance, withMemberRemedy, withRecovery } from './alliance.ts'

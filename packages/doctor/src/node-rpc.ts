@@ -1,13 +1,12 @@
-import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import type { NodeFiles } from '@bcos-ts/node'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { httpTransport } from '@bcos-ts/sdk'
-import { ProbeFailedError } from '@bcos-ts/shell'
+import { localTokenOf, ProbeFailedError } from '@bcos-ts/shell/internal'
 /**
  * Requests information from a running node over JSON-RPC.
  * @module
  */
-import { localTokenOf } from '@bcos-ts/shell/internal'
 
 export const TIMEOUT_MS = 5000
 const REFUSED: ReadonlySet<unknown> = new Set([-100_020, -100_021])

@@ -2,10 +2,10 @@
  * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
  * @module
  */
-import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
+import { concatBytes, recordOf, to0x } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'

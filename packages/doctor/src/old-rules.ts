@@ -1,4 +1,4 @@
-import type { NodeFiles, StoredGroup } from '@bcos-ts/node'
+import type { NodeFiles, StoredGroup } from '@bcos-ts/node/internal'
 import { extensionsIncludedIn } from '@bcos-ts/protocol/internal/groups'
 import {
   type ChainIdUse,
@@ -6,7 +6,7 @@ import {
   readExtensions,
   usesOf,
 } from '@bcos-ts/provision/internal'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 /**
  * Finds groups whose rules or settings are less safe than those of a new group (operating/upgrade).

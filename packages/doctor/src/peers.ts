@@ -4,16 +4,16 @@
  */
 import { networkInterfaces } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { endpointOf } from '@bcos-ts/alliance'
+import { endpointOf } from '@bcos-ts/alliance/internal'
 import type { NodeFiles } from '@bcos-ts/node'
-import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
-import type { Credentials } from '@bcos-ts/secure-link'
+import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/internal/ports'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import {
   attemptTls,
   type PeerCertificates,
   type TlsAttempt,
   type TlsFacts,
-} from '@bcos-ts/shell/probe'
+} from '@bcos-ts/shell/internal/probe'
 import type { KnownNode } from './alliance.ts'
 import { nodeIdOfCertificate, nodeIdOfPem, withTokenKey } from './certificates.ts'
 import { type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { parseNodeConfig } from '@bcos-ts/node'
+import { parseNodeConfig } from '@bcos-ts/node/internal'
 import { expect, it, onTestFinished } from 'vitest'
 import { checkManagement, checkPorts } from './ports.ts'
 

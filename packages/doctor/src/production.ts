@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync, realpathSync } from 'node:fs'
-import type { AllianceView, GroupView } from '@bcos-ts/alliance'
+import type { AllianceView, GroupView } from '@bcos-ts/alliance/internal'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import {
@@ -13,9 +13,13 @@ import {
   type Machine,
   thisMachine,
 } from '@bcos-ts/provision/internal/autostart'
-import { isEveryAddress } from '@bcos-ts/provision/internal/organisation'
+import {
+  connectAgent,
+  filesOf,
+  isEveryAddress,
+  readSettings,
+} from '@bcos-ts/provision/internal/organisation'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
-import { connectAgent, filesOf, readSettings } from '@bcos-ts/provision/organisation'
 import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { writeMemberFile } from '@bcos-ts/shell/internal'

@@ -2,10 +2,10 @@
  * Checks how much of its space for documents an organisation has used in each group.
  * @module
  */
-import type { GroupView } from '@bcos-ts/alliance'
+import type { GroupView } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
+import { filesOf, urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { type Finding, ok, warning } from './finding.ts'

@@ -6,9 +6,9 @@ import {
   type MessengerOnEthereum,
   type RelayError,
   relayErrorGuide,
-} from '@bcos-ts/relay'
+} from '@bcos-ts/relay/internal'
 import { findProblemsAndPauses } from '@bcos-ts/relay/internal/partners'
-import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
+import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/internal/settings'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { readAuthority } from '@bcos-ts/shell/internal'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'

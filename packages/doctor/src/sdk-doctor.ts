@@ -1,16 +1,16 @@
-import { type Clock, isBcosError, recordOf, utf8 } from '@bcos-ts/common'
+import { type Clock, isBcosError, recordOf, utf8 } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { ChannelType } from '@bcos-ts/protocol/channel'
-import type { LinkTarget } from '@bcos-ts/protocol/ports'
-import type { Credentials } from '@bcos-ts/secure-link'
-import { readSdkFiles } from '@bcos-ts/shell'
+import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
+import { readSdkFiles } from '@bcos-ts/shell/internal'
 import {
   attemptTls,
   ChannelClient,
   type PeerCertificates,
   type TlsAttempt,
   type TlsFacts,
-} from '@bcos-ts/shell/probe'
+} from '@bcos-ts/shell/internal/probe'
 import { checkCertificates } from './certificates.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 import { listOf, numberOf, parseAnswer, textOf } from './node-rpc.ts'

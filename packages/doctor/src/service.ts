@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common'
+import { type Clock, fromUtf8, messageOf, recordOf } from '@bcos-ts/common/internal'
 import { managedConsoleOf, linkOfConsole } from '@bcos-ts/provision/internal/autostart'
 import { readServiceStatus } from '@bcos-ts/provision/internal/service'
 import {

@@ -4,9 +4,8 @@
  */
 import { connect } from 'node:tls'
 import { type Clock, isBcosError } from '@bcos-ts/common'
-import type { NodeFolder } from '@bcos-ts/node'
-import { checkTlsPair, portAccess } from '@bcos-ts/node/internal'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { checkTlsPair, type NodeFolder, portAccess } from '@bcos-ts/node/internal'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { TIMEOUT_MS } from './node-rpc.ts'

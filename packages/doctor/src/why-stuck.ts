@@ -2,8 +2,8 @@
  * Formats what a node reports about a missing block.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
+import { recordOf } from '@bcos-ts/common/internal'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import { listOf, numberOf, textOf } from './node-rpc.ts'
 
 const ID_DIGITS = 8

@@ -6,7 +6,7 @@ import {
   type GroupMember,
   type HashText,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   awaitedRegulators,
   currentRecord,

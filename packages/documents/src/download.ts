@@ -8,7 +8,7 @@
  * @module
  */
 import { assert, toHex } from '@bcos-ts/common'
-import type { Address, GroupMember, NodeId } from '@bcos-ts/protocol'
+import type { Address, GroupMember, NodeId } from '@bcos-ts/protocol/internal'
 import {
   decodeManifest,
   type DocumentDraft,

@@ -12,7 +12,7 @@ import {
   EMPTY_BYTES,
   fromHex,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { DocumentsInit } from './init.ts'

@@ -8,9 +8,8 @@
  * Invariant: a failure of the disk of this node never counts as a failure of a peer.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
-import type { Address, GroupMember, HashText, NodeId } from '@bcos-ts/protocol'
+import { Backoff, messageOf } from '@bcos-ts/common/internal'
+import type { Address, GroupMember, HashText, NodeId } from '@bcos-ts/protocol/internal'
 import type { DocumentRecord } from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
 import { Download, sourcesOf } from './download.ts'

@@ -9,14 +9,14 @@
  * - A failure of the folder is reported and tried again. It never stops the chain.
  * @module
  */
-import { assert, messageOf, type Startable } from '@bcos-ts/common'
+import { assert, messageOf, type Startable } from '@bcos-ts/common/internal'
 import {
   type Address,
   EXTENSION_KEYS,
   GROUP_MEMBERS_ADDRESS,
   type HashText,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type DocumentCheck,
   type DocumentCopy,

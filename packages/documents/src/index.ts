@@ -4,6 +4,6 @@
  */
 export { backUpDocuments, restoreDocuments } from './files/document-backup.ts'
 export { DocumentFiles } from './files/document-file.ts'
-export { DocumentFolder, type DocumentPlace, idsIn, RESTORED } from './files/document-folder.ts'
+export { DocumentFolder, idsIn, RESTORED } from './files/document-folder.ts'
 export { assertDocumentKey, openDocumentKey, writeDocumentKey } from './files/document-key.ts'
 export { GroupDocuments } from './group-documents.ts'

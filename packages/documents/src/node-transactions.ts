@@ -3,8 +3,7 @@
  * signs them with its own key. The reconciler asks again until the chain shows the effect, so this module spaces the repetitions.
  * @module
  */
-import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import { Backoff, bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import { type Address, type HashText, signTransaction } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'

@@ -10,8 +10,7 @@
  *   a peer: the fetcher does that.
  * @module
  */
-import { assert, messageOf } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import { assert, Backoff, messageOf } from '@bcos-ts/common/internal'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import {
   type DocumentCheck,

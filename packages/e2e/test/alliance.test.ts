@@ -1,7 +1,7 @@
 // @module-tag long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeInvitation, encodeInvitation, type HistoryEvent } from '@bcos-ts/alliance'
+import { decodeInvitation, encodeInvitation, type HistoryEvent } from '@bcos-ts/alliance/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM } from '../../crypto/test/soft-token.ts'

@@ -7,7 +7,7 @@ import {
   type Ports,
   prepareChain,
   startNodes,
-} from '@bcos-ts/provision'
+} from '@bcos-ts/provision/internal'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { sharedRsaKey } from '../../provision/test/support.ts'
 

@@ -4,17 +4,21 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
+import {
+  type KeyManager,
+  startKeyManager,
+  SuperKeys,
+} from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { startNode, startQueryServer } from '@bcos-ts/node'
+import { startNode, startQueryServer } from '@bcos-ts/node/internal'
 import {
   type NodeProcess,
   parseHostList,
   prepareChain,
   startNodes,
   until,
-} from '@bcos-ts/provision'
+} from '@bcos-ts/provision/internal'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

@@ -1,6 +1,5 @@
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { until } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
+import { allConnected, until } from '@bcos-ts/provision/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'

@@ -16,12 +16,17 @@ import { utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNode } from '@bcos-ts/node'
-import { decodeList, encodeList, encodeSignatures, decodeSignatures } from '@bcos-ts/protocol'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import {
+  decodeList,
+  encodeList,
+  encodeSignatures,
+  decodeSignatures,
+} from '@bcos-ts/protocol/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
-import { BlockArchive, writeArchive } from '@bcos-ts/storage-crud/archive'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { BlockArchive, writeArchive } from '@bcos-ts/storage-crud/internal/archive'
 import { reservePorts, startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

@@ -7,8 +7,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, HANG_MS } from '@bcos-ts/common/internal/testing'
-import { NodeProcess, until } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
+import { allConnected, NodeProcess, until } from '@bcos-ts/provision/internal'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   type DatabaseServer,

@@ -10,7 +10,7 @@ import { promisify } from 'node:util'
 import { systemClock } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { compiledContract } from '@bcos-ts/relay'
 import {
   addressOf,

@@ -5,8 +5,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
-import { messageOf, recordOf, systemClock } from '@bcos-ts/common'
+import {
+  type KeyManager,
+  startKeyManager,
+  SuperKeys,
+} from '@bcos-ts/chain-data/internal/key-manager'
+import { messageOf, recordOf, systemClock } from '@bcos-ts/common/internal'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -1,12 +1,15 @@
 // @module-tag system
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
+import {
+  type KeyManager,
+  startKeyManager,
+  SuperKeys,
+} from '@bcos-ts/chain-data/internal/key-manager'
 import { bytesToText, systemClock, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { until } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
+import { allConnected, until } from '@bcos-ts/provision/internal'
 import { accountOf, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

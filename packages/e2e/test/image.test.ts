@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { COMPILERS } from '@bcos-ts/solidity'
+import { COMPILERS } from '@bcos-ts/solidity/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { installedPackages, isLocked } from './untested-packages.ts'
 

@@ -6,7 +6,7 @@ import { textToUtf8 } from '@bcos-ts/common'
 import { eventually } from '@bcos-ts/common/internal/testing'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
-import { type NodeProcess, parseHostList, startNodes } from '@bcos-ts/provision'
+import { type NodeProcess, parseHostList, startNodes } from '@bcos-ts/provision/internal'
 import {
   addressOf,
   Client,

@@ -1,10 +1,9 @@
 // @module-tag long
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
+import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock } from '@bcos-ts/common'
-import { parseHostList, renewCertificates, until } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
+import { allConnected, parseHostList, renewCertificates, until } from '@bcos-ts/provision/internal'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

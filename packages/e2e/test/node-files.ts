@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 
 /** Sets keys such as `sync.snapshot_from` in a file of a node, as an operator does. */
 export function setKeys(file: string, values: Readonly<Record<string, string | number>>): void {

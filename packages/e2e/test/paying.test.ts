@@ -2,7 +2,7 @@
 /** One payment through the console, the wallet of the browser and the service, before and after a vote replaces the auditor. */
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import { main, Terminal } from '@bcos-ts/cli'
+import { main, Terminal } from '@bcos-ts/cli/internal'
 import { systemClock, systemTimers, to0x } from '@bcos-ts/common'
 import {
   allowHiddenAuditor,

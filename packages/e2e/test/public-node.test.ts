@@ -6,7 +6,11 @@ import { request } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { type KeyManager, startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
+import {
+  type KeyManager,
+  startKeyManager,
+  SuperKeys,
+} from '@bcos-ts/chain-data/internal/key-manager'
 import { fromHex, systemClock } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import {
@@ -15,13 +19,12 @@ import {
   startDevNode,
   type StartedNode,
   startNode,
-} from '@bcos-ts/node'
-import { withKeys } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/node/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { accountOf, Client, httpTransport, Tables } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { serveHttp } from '@bcos-ts/secure-link/http'
-import { nodeTransport } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, nodeTransport } from '@bcos-ts/shell/internal'
 import { startWebConsole } from '@bcos-ts/web'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'

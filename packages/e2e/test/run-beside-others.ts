@@ -6,7 +6,7 @@
 import { resolve } from 'node:path'
 import process, { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import { wholeNumber } from '@bcos-ts/shell'
+import { wholeNumber } from '@bcos-ts/shell/internal'
 import { startCometBft } from './others/cometbft.ts'
 import { startAnvil, startGeth, startOwn, useHardhat } from './others/ethereum.ts'
 import { type OtherChain, throughputOf } from './others/load.ts'

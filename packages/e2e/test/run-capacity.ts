@@ -9,7 +9,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { monotonicClock, toHex, utf8 } from '@bcos-ts/common'
+import { monotonicClock, toHex, utf8 } from '@bcos-ts/common/internal'
 import { sha256, standardSuite as suite } from '@bcos-ts/crypto'
 import { reportFigures } from '../../../scripts/figures/report.mjs'
 import { TestAlliance } from './alliance/fixture.ts'

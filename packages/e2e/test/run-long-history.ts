@@ -7,7 +7,7 @@
  * and repaid, a declined offer and a payment, all in hidden money. Each figure is the median processor time of the whole process.
  */
 import { parseArgs } from 'node:util'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import type { Operation, Statement } from '@bcos-ts/service/internal'
 import { startAlliance } from './member/alliances.ts'
 import { time } from './member/system.ts'

@@ -14,7 +14,9 @@ const FOLDER = new URL('member/shortcuts/', import.meta.url).href
 /** These modules save processor time, or let leaders cheat. All others import them in place of the originals. */
 const SHORTCUTS = {
   '@bcos-ts/crypto/node': `${FOLDER}suites.ts`,
+  '@bcos-ts/crypto/internal/node': `${FOLDER}suites.ts`,
   '@bcos-ts/ledger': `${FOLDER}ledger.ts`,
+  '@bcos-ts/ledger/internal': `${FOLDER}ledger.ts`,
   '@bcos-ts/rpc/http': `${FOLDER}rpc-server.ts`,
   '@bcos-ts/sdk/internal': `${FOLDER}rpc-client.ts`,
 }

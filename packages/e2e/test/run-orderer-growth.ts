@@ -12,7 +12,7 @@ import { memoryUsage, stdout } from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { createOrderer, type Replica } from '@bcos-ts/consensus/orderer'
-import { wholeNumber } from '@bcos-ts/shell'
+import { wholeNumber } from '@bcos-ts/shell/internal'
 import { openRecordStore } from '@bcos-ts/storage-crud/level'
 import { keyValues, writeOf } from './orderer/key-values.ts'
 

@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   askEverything,

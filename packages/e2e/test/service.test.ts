@@ -3,9 +3,14 @@
 import { createHmac } from 'node:crypto'
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep, systemTimers } from '@bcos-ts/common'
+import { sleep, systemTimers } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
-import { type HttpListener, readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import {
+  type HttpListener,
+  readBody,
+  sendJson,
+  serveHttp,
+} from '@bcos-ts/secure-link/internal/http'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { TestAlliance } from './alliance/fixture.ts'

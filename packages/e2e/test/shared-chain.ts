@@ -6,8 +6,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
-import { type NodeProcess, until } from '@bcos-ts/provision'
-import { allConnected } from '@bcos-ts/provision/internal'
+import { allConnected, type NodeProcess, until } from '@bcos-ts/provision/internal'
 import type { Client } from '@bcos-ts/sdk'
 import { allowManagement, startTestChain, type TestChain } from './chain-kit.ts'
 

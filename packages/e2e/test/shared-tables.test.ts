@@ -8,7 +8,7 @@ import {
   newRow,
   ownTable,
   putRow,
-} from '@bcos-ts/precompiled'
+} from '@bcos-ts/precompiled/internal'
 import { Client, Contract, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
 import { counter } from '../../precompiled/test/counter.ts'

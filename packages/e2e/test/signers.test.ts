@@ -2,7 +2,7 @@
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { checkSyncedBlock, committeeOf } from '@bcos-ts/consensus'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { signersOf } from '@bcos-ts/light-client'
+import { signersOf } from '@bcos-ts/light-client/internal'
 import { type Block, type BlockSignature, type CryptoSuite, hashHeader } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { SignatureCheck } from '../../chain-data/src/verify/signature-check.ts'

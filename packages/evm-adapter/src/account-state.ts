@@ -1,21 +1,21 @@
 import {
   assert,
+  bytesArgument,
   bytesToText,
   type ByteText,
   EMPTY_BYTES,
   fromHex,
   textToBytes,
   toHex,
-} from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import {
   accountTable,
   type Address,
   DEFAULT_RULES,
   type VersionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountState,
   CreateAccountState,
@@ -24,7 +24,7 @@ import type {
   Table,
   VmCode,
   Writer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { DecimalMemo } from './decimal-memo.ts'
 import { SizedCache } from './sized-cache.ts'
 

@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, messageOf } from '@bcos-ts/common/internal'
 import type { EvmErrorCode } from './error-guide.ts'
 import type { EvmFailure } from './standalone/calls.ts'
 

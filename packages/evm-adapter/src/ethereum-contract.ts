@@ -2,7 +2,7 @@
  * Shared parts of Ethereum's precompiled contracts, for all chain versions.
  * @module
  */
-import { bytesToBigInt, concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 
 /** Cryptographic functions of the contracts. They return `undefined` for invalid input. */
 export interface EthereumCrypto {

@@ -1,6 +1,6 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { executeMessage } from '@bcos-ts/executor/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import type { OsakaCrypto } from './ethereum-contract.ts'
 import type { InterpreterInit } from './interpreter/interpreter.ts'

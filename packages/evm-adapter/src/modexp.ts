@@ -2,7 +2,7 @@
  * Ethereum's contract for modular powers, at address 5.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { slice, wordAt } from './ethereum-contract.ts'
 import { longPower } from './interpreter/words.ts'
 

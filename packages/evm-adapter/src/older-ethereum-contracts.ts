@@ -2,7 +2,7 @@
  * Ethereum's contracts on chains before 2.6 (protocol/cryptography §2, protocol/native-contracts §12).
  * @module
  */
-import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import {
   type EthereumContract,

@@ -2,7 +2,7 @@
  * The precompiled contracts of Osaka, at 0x01 to 0x11 and 0x100. `node/bench/slowest-block.ts` measures their factors of work.
  * @module
  */
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
 import {
   type EthereumContract,
   type EthereumCrypto,

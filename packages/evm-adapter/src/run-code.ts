@@ -1,7 +1,12 @@
-import { bareHex, EMPTY_BYTES } from '@bcos-ts/common'
-import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
-import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
+import type {
+  VmHost,
+  VmMessage,
+  VmResult,
+  VmTransactionContext,
+} from '@bcos-ts/protocol/internal/ports'
 import { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 import { adviceOnCode } from './standalone/advice.ts'
 import { refuse, toBytes } from './standalone/arguments.ts'

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { afterEach, describe, expect, it, vi } from 'vitest'

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import { sm3, standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import type {

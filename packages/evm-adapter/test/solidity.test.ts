@@ -1,7 +1,7 @@
 import { bigIntToBytes, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
-import { decodeErrorText } from '@bcos-ts/protocol/abi'
+import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import type { VirtualMachine } from '@bcos-ts/protocol/ports'
 import { Common, Hardfork, Mainnet } from '@ethereumjs/common'
 import { createEVM, type EVM } from '@ethereumjs/evm'

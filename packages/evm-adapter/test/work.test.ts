@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import type { VirtualMachine } from '@bcos-ts/protocol/ports'

@@ -3,10 +3,17 @@
  * Ethereum's rules for what a failed call costs, so that an engine of Ethereum can be compared with. What a failure costs
  * on a BCOS chain is the executor's business, and proven there.
  */
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import {
+  bigIntToBytes,
+  concatBytes,
+  EMPTY_BYTES,
+  fromHex,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
-import { encodeBytes, encodeInteger, encodeList, type LogEntry } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList, type LogEntry } from '@bcos-ts/protocol/internal'
 import type {
   AccountState,
   EthereumContracts,
@@ -18,7 +25,7 @@ import type {
   VmMessage,
   VmResult,
   VmTransactionContext,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 
 export const ORIGIN = '22'.repeat(20)

@@ -2,7 +2,7 @@
  * The program of the thread.
  * @module
  */
-import { serveThread } from '@bcos-ts/common/threads'
+import { serveThread } from '@bcos-ts/common/internal/threads'
 import { openLibrary } from './library.ts'
 
 await serveThread(openLibrary)

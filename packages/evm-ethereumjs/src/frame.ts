@@ -3,7 +3,7 @@
  * @module
  */
 import type { Address } from '@bcos-ts/protocol'
-import type { NestedResult, VmMessage, VmResult, VmTurn } from '@bcos-ts/protocol/ports'
+import type { NestedResult, VmMessage, VmResult, VmTurn } from '@bcos-ts/protocol/internal/ports'
 import type { FrameRequest, Host, HostCall, Step } from './messages.ts'
 
 type Results<TCalls extends readonly HostCall[]> = {

@@ -3,7 +3,7 @@
  * library. Accounts are the host's, so instructions that only read or change one ask it directly.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import type { CallKind } from '@bcos-ts/protocol/ports'
 import type { Common } from '@ethereumjs/common'

@@ -3,9 +3,16 @@
  * journal and calls are replaced by questions to the host.
  * @module
  */
-import { assert, bigIntToBytes, bytesToBigInt, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { type Address, ZERO_HASH } from '@bcos-ts/protocol'
-import { delegationCode } from '@bcos-ts/protocol/ethereum'
+import {
+  assert,
+  bigIntToBytes,
+  bytesToBigInt,
+  EMPTY_BYTES,
+  fromHex,
+  toHex,
+} from '@bcos-ts/common/internal'
+import { type Address, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { delegationCode } from '@bcos-ts/protocol/internal/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
 import { Common, Hardfork, Mainnet } from '@ethereumjs/common'
 import {

@@ -3,7 +3,7 @@
  * @module
  */
 import { copyOfArgument } from '@bcos-ts/common/internal'
-import { Thread, ThreadEndedError } from '@bcos-ts/common/threads'
+import { Thread, ThreadEndedError } from '@bcos-ts/common/internal/threads'
 import type {
   EthereumHost,
   EthereumMachine,
@@ -13,7 +13,7 @@ import type {
   VmFrame,
   VmMessage,
   VmTurn,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { FrameRequest, HostCall, Remote, Step } from './messages.ts'
 
 const NAME = '@ethereumjs/evm'

@@ -8,7 +8,7 @@ import type {
   VmMessage,
   VmTransactionContext,
   VmTurn,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 type Functions = Omit<
   EthereumHost,

@@ -3,7 +3,14 @@
  * (protocol/contract-creation §2, protocol/execution §3, §7, protocol/native-contracts §5, protocol/execution §16).
  * @module
  */
-import { assert, concatBytes, EMPTY_BYTES, fromHex, bigIntToBytes, toHex } from '@bcos-ts/common'
+import {
+  assert,
+  concatBytes,
+  EMPTY_BYTES,
+  fromHex,
+  bigIntToBytes,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type Address,
   type CryptoSuite,
@@ -13,7 +20,7 @@ import {
   type LogEntry,
   SystemTableName,
   TransactionStatus as Status,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import type {
   Deadline,
@@ -25,7 +32,7 @@ import type {
   VmResult,
   VmStatus,
   VmTransactionContext,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { runPrecompiled } from './ownership.ts'
 import { type Mark, Substate } from './substate.ts'
 import { errorOutput, noteOfNativeCall, type World } from './world.ts'

@@ -1,4 +1,4 @@
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 
 /** A system configuration value that applies to the block in execution (protocol/permissions §1). */

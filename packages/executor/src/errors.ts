@@ -1,5 +1,5 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
-import type { Hazard, UnsafeTransaction, WorkExcess } from '@bcos-ts/protocol/ports'
+import type { Hazard, UnsafeTransaction, WorkExcess } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutorErrorCode } from './error-guide.ts'
 
 export type { ExecutorErrorCode }

@@ -9,7 +9,7 @@ import {
   receiptsRoot,
   type Transaction,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import type { BlockNotes } from '@bcos-ts/protocol/internal/contracts'
 import type {
@@ -26,7 +26,7 @@ import type {
   ImportResult,
   SenderStanding,
   TrackedTables,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeCall } from './execute-call.ts'

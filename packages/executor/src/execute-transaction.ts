@@ -2,8 +2,7 @@
  * Executes one transaction, from its checks to its receipt (protocol/execution).
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
   GROUP_MEMBERS_ADDRESS,
@@ -11,9 +10,9 @@ import {
   TransactionStatus as Status,
   ZERO_ADDRESS,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
-import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/ports'
+import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/internal/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import { runTransaction } from './ethereum/transaction.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'

@@ -1,4 +1,4 @@
-import { type Address, SystemTableName } from '@bcos-ts/protocol'
+import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
 import type { GasCharging } from './world.ts'

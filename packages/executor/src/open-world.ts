@@ -5,8 +5,8 @@ import {
   DEFAULT_RULES,
   TX_GAS_LIMIT_DEFAULT,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   CreateAccountState,
   EthereumContracts,
@@ -14,7 +14,7 @@ import type {
   NativeSession,
   StateTables,
   VirtualMachine,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { committedConfig } from './committed-config.ts'
 import { OlderPartError } from './errors.ts'
 import { withExtension } from './ethereum/open-extension.ts'

@@ -2,11 +2,11 @@
  * What the extension `ownership` changes in the execution of a transaction (protocol/ownership §4, §5).
  * @module
  */
-import { EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
-import { type Address, EXTENSION_KEYS, type LogEntry } from '@bcos-ts/protocol'
+import { EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { type Address, EXTENSION_KEYS, type LogEntry } from '@bcos-ts/protocol/internal'
 import { SUCCESSOR_EVENT, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
-import type { SuccessorCall } from '@bcos-ts/protocol/ports'
+import type { SuccessorCall } from '@bcos-ts/protocol/internal/ports'
 import { committedConfig } from './committed-config.ts'
 import type { ExecutableTransaction } from './executable.ts'
 import type { World } from './world.ts'

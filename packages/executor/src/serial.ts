@@ -1,4 +1,4 @@
-import type { BlockTrace, TouchedCell, TrackedTables } from '@bcos-ts/protocol/ports'
+import type { BlockTrace, TouchedCell, TrackedTables } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeTransaction } from './execute-transaction.ts'
 import type { World } from './world.ts'

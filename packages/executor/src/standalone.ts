@@ -2,7 +2,7 @@
  * Executes calls and transactions on accounts alone: without blocks, tables, built-in native contracts and fees.
  * @module
  */
-import { DEFAULT_RULES, type LogEntry } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type LogEntry } from '@bcos-ts/protocol/internal'
 import {
   type AccountState,
   type EthereumAccountState,
@@ -10,7 +10,7 @@ import {
   NO_TABLES,
   type VmMessage,
   type VmTransactionContext,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { CallFrames } from './call-frame.ts'
 import { Frames } from './ethereum/frames.ts'
 import { Host } from './ethereum/host.ts'

@@ -12,12 +12,12 @@ import {
   rightsKey,
   type Transaction,
   TransactionStatus as Status,
-} from '@bcos-ts/protocol'
-import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
-import type { ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
+import type { ImportResult, SenderStanding } from '@bcos-ts/protocol/internal/ports'
 import { committedConfig } from './committed-config.ts'
 import { feeOf } from './ethereum/fees.ts'
 import { leastGas } from './ethereum/least-gas.ts'

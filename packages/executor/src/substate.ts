@@ -1,4 +1,4 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'

@@ -5,7 +5,7 @@
  * ordinary instructions.
  * @module
  */
-import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
 import type {
   ExecutionOptions,
   Hazard,
@@ -14,7 +14,7 @@ import type {
   VmCode,
   VmMessage,
   WorkWatch,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
+import { EMPTY_BYTES, textToBytes } from '@bcos-ts/common/internal'
 import type {
   Address,
   BlockHeader,
@@ -7,9 +7,9 @@ import type {
   NodeId,
   VersionRules,
 } from '@bcos-ts/protocol'
-import { encodeErrorText } from '@bcos-ts/protocol/abi'
-import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import { encodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import { type ExecutionNote, hiddenNoteOf } from '@bcos-ts/protocol/internal/contracts'
+import type { AccessListEntry } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type {
   AccountState,
@@ -23,7 +23,7 @@ import type {
   VmMessage,
   VmStatus,
   VmTracer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { WorkMeter } from './work.ts'
 
 /** The header fields that contracts see. With the extension `ethereum`, they also see the sealer: see {@link sealerOf}. */

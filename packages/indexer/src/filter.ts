@@ -2,7 +2,7 @@
  * Reads the filters of clients. An unknown condition is refused, because to ignore it would give a wrong answer.
  * @module
  */
-import { bareHex, fromHex, recordOf } from '@bcos-ts/common'
+import { bareHex, fromHex, recordOf } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { InvalidFilterError } from './errors.ts'
 import { exactly, type KeyCondition, keyOf } from './store/search-keys.ts'

@@ -10,9 +10,13 @@ import {
   recordOf,
   type Startable,
   stopAll,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
-import { type ChainIndex, INDEX_METHODS, type ReportDatabase } from '@bcos-ts/protocol/ports'
+import {
+  type ChainIndex,
+  INDEX_METHODS,
+  type ReportDatabase,
+} from '@bcos-ts/protocol/internal/ports'
 import { indexFolder } from './index-place.ts'
 import { createIndexer, type Indexer } from './indexer.ts'
 import { type BlockClient, rpcSource } from './sources/rpc-source.ts'

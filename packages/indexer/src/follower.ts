@@ -13,9 +13,9 @@ import {
   systemClock,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
-import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/ports'
+import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/internal/ports'
 import type { BlockSource } from './block-source.ts'
 import { IndexUnavailableError, OtherChainError } from './errors.ts'
 import { ARCHIVED_FORMAT, FIRST_FORMAT, FORMAT, IndexData, readHead } from './index-data.ts'

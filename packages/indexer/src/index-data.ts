@@ -2,11 +2,11 @@
  * The content of an index: what a block adds to it, and where each query looks.
  * @module
  */
-import { rangeToHex } from '@bcos-ts/common'
-import { type CryptoSuite, type HashText, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { rangeToHex } from '@bcos-ts/common/internal'
+import { type CryptoSuite, type HashText, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
-import type { ByteStore, IndexedAddress } from '@bcos-ts/protocol/ports'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import type { ByteStore, IndexedAddress } from '@bcos-ts/protocol/internal/ports'
 import type { SourceGenesis } from './block-source.ts'
 import { addressOf, Filter } from './filter.ts'
 import { Balances } from './lists/balances.ts'

@@ -1,6 +1,10 @@
 import { rm } from 'node:fs/promises'
 import type { ByteStore, StoreCipher } from '@bcos-ts/protocol/ports'
-import { checkedStore, createLevelByteStore, encryptedStore } from '@bcos-ts/storage-crud/bytes'
+import {
+  checkedStore,
+  createLevelByteStore,
+  encryptedStore,
+} from '@bcos-ts/storage-crud/internal/bytes'
 
 const CACHE_BYTES = 4_194_304
 

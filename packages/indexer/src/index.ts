@@ -16,16 +16,8 @@
  * ```
  * @module
  */
-export type { BlockSource, SourceBlock, SourceGenesis } from './block-source.ts'
-export { type IndexErrorCode, indexErrorGuide } from './error-guide.ts'
-export { IndexError, IndexUnavailableError, InvalidFilterError, OtherChainError } from './errors.ts'
-export type { IndexerInit } from './follower.ts'
-export { indexFolder, type IndexPlace } from './index-place.ts'
-export { createIndexer, type Indexer } from './indexer.ts'
-export { chainSource, type ChainSourceInit } from './sources/chain-source.ts'
-export type { ReplayInit } from './sources/replay.ts'
-export { IndexDraft } from './rebuild.ts'
-export { type BlockClient, rpcSource } from './sources/rpc-source.ts'
-export { type IndexOwner, type IndexThread, serveIndexThread } from './thread/serve-index.ts'
-export type { PackedBlock } from './thread/packed-block.ts'
-export { createThreadedIndexer, type ThreadedIndexerInit } from './thread/threaded-indexer.ts'
+export { indexFolder } from './index-place.ts'
+export { createIndexer } from './indexer.ts'
+export { chainSource } from './sources/chain-source.ts'
+export { rpcSource } from './sources/rpc-source.ts'
+export { createThreadedIndexer } from './thread/threaded-indexer.ts'

@@ -6,7 +6,7 @@ import {
   type Startable,
   startAll,
   systemTimers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type FollowerInit, type IndexerInit } from './follower.ts'

@@ -2,6 +2,7 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export * from './index.ts'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 
 /** Whether the stopped index in a folder has moved volumes into an archive. */
@@ -17,3 +18,9 @@ export async function hasArchivedVolumes(path: string, cipher?: StoreCipher): Pr
     await store.stop()
   }
 }
+export { indexErrorGuide } from './error-guide.ts'
+export type { IndexerInit } from './follower.ts'
+export type { Indexer } from './indexer.ts'
+export type { ChainSourceInit } from './sources/chain-source.ts'
+export { IndexDraft } from './rebuild.ts'
+export { type IndexOwner, serveIndexThread } from './thread/serve-index.ts'

@@ -2,14 +2,14 @@
  * Serves the indexes of a node that has none, such as a C++ node.
  * @module
  */
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
+import { isBcosError, parseJsonText } from '@bcos-ts/common/internal'
 import {
   type Exchange,
   type HttpListener,
   readBody,
   sendJson,
   serveHttp,
-} from '@bcos-ts/secure-link/http'
+} from '@bcos-ts/secure-link/internal/http'
 import { FollowedNode, type FollowedNodeInit, type NodeClient } from './followed-node.ts'
 
 export { FollowedNode, type FollowedNodeInit, type NodeClient }

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf } from '@bcos-ts/common/internal'
 import type { IndexData } from './index-data.ts'
 import type { IndexArchive } from './store/archived-volumes.ts'
 

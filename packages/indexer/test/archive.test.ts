@@ -5,7 +5,8 @@ import { ManualClock, until } from '@bcos-ts/common/internal/testing'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import type { ByteStore, ChainIndex } from '@bcos-ts/protocol/ports'
 import { expect, it, onTestFinished } from 'vitest'
-import { createIndexer, type IndexerInit } from '../src/index.ts'
+import type { IndexerInit } from '../src/follower.ts'
+import { createIndexer } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
 import {
   addressOf,

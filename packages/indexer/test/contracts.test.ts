@@ -1,6 +1,6 @@
-import { concatBytes, EMPTY_BYTES, fromHex, utf8 } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { concatBytes, EMPTY_BYTES, fromHex, utf8 } from '@bcos-ts/common/internal'
 import { type AbiItem, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { expect, it, onTestFinished } from 'vitest'
 import { withAllPages } from './all-pages.ts'
 import {

@@ -5,17 +5,14 @@
 import { bigIntToBytes, type Clock, fromHex, utf8 } from '@bcos-ts/common'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/abi'
+import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/internal/abi'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
-import {
-  type BlockSource,
-  createIndexer,
-  type Indexer,
-  type IndexPlace,
-  type SourceBlock,
-} from '../src/index.ts'
+import type { BlockSource, SourceBlock } from '../src/block-source.ts'
+import type { IndexPlace } from '../src/index-place.ts'
+import { createIndexer } from '../src/index.ts'
+import type { Indexer } from '../src/indexer.ts'
 
 export const suite = (await createNodeSuites()).standard
 export const START_MS = 1_800_000_000_000

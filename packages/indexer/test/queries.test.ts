@@ -2,7 +2,7 @@ import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Indexer } from '../src/index.ts'
+import type { Indexer } from '../src/indexer.ts'
 import { addressOf, busyBlock, indexOf, LEDGER, START_MS, TOKEN } from './made-chain.ts'
 
 /** More than one volume of transactions and of events. */

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { createLogger, systemTimers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { expect, it, onTestFinished } from 'vitest'
-import { createThreadedIndexer, type Indexer } from '../src/index.ts'
+import { createThreadedIndexer } from '../src/index.ts'
+import type { Indexer } from '../src/indexer.ts'
 import { withAllPages } from './all-pages.ts'
 import {
   addressOf,

@@ -1,4 +1,4 @@
-import { createTxPool, type RunningTxPool } from '@bcos-ts/ledger'
+import { createTxPool, type RunningTxPool } from '@bcos-ts/ledger/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { bench, describe } from 'vitest'
 import {

@@ -20,7 +20,7 @@ import type {
   SyncedBlockVerdict,
   Synchronizer,
   TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { type BlockCommitter, createBlockCommitter } from './committer.ts'
 import { type StopLimit, stopParts } from './stop-parts.ts'
 import { WrittenBlocks } from './sync/difference/written-blocks.ts'

@@ -11,7 +11,7 @@ import {
   type Startable,
   systemClock,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type CryptoSuite,
@@ -19,8 +19,8 @@ import {
   type NodeId,
   signTransaction,
 } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import { ETHEREUM_CHAIN_ID_KEY, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import {
   type BlockStore,
   P2pModule,

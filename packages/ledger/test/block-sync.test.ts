@@ -5,7 +5,7 @@ import {
   encodeSyncPacket,
   type NodeStatus,
   type SyncPacket,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import { type Block, decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

@@ -3,8 +3,8 @@
  * other packages bring is modelled here: one native contract that changes the members, and an engine that
  * wants a quorum of signatures.
  */
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { nodeIdOf } from '@bcos-ts/crypto'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
+import { nodeIdOf } from '@bcos-ts/crypto/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
 import { createBlockExecutor } from '@bcos-ts/executor'
@@ -22,7 +22,7 @@ import {
   type Transaction,
   type TransactionFields,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type {
   BlockExecutor,
   BlockStore,

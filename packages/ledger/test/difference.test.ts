@@ -1,7 +1,11 @@
 import { toHex } from '@bcos-ts/common'
-import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
+import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
-import { type ExecutionDifference, type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
+import {
+  type ExecutionDifference,
+  type P2pMessage,
+  protocolIdOf,
+} from '@bcos-ts/protocol/internal/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { GROUP_ID, membershipChange, propose, sign, testNodes, transaction } from './chain-kit.ts'
 import { SimHub } from './sim-network.ts'

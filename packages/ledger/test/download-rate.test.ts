@@ -1,6 +1,6 @@
 // @module-tag system
-import { sleep } from '@bcos-ts/common'
-import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
+import { sleep } from '@bcos-ts/common/internal'
+import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

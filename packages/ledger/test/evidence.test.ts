@@ -1,6 +1,6 @@
 /** The newest block of an idle chain, at a node that hears only one sealer of four. */
 import { equalBytes, toHex } from '@bcos-ts/common'
-import { DEFAULT_RULES, withHiddenTransfers } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import { type TestChain, testEngine, testNodes } from './chain-kit.ts'
 import { SimHub } from './sim-network.ts'

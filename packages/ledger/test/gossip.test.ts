@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
-import { inlineSignatureBatches } from '@bcos-ts/crypto'
-import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
+import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
+import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import {
   decodeTransaction,
   encodeTransactionList,
@@ -8,7 +8,7 @@ import {
   type SignatureBatches,
   splitTransactionList,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'

@@ -6,9 +6,9 @@ import {
   type Group,
   type GroupInit,
   GroupStoppedError,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { ConsensusEngine, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { ConsensusEngine, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
 import {
   CHAIN_ID,

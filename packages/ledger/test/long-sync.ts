@@ -3,7 +3,7 @@
  * started anew. For a test of fitting size, and for the long run of `run-long-sync.ts`.
  */
 import { assert, type Logger } from '@bcos-ts/common'
-import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
+import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage, TableStorage } from '@bcos-ts/protocol/ports'
 import { mine, openTestChain, suite, testNodes, transaction } from './chain-kit.ts'

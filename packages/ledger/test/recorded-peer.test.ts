@@ -4,7 +4,7 @@ import {
   createSynchronizer,
   createTxPool,
   decodeSyncPacket,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { protocolIdOf } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'

@@ -1,6 +1,6 @@
 /** Screening at a node that lacks a block or a contract (protocol/shares §8). */
 import { assert, fromHex } from '@bcos-ts/common'
-import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
+import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import type { NodeId, Transaction } from '@bcos-ts/protocol'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'

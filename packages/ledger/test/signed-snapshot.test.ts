@@ -1,6 +1,6 @@
 /** A member changes each part of the headers and blocks that lead to a snapshot. A new node learns the true sealers, or refuses. */
 import { toHex } from '@bcos-ts/common'
-import { type Block, encodeHeader, hashHeader } from '@bcos-ts/protocol'
+import { type Block, encodeHeader, hashHeader } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import { assertSigned } from '../src/chain/sealer-check.ts'

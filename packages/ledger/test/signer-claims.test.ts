@@ -1,8 +1,8 @@
 // @module-tag system
 /** What nodes of this implementation tell each other of who signed, and what becomes of lies. */
 import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
-import { type BatchSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto'
-import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
+import { type BatchSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto/internal'
+import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
 import {
   decodeTransaction,
   encodeSigned,
@@ -10,7 +10,7 @@ import {
   type NodeId,
   type SignatureBatches,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { GROUP_ID, suite, testNodes, transaction } from './chain-kit.ts'

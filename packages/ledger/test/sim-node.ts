@@ -8,9 +8,14 @@ import {
   type SynchronizerComponents,
   type SynchronizerInit,
   WrittenBlocks,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
-import type { BlockExecutor, CppSealers, Synchronizer, TableStorage } from '@bcos-ts/protocol/ports'
+import type {
+  BlockExecutor,
+  CppSealers,
+  Synchronizer,
+  TableStorage,
+} from '@bcos-ts/protocol/internal/ports'
 import {
   CHAIN_ID,
   GROUP_ID,

@@ -2,8 +2,7 @@
  * Asks a node for headers and verifies them. The node need not be trusted.
  * @module
  */
-import { equalBytes, LruMap } from '@bcos-ts/common'
-import { copyOfArgument, integerArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument, equalBytes, integerArgument, LruMap } from '@bcos-ts/common/internal'
 import { type BlockHeader, type BlockSignature, hashHeader } from '@bcos-ts/protocol'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import { provesCommit } from './commit-proof.ts'

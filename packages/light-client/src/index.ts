@@ -10,26 +10,12 @@ export {
   type HeaderWish,
   type SignedHeader,
 } from './chain-follower.ts'
-export { lightErrorGuide } from './error-guide.ts'
-export {
-  InvalidTrustError,
-  LightClientError,
-  type LightErrorCode,
-  NotFinalError,
-  NotLinkedError,
-  OldHeaderError,
-  SealersReplacedError,
-  type SignatureCount,
-  TooFewSignaturesError,
-} from './errors.ts'
 export { isIncluded } from './inclusion.ts'
 export {
   type HeadersEvent,
   type LightClientConfig,
-  type LightClientEffect,
   type LightClientState,
   type LightClientTransition,
   step,
 } from './step.ts'
-export { signersOf, type TrustLevel } from './signers.ts'
 export { requireSignedBlocks, type TrustedBlock, trustedBlock } from './trusted-block.ts'

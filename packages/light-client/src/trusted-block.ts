@@ -1,11 +1,11 @@
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import {
   type BlockHeader,
   type CryptoSuite,
   hashHeader,
   type NodeId,
   sortNodeIds,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { InvalidTrustError } from './errors.ts'
 
 /** A block that the group has committed, and the sealers that are known to decide after it. */

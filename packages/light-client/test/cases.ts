@@ -13,7 +13,7 @@ import {
   merkleProof,
   merkleRoot,
   type Receipt,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 
 /** Everything in bytes is hex text. */

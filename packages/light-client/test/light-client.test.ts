@@ -9,7 +9,7 @@ import {
   GENESIS_DEFAULTS,
   hashHeader,
   verifyMerkleProof,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'

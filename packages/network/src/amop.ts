@@ -1,12 +1,18 @@
-import { isBcosError, type Logger, randomBelow, type RandomSource } from '@bcos-ts/common'
-import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  copyOfArgument,
+  isBcosError,
+  type Logger,
+  randomBelow,
+  type RandomSource,
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import {
   type Amop,
   type AmopLocal,
   P2pModule,
   type TopicCertificateRequest,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { P2pFrame } from './frame.ts'
 import type { Session } from './session.ts'
 import type { Topics } from './topics.ts'

@@ -3,8 +3,7 @@
  * one connection, and an exception of the host never reaches the transport.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { asError, catchRejection } from '@bcos-ts/common/internal'
+import { asError, catchRejection, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { DialFailedError } from './errors.ts'
 import type { Connection, ConnectionHandler, PeerIdentity, Transport } from './transport.ts'
 

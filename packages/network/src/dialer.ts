@@ -1,5 +1,11 @@
-import { type Clock, isBcosError, type Logger, randomBelow } from '@bcos-ts/common'
-import type { RandomSource, Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  isBcosError,
+  type Logger,
+  randomBelow,
+  type RandomSource,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { parseEndpoint } from './endpoint.ts'
 import type { Connection, Transport } from './transport.ts'

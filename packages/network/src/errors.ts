@@ -1,4 +1,4 @@
-import { BcosError, type ErrorDetails, listenAdvice } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, listenAdvice } from '@bcos-ts/common/internal'
 import type { NetworkErrorCode } from './error-guide.ts'
 
 export type { NetworkErrorCode }

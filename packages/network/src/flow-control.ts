@@ -2,7 +2,7 @@
  * Limits of `[flow_control]` for a node and its groups (protocol/p2p §14, protocol/channel §19).
  * @module
  */
-import { type Clock, type RateLimiter, TokenBucket } from '@bcos-ts/common'
+import { type Clock, type RateLimiter, TokenBucket } from '@bcos-ts/common/internal'
 
 /** Maximum number of unused bytes of a bandwidth limit. */
 const BANDWIDTH_STORED_MAX = 5_242_880

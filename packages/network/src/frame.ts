@@ -5,7 +5,7 @@
  */
 import { ByteQueue } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument, integerArgument } from '@bcos-ts/common/internal'
-import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
+import { FRAME_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import { InvalidFrameError } from './errors.ts'
 import { snappyCompress, snappyUncompress } from './snappy.ts'
 

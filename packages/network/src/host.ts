@@ -9,8 +9,8 @@ import {
   type RateLimiter,
   SteadyClock,
   type Timers,
-} from '@bcos-ts/common'
-import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol/internal'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import {
   type Amop,

@@ -14,7 +14,6 @@
  * ```
  * @module
  */
-export { type Endpoint, formatEndpoint, parseEndpoint } from './endpoint.ts'
 export {
   DialFailedError,
   InvalidCertificateError,
@@ -23,17 +22,8 @@ export {
   InvalidNodeIdError,
   ListenFailedError,
   NetworkError,
-  type NetworkErrorCode,
   RequestFailedError,
 } from './errors.ts'
-export {
-  COMPRESS_ABOVE_BYTES,
-  encodeFrame,
-  type EncodeOptions,
-  FRAME_HEADER_BYTES,
-  FrameDecoder,
-  type P2pFrame,
-} from './frame.ts'
 export { type P2pComponents, P2pHost, type P2pInit } from './host.ts'
 export { type NodeIdLists } from './node-lists.ts'
 export {
@@ -42,5 +32,3 @@ export {
   type PeerIdentity,
   type Transport,
 } from './transport.ts'
-export { networkErrorGuide } from './error-guide.ts'
-export { createFlowControl, type FlowControl, type FlowLimits } from './flow-control.ts'

@@ -1,4 +1,4 @@
-import { isHex } from '@bcos-ts/common'
+import { isHex } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { InvalidNodeIdError } from './errors.ts'
 

@@ -2,7 +2,7 @@
  * The AMOP topics of one neighbour (protocol/p2p §12, protocol/amop §5). Pure functions.
  * @module
  */
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 
 const NEEDS_VERIFICATION = '#!$TopicNeedVerify_'
 /** The channel on which the subscriber of a private topic answers challenges. The group is that topic. */

@@ -2,7 +2,7 @@
  * Compression of P2P frames as raw snappy blocks (protocol/p2p §10). Bytes are compared and copied in words.
  * @module
  */
-import { decodeSnappy, messageOf } from '@bcos-ts/common'
+import { decodeSnappy, messageOf } from '@bcos-ts/common/internal'
 import { InvalidFrameError } from './errors.ts'
 
 const WORD = 4

@@ -1,4 +1,4 @@
-import { createMetrics } from '@bcos-ts/common'
+import { createMetrics } from '@bcos-ts/common/internal'
 import { protocolIdOf } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 import { trafficCounter } from './traffic.ts'

@@ -1,5 +1,5 @@
-import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common'
-import type { AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/ports'
+import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import type { AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { identityOf, TestNetwork, type TestNode } from './network.ts'
 

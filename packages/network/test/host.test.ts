@@ -1,6 +1,6 @@
-import { TokenBucket, utf8 } from '@bcos-ts/common'
+import { TokenBucket, utf8 } from '@bcos-ts/common/internal'
 import { protocolIdOf } from '@bcos-ts/protocol/ports'
-import { NO_SKEW, SkewedClock } from '@bcos-ts/testing/simulator'
+import { NO_SKEW, SkewedClock } from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
 import { encodeFrame } from '../src/frame.ts'
 import { memoryTransport } from '../src/memory/index.ts'

@@ -6,7 +6,7 @@ import {
   type LogRecord,
   type Metrics,
   type RandomSource,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { World } from '@bcos-ts/testing/simulator'
 import { P2pHost, type P2pInit } from '../src/host.ts'

@@ -14,9 +14,9 @@ import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { concatBytes, fromHex, to0x, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { type BcosNode, memoryNodes } from '@bcos-ts/node'
-import { encodeBytes, encodeInteger, encodeList, signTransaction } from '@bcos-ts/protocol'
+import { type BcosNode, memoryNodes } from '@bcos-ts/node/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { encodeBytes, encodeInteger, encodeList, signTransaction } from '@bcos-ts/protocol/internal'
 import type { JsonRpc } from '@bcos-ts/rpc'
 
 const [count = 10_000, rounds = 7] = process.argv.slice(2).map(Number)

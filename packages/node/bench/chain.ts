@@ -2,7 +2,7 @@
 import { fromHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { ParallelInit } from '@bcos-ts/executor'
+import type { ParallelInit } from '@bcos-ts/executor/internal'
 import { type Chain, chainContracts, type ChainInit, openChain } from '@bcos-ts/node'
 import {
   type Address,
@@ -11,7 +11,7 @@ import {
   signTransaction,
   type Transaction,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { BlockExecutor, ExecutedBlock, TableStorage } from '@bcos-ts/protocol/ports'
 
 const suites = await createNodeSuites()

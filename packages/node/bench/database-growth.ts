@@ -5,7 +5,7 @@
  *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres|mongodb]
  */
 import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
+import { cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
 import { createSqlStorage } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
 import { createConnection } from '../../storage-mongodb/src/connection.ts'

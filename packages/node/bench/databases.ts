@@ -7,7 +7,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { cachedStorage, type CachedTableStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
+import {
+  cachedStorage,
+  type CachedTableStorage,
+  RowPrefetcher,
+} from '@bcos-ts/storage-crud/internal'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'

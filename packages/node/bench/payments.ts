@@ -1,5 +1,5 @@
 /** Payments between random accounts. Their signatures are placeholders. */
-import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import {
   type Address,
   encodeBytes,
@@ -9,8 +9,8 @@ import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
   Transaction,
-} from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS, EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS, EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
 import { type BenchChain, suite } from './chain.ts'
 import { call, codeOf, DAG_TRANSFER } from './workloads.ts'
 

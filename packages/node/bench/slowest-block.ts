@@ -13,8 +13,8 @@ import {
   encodeList,
   GENESIS_DEFAULTS,
   type Transaction,
-} from '@bcos-ts/protocol'
-import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { type BenchChain, benchChain } from './chain.ts'
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { NodeVersion } from '@bcos-ts/protocol/ports'
+import type { NodeVersion } from '@bcos-ts/protocol/internal/ports'
 
 const NOT_RECORDED = 'not recorded'
 const IN_A_BUNDLE = 'in a bundle'

@@ -6,7 +6,11 @@ import {
   type Startable,
   type Timers,
 } from '@bcos-ts/common'
-import { type Certificate, certificatesFromPem, nameText } from '@bcos-ts/crypto/certificate'
+import {
+  type Certificate,
+  certificatesFromPem,
+  nameText,
+} from '@bcos-ts/crypto/internal/certificate'
 import type { CertificateSet, NodeFiles } from './node-files.ts'
 
 const DAY_MS = 86_400_000

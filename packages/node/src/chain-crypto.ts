@@ -23,7 +23,7 @@ import {
   createPrivacyVerifier,
   type HiddenTransferVerifier,
 } from '@bcos-ts/privacy'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'
 import type { ProofVerifier } from '@bcos-ts/workers/internal'
 import { FeatureNotOfferedError } from './errors.ts'

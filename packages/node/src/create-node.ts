@@ -20,14 +20,14 @@ import {
   formatEndpoint,
   P2pHost,
   type Transport,
-} from '@bcos-ts/network'
-import { BINARY_VERSION } from '@bcos-ts/protocol'
-import type { GroupEntrance, NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/network/internal'
+import { BINARY_VERSION } from '@bcos-ts/protocol/internal'
+import type { GroupEntrance, NodeService, NodeVersion } from '@bcos-ts/protocol/internal/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { Forwarder } from '@bcos-ts/rpc/internal'
 import { retrySlowStart } from '@bcos-ts/storage-crud/internal/slow-start'
 import { StallWatch } from '@bcos-ts/telemetry/internal'
-import type { AboutNode } from '@bcos-ts/workers'
+import type { AboutNode } from '@bcos-ts/workers/internal'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
 import type { GroupSettings } from './config/group-settings.ts'

@@ -23,16 +23,16 @@ import {
   systemTimers,
   toHex,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { ExtensionName, OptionalExtension } from '@bcos-ts/protocol'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import type { ExtensionName, OptionalExtension } from '@bcos-ts/protocol/internal'
 import {
   extensionsOf,
   extensionsOfNewGroup,
   genesisKeysOf,
 } from '@bcos-ts/protocol/internal/groups'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'

@@ -13,15 +13,15 @@ import {
   encryptGroup,
   requestCipher,
   requestDataKey,
-} from '@bcos-ts/chain-data'
-import { fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
+} from '@bcos-ts/chain-data/internal'
+import { fromUtf8, type RandomSource, toHex } from '@bcos-ts/common/internal'
 import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { openDocumentKey } from '@bcos-ts/documents'
-import { parseEndpoint } from '@bcos-ts/network'
-import { withKeys } from '@bcos-ts/protocol/ini'
-import { assertKnownFiles } from '@bcos-ts/storage-crud/level'
+import { parseEndpoint } from '@bcos-ts/network/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import { assertKnownFiles } from '@bcos-ts/storage-crud/internal/level'
 import { parseNodeConfig } from './config/node-config.ts'
 import { documentPlaceOf } from './groups/document-place.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'

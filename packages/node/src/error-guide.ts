@@ -1,6 +1,6 @@
-import { chainDataErrorGuide } from '@bcos-ts/chain-data'
+import { chainDataErrorGuide } from '@bcos-ts/chain-data/internal'
 import type { ErrorGuide } from '@bcos-ts/common'
-import { workersErrorGuide } from '@bcos-ts/workers'
+import { workersErrorGuide } from '@bcos-ts/workers/internal'
 
 const NO_START =
   'The node does not start; the last line of `nohup.out` contains the error, exit code 1.'

@@ -2,26 +2,30 @@
  * Help for all errors of a node and its clients, collected from the packages.
  * @module
  */
-import { assert, type ErrorGuide, type NumberedGuide } from '@bcos-ts/common'
-import { commonErrorGuide } from '@bcos-ts/common/internal'
-import { threadErrorGuide } from '@bcos-ts/common/threads'
-import { consensusErrorGuide } from '@bcos-ts/consensus'
-import { cryptoErrorGuide } from '@bcos-ts/crypto'
+import {
+  assert,
+  commonErrorGuide,
+  type ErrorGuide,
+  type NumberedGuide,
+} from '@bcos-ts/common/internal'
+import { threadErrorGuide } from '@bcos-ts/common/internal/threads'
+import { consensusErrorGuide } from '@bcos-ts/consensus/internal'
+import { cryptoErrorGuide } from '@bcos-ts/crypto/internal'
 import { evmErrorGuide } from '@bcos-ts/evm-adapter'
-import { executorErrorGuide } from '@bcos-ts/executor'
-import { indexErrorGuide } from '@bcos-ts/indexer'
-import { ledgerErrorGuide } from '@bcos-ts/ledger'
-import { networkErrorGuide } from '@bcos-ts/network'
-import { precompiledErrorGuide } from '@bcos-ts/precompiled'
-import { privacyErrorGuide } from '@bcos-ts/privacy'
-import { GroupCode, ResultCode, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
-import { AmopResult, EventCode } from '@bcos-ts/protocol/channel'
+import { executorErrorGuide } from '@bcos-ts/executor/internal'
+import { indexErrorGuide } from '@bcos-ts/indexer/internal'
+import { ledgerErrorGuide } from '@bcos-ts/ledger/internal'
+import { networkErrorGuide } from '@bcos-ts/network/internal'
+import { precompiledErrorGuide } from '@bcos-ts/precompiled/internal'
+import { privacyErrorGuide } from '@bcos-ts/privacy/internal'
+import { GroupCode, ResultCode, statusMessage, TransactionStatus } from '@bcos-ts/protocol/internal'
+import { AmopResult, EventCode } from '@bcos-ts/protocol/internal/channel'
 import {
   groupCodeGuide,
   nativeCodeGuide,
   protocolErrorGuide,
   statusGuide,
-} from '@bcos-ts/protocol/guides'
+} from '@bcos-ts/protocol/internal/guides'
 import {
   amopResultGuide,
   eventCodeGuide,
@@ -29,8 +33,8 @@ import {
   rpcErrorGuide,
   rpcErrorNumber,
   rpcServerErrorGuide,
-} from '@bcos-ts/rpc'
-import { storageErrorGuide } from '@bcos-ts/storage-crud'
+} from '@bcos-ts/rpc/internal'
+import { storageErrorGuide } from '@bcos-ts/storage-crud/internal'
 import { nodeErrorGuide } from './error-guide.ts'
 
 /** Help for one error. */

@@ -11,14 +11,14 @@ import {
   type ExecutorComponents,
   type ParallelInit,
   type WorldComponents,
-} from '@bcos-ts/executor'
-import { createGenesis, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
+} from '@bcos-ts/executor/internal'
+import { createGenesis, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger/internal'
 import {
   DEFAULT_RULES,
   type GenesisParameters,
   genesisHash,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type {
   BlockExecutor,
   BlockStore,
@@ -29,9 +29,9 @@ import type {
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import type { InspectedChain } from '@bcos-ts/workers'
 import {
   type BatchingExecutor,
+  type InspectedChain,
   type ProofVerifier,
   withProofBatches,
 } from '@bcos-ts/workers/internal'

@@ -6,7 +6,7 @@ import {
   messageOf,
   type Startable,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 
 const LOOK_MS = 100
 

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path'
-import { type Logger, messageOf, type RandomSource, toHex } from '@bcos-ts/common'
+import { type Logger, messageOf, type RandomSource, toHex } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { ManagementAccess } from '@bcos-ts/rpc/http'
 import type { NodeFiles } from './node-files.ts'

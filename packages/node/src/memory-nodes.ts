@@ -16,11 +16,11 @@ import {
   systemTimers,
   type Timers,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
-import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
+import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol/internal'
 import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'

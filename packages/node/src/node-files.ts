@@ -4,8 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { messageOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { messageOf, textOfSettings } from '@bcos-ts/common/internal'
 import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'

@@ -2,7 +2,7 @@
  * The folder of a node for commands that work on its data.
  * @module
  */
-import type { DataEncryption } from '@bcos-ts/chain-data'
+import type { DataEncryption } from '@bcos-ts/chain-data/internal'
 import { isBcosError, silentLogger } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'

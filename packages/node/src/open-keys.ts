@@ -1,6 +1,6 @@
 import type { Logger, Metrics } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { isPkcs11Uri, tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri, tokenKeyOf } from '@bcos-ts/crypto/internal/pkcs11'
 import { FeatureNotOfferedError } from './errors.ts'
 import type { NodeFiles } from './node-files.ts'
 import { type UnlockedFiles, unlockFiles } from './unlock-files.ts'

@@ -1,7 +1,13 @@
 import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { DataEncryption } from '@bcos-ts/chain-data'
-import { type Logger, messageOf, type Startable, systemRandom, toHex } from '@bcos-ts/common'
+import type { DataEncryption } from '@bcos-ts/chain-data/internal'
+import {
+  type Logger,
+  messageOf,
+  type Startable,
+  systemRandom,
+  toHex,
+} from '@bcos-ts/common/internal'
 import type { HttpServerInit } from '@bcos-ts/rpc/http'
 import { type NodeFiles, readPem } from './node-files.ts'
 import { writeToken } from './token-files.ts'

@@ -1,5 +1,5 @@
 import type { Logger } from '@bcos-ts/common'
-import { formatEndpoint } from '@bcos-ts/network'
+import { formatEndpoint } from '@bcos-ts/network/internal'
 import type { RenewableTransport } from '@bcos-ts/network/tls'
 import { type NodeListHolder, reloadNodeLists } from './access-lists.ts'
 import { type NodeFiles, readNodeFiles } from './node-files.ts'

@@ -4,7 +4,7 @@ import {
   type ReplayProgress,
   replayRecording,
   type ReplayReport,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'

@@ -3,11 +3,10 @@
  * @module
  */
 import { realpathSync } from 'node:fs'
-import { messageOf } from '@bcos-ts/common'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { InvalidArgumentError, messageOf } from '@bcos-ts/common/internal'
 import { editFile } from '@bcos-ts/common/internal/files'
-import { formatEndpoint } from '@bcos-ts/network'
-import { withPeers } from '@bcos-ts/protocol/ini'
+import { formatEndpoint } from '@bcos-ts/network/internal'
+import { withPeers } from '@bcos-ts/protocol/internal/ini'
 import { parseNodeConfig } from './config/node-config.ts'
 
 /** Accepts host names, addresses and ports, so that no value can start a new line or key. */

@@ -3,10 +3,9 @@
  * @module
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { votesFolder } from '@bcos-ts/chain-data'
-import { SoleSealerFiles } from '@bcos-ts/chain-data/internal'
-import { type Clock, isBcosError, messageOf, monotonicClock } from '@bcos-ts/common'
-import { BEAT_MS, type DatabaseState, noteHeight } from '@bcos-ts/storage-crud/server'
+import { SoleSealerFiles, votesFolder } from '@bcos-ts/chain-data/internal'
+import { type Clock, isBcosError, messageOf, monotonicClock } from '@bcos-ts/common/internal'
+import { BEAT_MS, type DatabaseState, noteHeight } from '@bcos-ts/storage-crud/internal/server'
 import { FeatureNotOfferedError } from './errors.ts'
 import { readNodeFolder } from './groups/node-folder.ts'
 import type { NodeFiles } from './node-files.ts'

@@ -1,7 +1,7 @@
 import { existsSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
-import type { DataEncryption } from '@bcos-ts/chain-data'
+import type { DataEncryption } from '@bcos-ts/chain-data/internal'
 import {
   assert,
   createLogger,
@@ -14,7 +14,7 @@ import {
   systemRandom,
   systemTimers,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   createNodeSuites,
@@ -23,14 +23,13 @@ import {
   type NodeSuites,
 } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
-import { formatEndpoint, parseEndpoint } from '@bcos-ts/network'
+import { formatEndpoint, parseEndpoint } from '@bcos-ts/network/internal'
 import { tlsTransport } from '@bcos-ts/network/tls'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { GroupEntrance, GroupService } from '@bcos-ts/protocol/ports'
-import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
-import { backupDownloads, lintRights } from '@bcos-ts/rpc/internal'
+import { answerMemory, backupDownloads, lintRights } from '@bcos-ts/rpc/internal'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
 import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'

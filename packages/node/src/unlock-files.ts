@@ -3,8 +3,12 @@
  * @module
  */
 import { dirname, join, resolve } from 'node:path'
-import { createDataEncryption, type DataEncryption, requestDataKey } from '@bcos-ts/chain-data'
-import { isBcosError, isHex, type Logger, messageOf, type Metrics } from '@bcos-ts/common'
+import {
+  createDataEncryption,
+  type DataEncryption,
+  requestDataKey,
+} from '@bcos-ts/chain-data/internal'
+import { isBcosError, isHex, type Logger, messageOf, type Metrics } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { decryptKeyFile, type DiskCipher } from '@bcos-ts/crypto/disk-encryption'
 import { EncryptedKeyError } from './errors.ts'

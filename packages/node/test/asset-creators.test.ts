@@ -9,8 +9,8 @@ import {
   replaceHiddenAuditor,
   requireHiddenAuditor,
 } from '@bcos-ts/privacy'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { describe, expect, it } from 'vitest'
 import { SHIPPED } from '../../service/src/business/shipped-data.ts'

@@ -10,16 +10,21 @@ import {
   createIndexer,
   type Indexer,
   indexFolder,
-} from '@bcos-ts/indexer'
+} from '@bcos-ts/indexer/internal'
 import {
   auditedAmounts,
   createHiddenAsset,
   createViewingKey,
   issueHiddenAsset,
 } from '@bcos-ts/privacy'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi } from '@bcos-ts/protocol/abi'
-import type { BlockStore, ChainIndex, IndexPage, TransferFilter } from '@bcos-ts/protocol/ports'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import type {
+  BlockStore,
+  ChainIndex,
+  IndexPage,
+  TransferFilter,
+} from '@bcos-ts/protocol/internal/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'

@@ -3,7 +3,7 @@
  * on and what is undone.
  * @module
  */
-import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 
 /**

@@ -2,7 +2,7 @@
 import { concatBytes, toHex } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { ParallelInit } from '@bcos-ts/executor'
+import type { ParallelInit } from '@bcos-ts/executor/internal'
 import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
 import type { NativeContract } from '@bcos-ts/precompiled'
 import {
@@ -17,15 +17,15 @@ import {
   type Transaction,
   type VersionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type AbiValue,
   decodeAbi,
   decodeErrorText,
   encodeAbi,
   selectorOf,
-} from '@bcos-ts/protocol/abi'
-import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal/abi'
+import type { EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 

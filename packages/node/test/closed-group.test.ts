@@ -1,6 +1,6 @@
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
-import { chainContracts, genesisText } from '@bcos-ts/node'
+import { chainContracts, genesisText } from '@bcos-ts/node/internal'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import {
   type Address,
@@ -14,8 +14,8 @@ import {
   versionRules,
   withHiddenTransfers,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/protocol/internal'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'

@@ -13,10 +13,10 @@ import {
   type GroupRegistry,
   memoryNodes,
   type MemoryNodesInit,
-} from '@bcos-ts/node'
+} from '@bcos-ts/node/internal'
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
-import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc'
+import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc/internal'
 import { fastTime } from './fast-time.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 

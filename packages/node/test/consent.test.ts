@@ -1,6 +1,6 @@
 /** Two of three sealers send what they like to a chain with the extension `consent` (protocol/consent). */
-import { EMPTY_BYTES, utf8 } from '@bcos-ts/common'
-import { GROUP_MEMBERS_ADDRESS as MEMBERS, ResultCode } from '@bcos-ts/protocol'
+import { EMPTY_BYTES, utf8 } from '@bcos-ts/common/internal'
+import { GROUP_MEMBERS_ADDRESS as MEMBERS, ResultCode } from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { decodeMandate, encodeMandate, type Mandate } from '@bcos-ts/protocol/internal/groups'
 import { describe, expect, it } from 'vitest'

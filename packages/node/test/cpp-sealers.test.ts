@@ -6,11 +6,11 @@ import {
   silentLogger,
   to0x,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { createBlockCommitter, createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
-import type { CppSealers, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { CppSealers, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
 import { Screening } from '../../ledger/src/sync/gossip/screening.ts'

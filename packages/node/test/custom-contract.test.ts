@@ -7,8 +7,8 @@ import {
   newRow,
   ownTable,
   refuse,
-} from '@bcos-ts/precompiled'
-import { decodeErrorText, selectorOf } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/precompiled/internal'
+import { decodeErrorText, selectorOf } from '@bcos-ts/protocol/internal/abi'
 import { expect, it } from 'vitest'
 import { memoryChain, suite, suites } from './memory-chain.ts'
 

@@ -1,15 +1,22 @@
 // @module-tag system
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareWithData, readDifference } from '@bcos-ts/chain-data'
+import { compareWithData, readDifference } from '@bcos-ts/chain-data/internal'
 import { bytesToText, concatBytes, textToBytes, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { createRaftEngine } from '@bcos-ts/consensus'
 import { chainContracts, type ChainContracts } from '@bcos-ts/node'
-import { native, type NativeContract, newRow, ownTable, putRow, refuse } from '@bcos-ts/precompiled'
-import { userTable } from '@bcos-ts/protocol'
+import {
+  native,
+  type NativeContract,
+  newRow,
+  ownTable,
+  putRow,
+  refuse,
+} from '@bcos-ts/precompiled/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
+import { userTable } from '@bcos-ts/protocol/internal'
+import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import { checkedStore, createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'

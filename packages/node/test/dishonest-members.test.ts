@@ -5,7 +5,7 @@ import { createPbftEngine } from '@bcos-ts/consensus'
 import type { EngineHost } from '@bcos-ts/node'
 import { signTransaction, type Transaction, type TransactionFields } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Cluster, type ClusterInit, type ClusterNode, suites } from './cluster.ts'
 

@@ -2,9 +2,9 @@
 /** Groups of which one member has lost something of its disk. */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { VoteFile } from '@bcos-ts/chain-data'
+import { VoteFile } from '@bcos-ts/chain-data/internal'
 import { concatBytes, textToBytes, utf8 } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'

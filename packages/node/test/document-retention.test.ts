@@ -1,13 +1,13 @@
 /** What the extension `ownership` changes in the contract Documents (protocol/documents §9). */
 import { concatBytes, toHex } from '@bcos-ts/common'
+import type { AbiValue } from '@bcos-ts/protocol/abi'
 import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
   extensionDigest,
   GROUP_MEMBERS_ADDRESS as MEMBERS,
   ResultCode,
-} from '@bcos-ts/protocol'
-import type { AbiValue } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { decodeDocumentRecord, DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { describe, expect, it } from 'vitest'

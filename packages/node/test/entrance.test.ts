@@ -1,10 +1,15 @@
 /** One suite for the entrance of a group, on the thread of its node and on its own. */
 import { fromHex, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { encodeSigned, signTransaction, Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
+import {
+  encodeSigned,
+  signTransaction,
+  Transaction,
+  TransactionStatus,
+} from '@bcos-ts/protocol/internal'
+import type { ParsedRequest, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { ParsedRequest, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -2,7 +2,7 @@
 /** Ethereum transactions and heartbeats with every consensus engine. */
 import { fromHex, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
-import { decodeAnyTransaction, isHeartbeat } from '@bcos-ts/protocol/ethereum'
+import { decodeAnyTransaction, isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { describe, expect, it, type TestContext } from 'vitest'

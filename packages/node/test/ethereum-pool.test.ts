@@ -9,9 +9,9 @@ import {
   encodeList,
   Transaction,
   TransactionStatus,
-} from '@bcos-ts/protocol'
-import { decodeAnyTransaction, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import { decodeAnyTransaction, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/internal/ports'
 import {
   bytesToHex,
   type Hex,

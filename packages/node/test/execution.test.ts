@@ -7,8 +7,8 @@ import {
   encodeList,
   TransactionStatus as Status,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { decodeErrorText } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
+import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { assembled, deployer, type MemoryChain, memoryChain, suite } from './memory-chain.ts'
 

@@ -11,7 +11,7 @@ import {
   ResultCode,
   versionRules,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { counter } from '../../precompiled/test/counter.ts'
 import { type Call, ClosedChain, type Party, partyOf, suites } from './closed-chain.ts'

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bytesToBigInt, createLogger, createMetrics, systemRandom } from '@bcos-ts/common'
+import { bytesToBigInt, createLogger, createMetrics, systemRandom } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { createPbftEngine } from '@bcos-ts/consensus'
 import { nodeKeysOf } from '@bcos-ts/crypto'
@@ -16,7 +16,7 @@ import {
   FileGroupRegistry,
   memoryNodes,
   parseNodeConfig,
-} from '@bcos-ts/node'
+} from '@bcos-ts/node/internal'
 import { signTransaction } from '@bcos-ts/protocol'
 import type { Connection } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

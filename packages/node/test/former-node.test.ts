@@ -34,7 +34,7 @@ import {
   settleLaterBlocks,
   withBinaryLog,
   withData,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import {
   bytesToText,
   createLogger,
@@ -44,16 +44,25 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
-import { encodePrepare } from '@bcos-ts/consensus/pbft'
-import { completeProposal, encodeWholeProposal, newestRecord } from '@bcos-ts/consensus/wire'
+import { encodePrepare } from '@bcos-ts/consensus/internal/pbft'
+import {
+  completeProposal,
+  encodeWholeProposal,
+  newestRecord,
+} from '@bcos-ts/consensus/internal/wire'
 import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
-import { type Block, decodeBlock, encodeBlock, SystemTableName as Name } from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import {
+  type Block,
+  decodeBlock,
+  encodeBlock,
+  SystemTableName as Name,
+} from '@bcos-ts/protocol/internal'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { byteStorageEngine, createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { canonicalRows } from '@bcos-ts/storage-crud/internal/snapshot'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
-import { canonicalRows } from '@bcos-ts/storage-crud/snapshot'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   entryOf,

@@ -3,7 +3,7 @@
 import { to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'
 

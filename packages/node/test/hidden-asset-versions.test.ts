@@ -7,9 +7,9 @@ import {
   issueHiddenAsset,
   upgradeHiddenAsset,
   upgradeHiddenGroup,
-} from '@bcos-ts/privacy'
-import { decodeTransaction, versionRules, withHiddenTransfers } from '@bcos-ts/protocol'
+} from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { decodeTransaction, versionRules, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import recorded from '../vectors/hidden-assets-version-1.json' with { type: 'json' }
 import {

@@ -12,9 +12,9 @@ import {
   type HiddenWallet,
   issueHiddenAsset,
   readHiddenPayment,
-} from '@bcos-ts/privacy'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { decodeAbi, decodeErrorText, decodeEvent } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/privacy/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { decodeAbi, decodeErrorText, decodeEvent } from '@bcos-ts/protocol/internal/abi'
 import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import {

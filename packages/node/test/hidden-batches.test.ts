@@ -1,6 +1,6 @@
 // @module-tag system
 /** Hidden payments that are verified together, or ahead of their block, have the results of those that are verified alone. */
-import { Emitter, silentLogger } from '@bcos-ts/common'
+import { Emitter, silentLogger } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { chainContracts, type ChainInit, openChain } from '@bcos-ts/node'
@@ -10,8 +10,8 @@ import {
   GENESIS_DEFAULTS,
   type Transaction,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
-import type { WorkWatch } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import type { WorkWatch } from '@bcos-ts/protocol/internal/ports'
 import { createProofThread, type ProofClaim } from '@bcos-ts/workers/internal'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type Party, partyOf, suites } from './closed-chain.ts'

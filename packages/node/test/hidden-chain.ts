@@ -1,5 +1,5 @@
 /** Hidden assets on a chain on which only one account may deploy, with a contract that tries the odd rules of 2.x on them. */
-import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   createViewingKey,
@@ -14,7 +14,7 @@ import {
   type Receipt,
   type VersionRules,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type AbiValue,
   decodeAbi,
@@ -22,7 +22,7 @@ import {
   decodeErrorText,
   encodeAbi,
   selectorOf,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { type MemoryChain, memoryChain, type MemoryChainInit, suite } from './memory-chain.ts'
 import { compiled } from './solidity.ts'
 

@@ -1,5 +1,5 @@
 /** A group with hidden settlement that is mined by hand, and the clients of its accounts. */
-import { bareHex, BcosError, concatBytes, to0x, toHex } from '@bcos-ts/common'
+import { bareHex, BcosError, concatBytes, to0x, toHex } from '@bcos-ts/common/internal'
 import {
   createHiddenAsset,
   createViewingKey,
@@ -11,6 +11,7 @@ import {
   publicViewingKey,
   verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
 import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
@@ -19,8 +20,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
   type Receipt,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
-import { decodeAbi } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { type Call, ClosedChain, type ClosedChainInit, type Party } from './closed-chain.ts'
 
 export const REGULATOR_KEY: Uint8Array = createViewingKey()

@@ -17,8 +17,8 @@ import {
   replaceHiddenAuditor,
   requireHiddenAuditor,
 } from '@bcos-ts/privacy'
-import { GROUP_MEMBERS_ADDRESS, ResultCode } from '@bcos-ts/protocol'
 import { NativeAddress } from '@bcos-ts/protocol/abi'
+import { GROUP_MEMBERS_ADDRESS, ResultCode } from '@bcos-ts/protocol/internal'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { idOf } from '../../privacy/src/hidden/invoice.ts'
 import { sharedSecret } from '../../privacy/src/settlement/key-ring.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { textToBytes, toHex } from '@bcos-ts/common'
-import { withHiddenTransfers } from '@bcos-ts/protocol'
+import { withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import { ADMINISTRATOR, ALICE, BANK, BOB } from './hidden-chain.ts'
 import { memoryChain } from './memory-chain.ts'

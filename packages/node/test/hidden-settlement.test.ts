@@ -23,8 +23,8 @@ import {
   reportHiddenAsset,
   verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
-import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol'
 import { type AbiValue, NativeAddress } from '@bcos-ts/protocol/abi'
+import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { compileContract, includedSources } from '../../solidity/src/index.ts'

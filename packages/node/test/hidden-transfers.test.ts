@@ -10,9 +10,14 @@ import {
   issueHiddenAsset,
   TransferProofs,
 } from '@bcos-ts/privacy'
-import { genesisMark, type Receipt, type Transaction, withHiddenTransfers } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import {
+  genesisMark,
+  type Receipt,
+  type Transaction,
+  withHiddenTransfers,
+} from '@bcos-ts/protocol/internal'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
 import { chainContracts } from '../src/chain-crypto.ts'

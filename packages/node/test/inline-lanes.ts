@@ -2,7 +2,12 @@
  * Lanes in the same thread, for tests: they take units in a given order of turns, before the caller does, and go the
  * whole way of packing that lanes in other threads go.
  */
-import { type LaneComponents, type LaneJob, type LanePool, runLaneJob } from '@bcos-ts/executor'
+import {
+  type LaneComponents,
+  type LaneJob,
+  type LanePool,
+  runLaneJob,
+} from '@bcos-ts/executor/internal'
 
 export interface InlineLanes extends LanePool {
   /** Jobs that were handed out. */

@@ -1,4 +1,4 @@
 /** A thread that opens, and ends when the first job comes. */
-import { serveThread } from '@bcos-ts/common/threads'
+import { serveThread } from '@bcos-ts/common/internal/threads'
 
 await serveThread(() => ({ run: () => process.exit(1) }))

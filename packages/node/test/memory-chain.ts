@@ -2,7 +2,7 @@
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import type { ParallelInit } from '@bcos-ts/executor'
+import type { ParallelInit } from '@bcos-ts/executor/internal'
 import { type Chain, chainContracts, type ChainContracts, openChain } from '@bcos-ts/node'
 import {
   type Block,
@@ -13,8 +13,8 @@ import {
   type Transaction,
   type VersionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import type { EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
 import type { ExecutedBlock, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { VoteFile } from '@bcos-ts/chain-data'
+import { VoteFile } from '@bcos-ts/chain-data/internal'
 import {
   createMetrics,
   silentLogger,
@@ -13,14 +13,19 @@ import {
   systemTimers,
   toHex,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
-import { decodeVoteRecord, encodeVoteRecord } from '@bcos-ts/consensus/wire'
+import { decodeVoteRecord, encodeVoteRecord } from '@bcos-ts/consensus/internal/wire'
 import { standardSuite } from '@bcos-ts/crypto'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
-import { chainContracts, createNode, FileGroupRegistry, parseNodeConfig } from '@bcos-ts/node'
+import {
+  chainContracts,
+  createNode,
+  FileGroupRegistry,
+  parseNodeConfig,
+} from '@bcos-ts/node/internal'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { ClusterNode, suites } from './cluster.ts'

@@ -1,13 +1,13 @@
 /** Owners, retired keys and successors in a closed group (protocol/ownership). Each block also runs in lanes. */
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common/internal'
+import { type AbiValue, decodeAbi } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   type ExtensionName,
   GROUP_MEMBERS_ADDRESS as MEMBERS,
   ResultCode,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { type AbiValue, decodeAbi } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { describe, expect, it } from 'vitest'
 import { ClosedChain, type Party, partyOf, setAccount, suites } from './closed-chain.ts'

@@ -4,7 +4,7 @@ import { Buffer } from 'node:buffer'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createDataEncryption } from '@bcos-ts/chain-data'
+import { createDataEncryption } from '@bcos-ts/chain-data/internal'
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { createPbftEngine } from '@bcos-ts/consensus'
@@ -17,7 +17,7 @@ import {
   type MemoryNodesInit,
   type Parts,
   startDevNode,
-} from '@bcos-ts/node'
+} from '@bcos-ts/node/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

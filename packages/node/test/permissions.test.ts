@@ -8,7 +8,7 @@ import {
   decodeErrorText,
   encodeAbi,
   selectorOf,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { deployer, type MemoryChain, memoryChain, suite } from './memory-chain.ts'
 

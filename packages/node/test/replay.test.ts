@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { openRecordings } from '@bcos-ts/chain-data'
+import { openRecordings } from '@bcos-ts/chain-data/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts, replay } from '@bcos-ts/node'
 import { describe, expect, it } from 'vitest'

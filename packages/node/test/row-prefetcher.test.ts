@@ -1,9 +1,9 @@
 /** A block reads its rows together when each read costs a round trip. */
-import { Emitter } from '@bcos-ts/common'
+import { Emitter } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import type { Transaction } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
+import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
 import { expect, it } from 'vitest'
 import { type BenchChain, benchChain, suite } from '../bench/chain.ts'
 import { call, DAG_TRANSFER } from '../bench/workloads.ts'

@@ -1,6 +1,6 @@
 // @module-tag system
 import { join } from 'node:path'
-import { openRecordings } from '@bcos-ts/chain-data'
+import { openRecordings } from '@bcos-ts/chain-data/internal'
 import { concatBytes, fromHex, systemRandom, toHex } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import {
@@ -10,7 +10,7 @@ import {
   Rotation,
   rotationDue,
   rotationTransaction,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import { vrfProve, vrfPublicKey, vrfVerify } from '@bcos-ts/crypto/vrf'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import { decodeBlock, type Transaction, TransactionStatus } from '@bcos-ts/protocol'

@@ -1,9 +1,9 @@
 /** A pool with shares on the real executor. The test is its leader, and moves its clock. */
 import { createLogger } from '@bcos-ts/common'
-import { createTxPool, type TxPoolInit } from '@bcos-ts/ledger'
+import { createTxPool, type TxPoolInit } from '@bcos-ts/ledger/internal'
 import type { Transaction } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
 import { type Call, type Party, setAccount } from './closed-chain.ts'

@@ -1,7 +1,7 @@
 // @module-tag system
 import { fromHex, toHex } from '@bcos-ts/common'
 import { type CryptoSuite, type KeyPair, nodeKeysOf } from '@bcos-ts/crypto'
-import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/internal/key-file'
 import { openPkcs11Signer, type Pkcs11Signer } from '@bcos-ts/crypto/pkcs11'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {

@@ -2,17 +2,17 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Emitter, type Logger, systemRandom, toHex } from '@bcos-ts/common'
-import type { SnapshotPoint, SnapshotSource } from '@bcos-ts/ledger'
+import { Emitter, type Logger, systemRandom, toHex } from '@bcos-ts/common/internal'
+import type { SnapshotPoint, SnapshotSource } from '@bcos-ts/ledger/internal'
 import type { HashText } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
-import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import {
   BLOCK_TABLES,
   snapshotPieces,
   type SortInit,
   sortedRows,
-} from '@bcos-ts/storage-crud/snapshot'
+} from '@bcos-ts/storage-crud/internal/snapshot'
+import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
 import { FolderDraft } from '../../chain-data/src/snapshot/snapshot-draft.ts'
 import { writeSnapshot } from '../../chain-data/src/snapshot/write-snapshot.ts'

@@ -1,13 +1,13 @@
 // @module-tag system
 import { join } from 'node:path'
-import { entryCipherOf } from '@bcos-ts/chain-data'
+import { entryCipherOf } from '@bcos-ts/chain-data/internal'
 import { toHex } from '@bcos-ts/common'
-import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
+import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { decodeBlock, encodeBlock } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
+import { BLOCK_TABLES } from '@bcos-ts/storage-crud/internal/snapshot'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { openPiece, PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
 import {

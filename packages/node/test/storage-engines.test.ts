@@ -1,5 +1,5 @@
 import { loadParts } from '@bcos-ts/node'
-import { levelEngine } from '@bcos-ts/storage-crud/level'
+import { levelEngine } from '@bcos-ts/storage-crud/internal/level'
 import { describeStorageEngine } from '@bcos-ts/testing/compliance'
 
 const example = await loadParts(

@@ -8,10 +8,10 @@ import {
   genesisMark,
   ResultCode,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { describe, expect, it } from 'vitest'
 import { type Call, ClosedChain, partyOf } from './closed-chain.ts'
 import { compiled } from './solidity.ts'

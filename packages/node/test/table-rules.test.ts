@@ -2,7 +2,7 @@
 import { fromHex, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import type { Receipt } from '@bcos-ts/protocol'
-import { decodeAbi, decodeErrorText } from '@bcos-ts/protocol/abi'
+import { decodeAbi, decodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { suite } from './memory-chain.ts'
 import {

@@ -1,10 +1,10 @@
 // @module-tag system
 /** Valid transactions that sealers refuse, because their receipts would deceive. */
-import { concatBytes, EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common/internal'
 import { createTxPool } from '@bcos-ts/ledger'
 import { signTransaction, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
 import { chainContracts } from '../src/chain-crypto.ts'

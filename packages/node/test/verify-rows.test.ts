@@ -1,15 +1,15 @@
 /** What `bcos-ts verify` accepts and refuses, on the blocks of real C++ nodes. */
 import { join } from 'node:path'
-import { openRecordings, verifyRows } from '@bcos-ts/chain-data'
+import { openRecordings, verifyRows } from '@bcos-ts/chain-data/internal'
 import { fromHex, toHex } from '@bcos-ts/common'
-import { firstBlockRow } from '@bcos-ts/ledger'
+import { firstBlockRow } from '@bcos-ts/ledger/internal'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import {
   type Block,
   type BlockSignature,
   decodeBlock,
   SystemTableName as Name,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { expect, it } from 'vitest'

@@ -1,7 +1,7 @@
 // @module-tag system
 /** What a client with `verify` accepts as the newest block of a real group. */
 import { fromHex, to0x, toHex } from '@bcos-ts/common'
-import { decodeBody, encodeSignedFields, type SignedBody } from '@bcos-ts/consensus/pbft'
+import { decodeBody, encodeSignedFields, type SignedBody } from '@bcos-ts/consensus/internal/pbft'
 import { type CryptoSuite, hashHeader } from '@bcos-ts/protocol'
 import { boundTimestamp, unwrap, voteBinding } from '@bcos-ts/protocol/internal/quorum'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -15,9 +15,9 @@ import {
   isOutcomeUnknown,
   RpcError,
   type Transport,
-  type TrustedPoint,
 } from '../../sdk/src/index.ts'
 import { readAnswer } from '../../sdk/src/transports/json-rpc.ts'
+import type { TrustedPoint } from '../../sdk/src/verify/verify-init.ts'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 type Request = Transport['request']

@@ -3,7 +3,12 @@ import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts, openChain } from '@bcos-ts/node'
-import { decodeTransaction, versionRules, GENESIS_DEFAULTS, ZERO_HASH } from '@bcos-ts/protocol'
+import {
+  decodeTransaction,
+  versionRules,
+  GENESIS_DEFAULTS,
+  ZERO_HASH,
+} from '@bcos-ts/protocol/internal'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
 

@@ -1,4 +1,4 @@
-import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { describe, expect, it } from 'vitest'

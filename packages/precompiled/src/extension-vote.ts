@@ -4,6 +4,7 @@
  * @module
  */
 import { equalBytes, toHex } from '@bcos-ts/common'
+import { selectorOf } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   type ClosedGroup,
@@ -19,11 +20,10 @@ import {
   SystemTableName as Name,
   type VersionRules,
   withHiddenTransfers,
-} from '@bcos-ts/protocol'
-import { selectorOf } from '@bcos-ts/protocol/abi'
-import { enableEthereum } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { enableEthereum } from '@bcos-ts/protocol/internal/ethereum'
 import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal/groups'
-import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
+import type { NativeContext, StateTables } from '@bcos-ts/protocol/internal/ports'
 import { readValue, writeGroup, writeValue } from './closed-group/stored.ts'
 import { committedCommittee } from './contracts/committee-votes.ts'
 import { committedNodes, NodeType } from './contracts/consensus.ts'

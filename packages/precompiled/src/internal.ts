@@ -2,7 +2,11 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export * from './index.ts'
 export { type VotedFunction, votedFunctionsOf } from './closed-group/voted-functions.ts'
 export { VOTE_LIFETIME_BLOCKS, votesNeeded } from './closed-group/votes.ts'
 export { warningOfSharedTables } from './custom/shared-tables.ts'
 export { hiddenClaimReader } from './hidden/claims.ts'
+export { newRow, putRow } from './contracts/rows.ts'
+export type { NativeFrame, NativeFunction } from './framework/declaration.ts'
+export { precompiledErrorGuide } from './error-guide.ts'

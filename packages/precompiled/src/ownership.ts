@@ -3,7 +3,7 @@
  * the block, which is the same in every lane, and leaves no trace in a group without the extension.
  * @module
  */
-import { type Address, EXTENSION_KEYS } from '@bcos-ts/protocol'
+import { type Address, EXTENSION_KEYS } from '@bcos-ts/protocol/internal'
 import { type ReadConfig, retirementOf } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './contracts/system-config.ts'

@@ -1,12 +1,17 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * Runs a contract without a node, through the same session, checks and tables as a node.
  * @module
  */
-import { bareHex, concatBytes, equalBytes, textToUtf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
-import { type Address, type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
+import {
+  bareHex,
+  concatBytes,
+  equalBytes,
+  InvalidArgumentError,
+  textToUtf8,
+} from '@bcos-ts/common/internal'
 import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { type Address, type LogEntry, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { exceptionText } from './custom/mistake.ts'
 import { Codec } from './define/codec.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 
 export function lowerCase(text: ByteText): ByteText {
   return text.replace(/[A-Z]/g, (letter) => letter.toLowerCase())

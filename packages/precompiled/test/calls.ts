@@ -11,7 +11,7 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
-import type { NativeOutcome } from '@bcos-ts/protocol/ports'
+import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { type NativeContract, nativeAddress, type NativeObject } from '../src/index.ts'
 import type { BlockWorld, World } from './world.ts'
 

@@ -2,10 +2,11 @@ import { createRequire } from 'node:module'
 import { to0x } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { createPrivacyVerifier } from '@bcos-ts/privacy'
-import { ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { ResultCode, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { runSolc } from '../../solidity/test/solc.ts'
+import { tableObjects } from '../src/contracts/table-objects.ts'
 import { parseSignature } from '../src/framework/signature.ts'
 import {
   abiOf,
@@ -14,9 +15,7 @@ import {
   helloWorld,
   native,
   type NativeContract,
-  ResultCode,
   solidityOf,
-  tableObjects,
 } from '../src/index.ts'
 import { functionVectors } from './vectors.ts'
 import { nativeCrypto, World } from './world.ts'

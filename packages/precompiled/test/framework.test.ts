@@ -1,14 +1,18 @@
-import { assert, concatBytes, fromHex, InvariantViolation, toHex } from '@bcos-ts/common'
+import { assert, concatBytes, fromHex, InvariantViolation, toHex } from '@bcos-ts/common/internal'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
-import type { NativeOutcome } from '@bcos-ts/protocol/ports'
+import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { StorageNotOpenError } from '@bcos-ts/storage-crud'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { FREE_STORAGE_PRICES, GasMeter, STANDARD_PRICES } from '../src/framework/gas-meter.ts'
+import {
+  FREE_STORAGE_PRICES,
+  GasMeter,
+  memoryGas,
+  STANDARD_PRICES,
+} from '../src/framework/gas-meter.ts'
 import {
   CodeWord,
   functionsOf,
-  memoryGas,
   native,
   nativeAddress,
   type NativeContract,

@@ -11,7 +11,6 @@ import {
   HiddenWallet,
   type TransferProofs,
 } from '@bcos-ts/privacy'
-import { type Address, withHiddenTransfers } from '@bcos-ts/protocol'
 import {
   type AbiValue,
   decodeAbi,
@@ -19,7 +18,8 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
-import type { NativeOutcome } from '@bcos-ts/protocol/ports'
+import { type Address, withHiddenTransfers } from '@bcos-ts/protocol/internal'
+import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { hiddenTransferContracts } from '../src/index.ts'
 import { World } from './world.ts'
 

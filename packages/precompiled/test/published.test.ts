@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { documents } from '../src/closed-group/documents.ts'
 import { groupMembers } from '../src/closed-group/group-members.ts'
 import { successors } from '../src/closed-group/successors.ts'
+import { tableObjects } from '../src/contracts/table-objects.ts'
 import {
   abiOf,
   builtInContracts,
@@ -11,7 +12,6 @@ import {
   hiddenTransferContracts,
   interfacesOf,
   nativeAddress,
-  tableObjects,
 } from '../src/index.ts'
 import { nativeCrypto } from './world.ts'
 

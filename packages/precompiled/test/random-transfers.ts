@@ -1,4 +1,4 @@
-import { randomBelow, type RandomSource } from '@bcos-ts/common'
+import { randomBelow, type RandomSource } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto'
 import { createHiddenAsset, issueHiddenAsset, TransferProofs } from '@bcos-ts/privacy'
 import { AssetWorld, OWNERS } from './hidden-assets.ts'

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fromHex, textToBytes, to0x } from '@bcos-ts/common'
-import { encodeErrorText } from '@bcos-ts/protocol/abi'
-import type { NativeOutcome } from '@bcos-ts/protocol/ports'
+import { encodeErrorText } from '@bcos-ts/protocol/internal/abi'
+import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { type SeedRow, World } from './world.ts'
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Operation } from '../src/index.ts'
+import type { Operation } from '../src/framework/gas-meter.ts'
 
 /** An operation, or `mem=` with a number of bytes; and the sum so far. */
 type GasStep = readonly [step: Operation | `mem=${number}`, total: number]

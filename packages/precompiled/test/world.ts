@@ -5,14 +5,14 @@
 import type { ByteText } from '@bcos-ts/common'
 import { guomiSuite, keccak256, portableSm2, sm3, standardSuite } from '@bcos-ts/crypto'
 import { createPrivacyVerifier } from '@bcos-ts/privacy'
-import { type Address, type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
+import { type Address, type VersionRules, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type {
   NativeContracts,
   NativeOutcome,
   NativeSession,
   StateTables,
   TableStorage,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { builtInContracts, createNativeContracts, type NativeContract } from '../src/index.ts'
 import type { NativeCrypto, VrfClaim } from '../src/native-crypto.ts'

@@ -1,12 +1,7 @@
 /** Runs in Node.js and in a browser: see `browser.ts`. */
-import { loadWasmPointSums } from '@bcos-ts/crypto/wasm'
-import {
-  createViewingKey,
-  linkablePublicKey,
-  SignatureGroup,
-  signLinkable,
-  TransferProofs,
-} from '../src/index.ts'
+import { loadWasmPointSums } from '@bcos-ts/crypto/internal/wasm'
+import { SignatureGroup } from '../src/group/signature-group.ts'
+import { createViewingKey, linkablePublicKey, signLinkable, TransferProofs } from '../src/index.ts'
 import { found, groups, unusualSignatures } from '../test/vectors.ts'
 import { settlementRuns } from './settlement-runs.ts'
 import { transferOrder } from './transfer-order.ts'

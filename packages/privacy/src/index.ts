@@ -12,17 +12,10 @@
  * ```
  * @module
  */
-export { createPaillierKeys, type PaillierKeys, paillierPublicKey } from './paillier/keys.ts'
+export { createPaillierKeys, type PaillierKeys } from './paillier/keys.ts'
 export { addPaillier, decryptPaillier, encryptPaillier } from './paillier/encrypt.ts'
-export {
-  type CreatedGroup,
-  createSignatureGroup,
-  type GroupMember,
-  type GroupTexts,
-  SignatureGroup,
-} from './group/signature-group.ts'
+export { type CreatedGroup, createSignatureGroup } from './group/signature-group.ts'
 export type { PairingSize } from './group/create.ts'
-export { RING_PARAMETERS } from './ring/parameters.ts'
 export {
   createRingKey,
   findRingSigner,
@@ -47,8 +40,6 @@ export {
   HIDDEN_ASSET_EVENTS,
   type HiddenAssetContract,
   type HiddenAssetReader,
-  hiddenAssetVersion,
-  type HiddenAssetVersion,
   issueHiddenAsset,
   upgradeHiddenAsset,
   upgradeHiddenGroup,
@@ -77,11 +68,7 @@ export {
 } from './settlement/auditor.ts'
 export { hiddenAssetDecimals } from './settlement/decimals.ts'
 export { earlierAuditorKeys } from './settlement/key-ring.ts'
-export {
-  discloseAuditedPayment,
-  type DisclosedPayment,
-  type HiddenDisclosure,
-} from './settlement/disclosure.ts'
+export { discloseAuditedPayment, type DisclosedPayment } from './settlement/disclosure.ts'
 export { type ProvenPayment, verifyHiddenDisclosure } from './settlement/verify-disclosure.ts'
 export {
   hiddenAssetAuditor,
@@ -89,7 +76,7 @@ export {
   requiredHiddenAuditors,
   requireHiddenAuditor,
 } from './settlement/supervision.ts'
-export { type HiddenEvent, type HiddenReport, reportHiddenAsset } from './settlement/report.ts'
+export { type HiddenReport, reportHiddenAsset } from './settlement/report.ts'
 export { createHiddenInvoice, type HiddenInvoice } from './hidden/invoice.ts'
 export {
   auditHiddenAsset,
@@ -102,32 +89,12 @@ export {
   readBalance as readHiddenBalance,
   readCredit as readHiddenCredit,
 } from './hidden/amounts.ts'
-export {
-  type HiddenPayment,
-  auditedAmounts,
-  type ListedPayment,
-  type PaymentAccess,
-  type PaymentReader,
-  readHiddenPayment,
-} from './hidden/audit.ts'
+export { type HiddenPayment, auditedAmounts, type ListedPayment } from './hidden/audit.ts'
 export { createViewingKey, publicViewingKey } from './hidden/keys.ts'
 export {
   createHiddenTransferVerifier,
   type HiddenTransferVerifier,
-  type RingSignatureClaim,
 } from './hidden/native-verifier.ts'
-export { createPrivacyVerifier, type PrivacyVerifier, type RingClaim } from './verifier.ts'
+export { createPrivacyVerifier, type PrivacyVerifier } from './verifier.ts'
 export { type Bn254Contracts, createBn254Contracts } from './snark/contracts.ts'
-export type { GroupClaim } from './group/verify.ts'
-export {
-  FalseReceiptError,
-  HiddenRefusalError,
-  InvalidPrivacyInputError,
-  OldHiddenRulesError,
-  PrivacyError,
-  type PrivacyErrorCode,
-  UnfinishedOperationError,
-  UnknownBalanceError,
-  UnsignableMessageError,
-} from './errors.ts'
-export { privacyErrorGuide } from './error-guide.ts'
+export { HiddenRefusalError, PrivacyError } from './errors.ts'

@@ -2,6 +2,7 @@
  * What other packages of bcos-ts need. It is no part of the public interface.
  * @module
  */
+export * from './index.ts'
 export type { LinkOrder } from './chain/chain-plan.ts'
 export { type LinkablePayment, type LinkOutcome, PaymentQueue } from './chain/payment-queue.ts'
 export { OwnAccount } from './hidden/own-account.ts'
@@ -41,3 +42,8 @@ export { encodeTerms } from './settlement/terms.ts'
 export { findVault } from './settlement/vault.ts'
 export { takeOverHidden } from './settlement/take-over.ts'
 export { partyAmounts } from './settlement/party-amounts.ts'
+export { hiddenAssetVersion } from './hidden/contract.ts'
+export type { HiddenDisclosure } from './settlement/disclosure.ts'
+export type { HiddenEvent } from './settlement/report.ts'
+export { readHiddenPayment } from './hidden/audit.ts'
+export { privacyErrorGuide } from './error-guide.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
+import { type ParsedJson, readJson } from '@bcos-ts/protocol/internal/json-reader'
 import { styledJson } from '@bcos-ts/protocol/json'
-import { type ParsedJson, readJson } from '@bcos-ts/protocol/json-reader'
 
 declare function atob(text: string): ByteText
 declare function btoa(text: ByteText): string

@@ -2,12 +2,8 @@
 import { systemRandom, utf8ToText } from '@bcos-ts/common'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { PairingScheme } from '../src/group/scheme.ts'
-import {
-  type CreatedGroup,
-  createPrivacyVerifier,
-  createSignatureGroup,
-  SignatureGroup,
-} from '../src/index.ts'
+import { SignatureGroup } from '../src/group/signature-group.ts'
+import { type CreatedGroup, createPrivacyVerifier, createSignatureGroup } from '../src/index.ts'
 import { readParameters } from '../src/pairing/parameters.ts'
 import { pairingOfTypeE } from '../src/pairing/type-e.ts'
 import { readBase64, writeBase64, writeTexts } from '../src/texts.ts'

@@ -6,9 +6,8 @@ import {
   createPrivacyVerifier,
   decryptPaillier,
   encryptPaillier,
-  paillierPublicKey,
 } from '../src/index.ts'
-import { readPrivateKey } from '../src/paillier/keys.ts'
+import { paillierPublicKey, readPrivateKey } from '../src/paillier/keys.ts'
 import { fixedRandom, found, paillier } from './vectors.ts'
 
 const pem = (label: string, der: string) =>

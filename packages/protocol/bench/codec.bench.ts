@@ -5,7 +5,7 @@ import {
   encodeList,
   merkleRoot,
   signTransaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { RLP } from '@ethereumjs/rlp'
 import { bench, describe } from 'vitest'
 

@@ -1,9 +1,9 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * What execution sees and no receipt shows. Notes are outside every hash. The history of state keeps them for the index.
  * @module
  */
-import { bytesToBigInt, equalBytes, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesToBigInt, equalBytes, rangeToHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import { selectorOf } from './abi/contract.ts'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from './hidden/signatures.ts'
 import { creditFor } from './hidden/statement.ts'

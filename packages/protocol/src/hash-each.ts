@@ -1,5 +1,5 @@
-import { rangeToHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { rangeToHex } from '@bcos-ts/common/internal'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import type { HashText } from './primitives.ts'
 

@@ -1,5 +1,6 @@
-import { messageOf } from '@bcos-ts/common'
-import type { GroupEntrance, GroupService, GroupSubmission, ImportResult } from './ports/index.ts'
+import { messageOf } from '@bcos-ts/common/internal'
+import type { GroupSubmission } from './ports/group-entrance.ts'
+import type { GroupEntrance, GroupService, ImportResult } from './ports/index.ts'
 
 /** The entrance of a group on this thread. `answer` runs its methods. */
 export function localEntrance(group: GroupService, answer: GroupEntrance['answer']): GroupEntrance {

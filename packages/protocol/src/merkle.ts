@@ -1,10 +1,15 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * The 16-ary Merkle tree over transactions and receipts, and its proofs (protocol/receipts).
  * @module
  */
-import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
-import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  integerArgument,
+} from '@bcos-ts/common/internal'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { DIGEST_BYTES, hashEach } from './hash-each.ts'
 

@@ -3,7 +3,7 @@
  * Every other one reads `writes`, and gets all rows.
  * @module
  */
-import { allocBytes, bytesToText, type ByteText, rangeToHex } from '@bcos-ts/common'
+import { allocBytes, bytesToText, type ByteText, rangeToHex } from '@bcos-ts/common/internal'
 import { DIGEST_BYTES } from './hash-each.ts'
 import { type PackedCells, writesOfCells } from './packed-cells.ts'
 import type { ChangedRow } from './ports/chain-index.ts'

@@ -3,7 +3,7 @@
  * lengths. Only threads of the same process use this format, so it may change.
  * @module
  */
-import { bigIntToMinimalBytes, bytesToBigInt, type ByteText } from '@bcos-ts/common'
+import { bigIntToMinimalBytes, bytesToBigInt, type ByteText } from '@bcos-ts/common/internal'
 import { textAt } from './text-at.ts'
 
 const SMALL_MAX = 2n ** 52n

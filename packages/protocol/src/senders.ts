@@ -1,12 +1,12 @@
 import { toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type {
   CryptoSuite,
   SignatureBatch,
   SignatureBatches,
   SignedBatch,
   Signers,
-} from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal/crypto'
 import { AddressMemo } from './address-memo.ts'
 import { ADDRESS_BYTES, PUBLIC_KEY_BYTES } from './codec/transaction-items.ts'
 import { Transaction } from './transaction.ts'

@@ -3,7 +3,7 @@
  * the first. Programs and the console get a refusal for each difference, or a warning where a read meets a stored value.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { InvalidConditionError } from './errors.ts'
 import type { VersionRules } from './version.ts'
 

@@ -1,9 +1,9 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * Transactions that travel together: in a packet, in a block, or to another thread.
  * @module
  */
-import { rangeToHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { rangeToHex } from '@bcos-ts/common/internal'
 import { PUBLIC_KEY_BYTES } from './codec/transaction-items.ts'
 import { decodeAnyTransaction } from './ethereum/transaction.ts'
 import { DIGEST_BYTES, hashAdjacent } from './hash-each.ts'

@@ -1,14 +1,15 @@
 import {
   allocBytes,
+  bytesArgument,
   type ByteSlab,
   bytesToBigInt,
+  copyOfArgument,
   EMPTY_BYTES,
   rangeToHex,
   toHex,
   writeHex,
-} from '@bcos-ts/common'
-import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/common/crypto'
-import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
+import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/common/internal/crypto'
 import { AddressMemo } from './address-memo.ts'
 import { endOfItem, numberIn, payloadOfItem } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'

@@ -10,7 +10,7 @@ import {
   encodeCall,
   encodeErrorText,
   signatureOf,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 

@@ -1,13 +1,13 @@
 import { concatBytes, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { withTopic } from '../src/channel/frame.ts'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
   decodeChannelFrame,
   encodeChannelFrame,
   splitTopic,
-  withTopic,
 } from '../src/channel/index.ts'
 import vectors from '../vectors/channel-frames.json' with { type: 'json' }
 

@@ -1,5 +1,6 @@
-import { bigIntToMinimalBytes, fromHex, isBcosError, to0x, toHex } from '@bcos-ts/common'
+import { bigIntToMinimalBytes, fromHex, isBcosError, to0x, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { selectorOf } from '@bcos-ts/protocol/abi'
 import {
   decodeBlock,
   decodeHeader,
@@ -15,8 +16,7 @@ import {
   transactionsRoot,
   verifyMerkleProof,
   versionRules,
-} from '@bcos-ts/protocol'
-import { selectorOf } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type EncodingVectors, readVectors } from './vectors.ts'

@@ -8,7 +8,7 @@ import {
   genesisMark,
   type GenesisParameters,
   versionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { readVectors } from './vectors.ts'
 

@@ -1,4 +1,4 @@
-import { concatBytes, EMPTY_BYTES, toHex } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import {
@@ -10,7 +10,7 @@ import {
   hashTextsOf,
   signTransaction,
   Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 
 const withoutBatches: CryptoSuite = { ...standardSuite }

@@ -6,7 +6,7 @@ import {
   encodeInteger,
   encodeList,
   wrapList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { RLP } from '@ethereumjs/rlp'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -1,5 +1,11 @@
-import { bigIntToBytes, bytesToBigInt, concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import { inlineSignatureBatches } from '@bcos-ts/crypto'
+import {
+  bigIntToBytes,
+  bytesToBigInt,
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+} from '@bcos-ts/common/internal'
+import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
 import {
   adoptClaims,
   batchOfClaims,
@@ -11,7 +17,7 @@ import {
   signTransaction,
   type Transaction,
   type TransactionFields,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -1,5 +1,5 @@
-import { concatBytes, EMPTY_BYTES, fromHex, isBcosError, toHex } from '@bcos-ts/common'
-import { inlineSignatureBatches } from '@bcos-ts/crypto'
+import { concatBytes, EMPTY_BYTES, fromHex, isBcosError, toHex } from '@bcos-ts/common/internal'
+import { inlineSignatureBatches } from '@bcos-ts/crypto/internal'
 import {
   type CryptoSuite,
   decodeList,
@@ -10,7 +10,7 @@ import {
   recoverSenders,
   signTransaction,
   Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { hashesOf, packTransactions, unpackTransactions } from '@bcos-ts/protocol/internal/codecs'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'

@@ -1,5 +1,5 @@
 import { fromHex, toHex } from '@bcos-ts/common'
-import { encodeTransactionList, splitTransactionList } from '@bcos-ts/protocol'
+import { encodeTransactionList, splitTransactionList } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 
 const two = fromHex('02000000000000000400000007000000c3010203c20405')

@@ -1,6 +1,6 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { createServer } from 'node:net'
-import { listenAdvice } from '@bcos-ts/common'
+import { listenAdvice } from '@bcos-ts/common/internal'
 
 /** Why a server cannot listen at this address now; `undefined` when it can. */
 export function listenObstacle(host: string, port: number): Promise<string | undefined> {

@@ -1,4 +1,4 @@
-import { endpointOf } from '@bcos-ts/alliance'
+import { endpointOf } from '@bcos-ts/alliance/internal'
 import type { NodeFiles } from '@bcos-ts/node'
 
 /** Address of the node's JSON-RPC port, from this machine. */

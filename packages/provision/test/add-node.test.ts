@@ -1,22 +1,16 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
+import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { systemClock, systemRandom, toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { encryptNode, groupRegistryOf, readNodeFiles, unlockFiles } from '@bcos-ts/node'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { encryptNode, groupRegistryOf, readNodeFiles, unlockFiles } from '@bcos-ts/node/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import {
-  type ChainOptions,
-  parseHostList,
-  planNode,
-  renewCertificates,
-  writeChain,
-  writeNode,
-} from '../src/index.ts'
+import type { ChainOptions } from '../src/build-chain/options.ts'
+import { parseHostList, planNode, renewCertificates, writeChain, writeNode } from '../src/index.ts'
 import { planChain } from './support.ts'
 
 const NODE0 = '127.0.0.1/node0'

@@ -1,4 +1,4 @@
-import { type Protection, type Registration, stopText } from '@bcos-ts/alliance'
+import { type Protection, type Registration, stopText } from '@bcos-ts/alliance/internal'
 // @module-tag system
 import { Consensus, generateAccount, Governance, type SigningAccount, Tables } from '@bcos-ts/sdk'
 import { afterEach, describe, expect, it, vi } from 'vitest'

@@ -1,10 +1,10 @@
 // @module-tag system
-import type { AgentControl } from '@bcos-ts/alliance/agent'
-import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import type { AgentControl } from '@bcos-ts/alliance/internal/agent'
+import { bareHex, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { votedFunctions } from '@bcos-ts/node/internal'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { accountOf, generateAccount, NativeAddress } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { REVISION } from '../../alliance/src/log/notes.ts'

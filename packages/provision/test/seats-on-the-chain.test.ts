@@ -1,9 +1,9 @@
 /** The votes of the agents bring the real contract GroupMembers to what the log says about witnesses and assigned groups. */
 import { ok } from 'node:assert/strict'
-import { nodeDigest } from '@bcos-ts/alliance'
-import type { ActualRoles } from '@bcos-ts/alliance/agent'
+import { nodeDigest } from '@bcos-ts/alliance/internal'
+import type { ActualRoles } from '@bcos-ts/alliance/internal/agent'
 import { toHex } from '@bcos-ts/common'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS as MEMBERS } from '@bcos-ts/protocol'
+import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS as MEMBERS } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { executedGroups, forwardingPlan } from '../../alliance/src/agent/own-groups.ts'
 import { Seats } from '../../alliance/src/agent/seats.ts'

@@ -1,6 +1,8 @@
-import { fromUtf8, systemClock } from '@bcos-ts/common'
-import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/node'
-import { buildChain, type ChainOptions, type ChainPlan, parseHostList } from '../src/index.ts'
+import { fromUtf8, systemClock } from '@bcos-ts/common/internal'
+import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/internal/node'
+import type { ChainPlan } from '../src/build-chain/build-chain.ts'
+import type { ChainOptions } from '../src/build-chain/options.ts'
+import { buildChain, parseHostList } from '../src/index.ts'
 
 let rsaKey: Promise<RsaKey> | undefined
 

@@ -10,9 +10,10 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type ChainPlan, parseHostList, writeChain } from '../src/index.ts'
+import type { ChainPlan } from '../src/build-chain/build-chain.ts'
+import { parseHostList, writeChain } from '../src/index.ts'
 import { planChain, textOf } from './support.ts'
 
 let folder: string

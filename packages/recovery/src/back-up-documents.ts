@@ -4,7 +4,12 @@
  * @module
  */
 import { join } from 'node:path'
-import { DocumentFiles, type DocumentPlace, idsIn, openDocumentKey } from '@bcos-ts/documents'
+import {
+  DocumentFiles,
+  type DocumentPlace,
+  idsIn,
+  openDocumentKey,
+} from '@bcos-ts/documents/internal'
 import type { HasParts } from './back-up-files.ts'
 import type { GroupEntry, Part } from './backup-index.ts'
 import type { Repository } from './repository.ts'

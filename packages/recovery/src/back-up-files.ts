@@ -3,7 +3,7 @@
  * @module
  */
 import { dirname, resolve } from 'node:path'
-import { requestDataKey } from '@bcos-ts/chain-data'
+import { requestDataKey } from '@bcos-ts/chain-data/internal'
 import { isBcosError, utf8 } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'

@@ -6,10 +6,9 @@
  * last of them.
  * @module
  */
-import { historyOf, indexOf } from '@bcos-ts/chain-data'
+import { historyOf, indexOf } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
-import type { NodeFolder } from '@bcos-ts/node'
-import { documentPlaceOf } from '@bcos-ts/node/internal'
+import { documentPlaceOf, type NodeFolder } from '@bcos-ts/node/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { backUpChain } from './back-up-chain.ts'
 import { backUpDocuments } from './back-up-documents.ts'

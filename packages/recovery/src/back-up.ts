@@ -11,9 +11,16 @@
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { type Clock, EMPTY_BYTES, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import {
+  type Clock,
+  EMPTY_BYTES,
+  equalBytes,
+  isBcosError,
+  messageOf,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { writeDocumentKey } from '@bcos-ts/documents'
-import { type NodeFolder, openNodeFolder } from '@bcos-ts/node'
+import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
 import { memberPath, withLock } from '@bcos-ts/shell/internal'
 import { backUpDataKey, backUpFiles, type HasParts } from './back-up-files.ts'
 import { backUpGroups } from './back-up-groups.ts'

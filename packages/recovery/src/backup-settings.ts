@@ -7,8 +7,12 @@ import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
 import { type Clock } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { syncFolder } from '@bcos-ts/common/internal/files'
-import { UnreadableFileError } from '@bcos-ts/shell'
-import { memberPath, pathFromMember, writeMemberFile } from '@bcos-ts/shell/internal'
+import {
+  memberPath,
+  pathFromMember,
+  UnreadableFileError,
+  writeMemberFile,
+} from '@bcos-ts/shell/internal'
 import { type BucketVariables, openDestination, placeWithin } from './destination.ts'
 import { isAuthentic, type WriterKeys } from './recovery-file.ts'
 import { folderNameOf, Repository } from './repository.ts'

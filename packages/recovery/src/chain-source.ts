@@ -4,16 +4,14 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { backupStream, downloadBackup, hasDatabase, readData } from '@bcos-ts/chain-data'
-import { bareHex, isBcosError, toHex, whenLoaded } from '@bcos-ts/common'
-import { hasWording } from '@bcos-ts/common/internal'
+import { backupStream, downloadBackup, hasDatabase, readData } from '@bcos-ts/chain-data/internal'
+import { bareHex, hasWording, isBcosError, toHex, whenLoaded } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { openBlockStore } from '@bcos-ts/ledger'
-import { archiveOf, type NodeFiles, type NodeFolder } from '@bcos-ts/node'
+import { archiveOf, type NodeFiles, type NodeFolder } from '@bcos-ts/node/internal'
 import { Client } from '@bcos-ts/sdk'
-import { nodeTransport, ProbeFailedError } from '@bcos-ts/shell'
-import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
-import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+import { localTokenOf, nodeTransport, ProbeFailedError, tokenFileOf } from '@bcos-ts/shell/internal'
+import { archivedStorage } from '@bcos-ts/storage-crud/internal/archive'
 
 /** The height of a group, and the hash of the block that was asked for. `hash` is `undefined` if the node lacks it. */
 export interface ChainHead {

@@ -5,11 +5,10 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
-import { configuredPath } from '@bcos-ts/chain-data'
-import { isBcosError, recordOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { configuredPath } from '@bcos-ts/chain-data/internal'
+import { isBcosError, recordOf, textOfSettings } from '@bcos-ts/common/internal'
 import { editFile, replaceFile } from '@bcos-ts/common/internal/files'
-import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import { MEMBER_FOLDER, memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
 const KEYS = {

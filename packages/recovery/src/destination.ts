@@ -3,8 +3,7 @@
  * @module
  */
 import { join } from 'node:path'
-import { isBucketAddress } from '@bcos-ts/chain-data'
-import { openPlace, type Removal } from '@bcos-ts/chain-data/internal'
+import { isBucketAddress, openPlace, type Removal } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { DestinationError } from './errors.ts'
 

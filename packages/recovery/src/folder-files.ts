@@ -4,10 +4,9 @@
  */
 import { readdirSync, readFileSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { isBcosError, isHex, toHex } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { isBcosError, isHex, textOfSettings, toHex } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
-import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
 import {
   kindOfMemberPath,

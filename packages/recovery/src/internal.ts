@@ -2,6 +2,7 @@
  * What other packages of bcos-ts need for a recovery and for a new root key. It can change in any release.
  * @module
  */
+export * from './index.ts'
 export {
   groupsOnServers,
   readPreviousFolder,
@@ -33,3 +34,9 @@ export {
 } from './restore-state.ts'
 export { configuredFiles } from './configured-files.ts'
 export { unlockWithBackup } from './restore-files.ts'
+export type { NodeData } from './back-up.ts'
+export type { BackupIndex } from './backup-index.ts'
+export type { BackupSettings, BackupStatus } from './backup-settings.ts'
+export type { BackupChoice, OpenBackup } from './open-backup.ts'
+export type { LostFile } from './restore-files.ts'
+export type { BackupRequest } from './set-up.ts'

@@ -1,4 +1,4 @@
-import { randomBelow, systemRandom } from '@bcos-ts/common'
+import { randomBelow, systemRandom } from '@bcos-ts/common/internal'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 import { PassphraseError } from './errors.ts'
 

@@ -5,8 +5,8 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { isBucketAddress } from '@bcos-ts/chain-data'
-import { fromUtf8 } from '@bcos-ts/common'
+import { isBucketAddress } from '@bcos-ts/chain-data/internal'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import {
   changeGuardDoubts,

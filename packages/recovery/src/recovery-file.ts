@@ -4,10 +4,22 @@
  * @module
  */
 import { scryptSync } from 'node:crypto'
-import { fromHex, isHex, recordOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import {
+  fromHex,
+  isHex,
+  recordOf,
+  systemRandom,
+  textOfSettings,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { curveOf, type EcKeyPair, ecKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
+import {
+  curveOf,
+  type EcKeyPair,
+  ecKeyPair,
+  generateAccountKey,
+} from '@bcos-ts/crypto/internal/key-file'
 import { derive, hashOf, seal, unseal } from '@bcos-ts/shell/internal/sealed'
 import { PassphraseError, RecoveryFileError } from './errors.ts'
 import { readingsOf } from './mailed-file.ts'

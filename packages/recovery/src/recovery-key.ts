@@ -5,7 +5,7 @@
  */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fromHex, isHex, toHex } from '@bcos-ts/common'
+import { fromHex, isHex, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { consentDigest } from '@bcos-ts/protocol/internal/groups'
 import { COPY_NAME } from './back-up.ts'

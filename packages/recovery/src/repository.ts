@@ -11,8 +11,8 @@ import {
   systemRandom,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { curveOf, type EcKeyPair, generateAccountKey } from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/common/internal'
+import { curveOf, type EcKeyPair, generateAccountKey } from '@bcos-ts/crypto/internal/key-file'
 import { sharedSecretOf } from '@bcos-ts/crypto/pkcs11'
 import { derive, hashOf, seal, unseal } from '@bcos-ts/shell/internal/sealed'
 import type { BackupIndex, DocumentPage, GroupEntry, Part } from './backup-index.ts'

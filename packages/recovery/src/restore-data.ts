@@ -9,10 +9,10 @@ import {
   assertStopped,
   type BackupFile,
   hasDatabase,
+  lostBlockIn,
   restoreGroup,
   settleLaterBlocks,
-} from '@bcos-ts/chain-data'
-import { lostBlockIn } from '@bcos-ts/chain-data/internal'
+} from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { replaceFile, setAside } from '@bcos-ts/common/internal/files'
 import {
@@ -22,10 +22,14 @@ import {
   idsIn,
   openDocumentKey,
   RESTORED,
-} from '@bcos-ts/documents'
-import { archivePlaceOf, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
-import { documentPlaceOf } from '@bcos-ts/node/internal'
-import { ProbeFailedError } from '@bcos-ts/shell'
+} from '@bcos-ts/documents/internal'
+import {
+  archivePlaceOf,
+  documentPlaceOf,
+  inspectDatabase,
+  type StoredGroup,
+} from '@bcos-ts/node/internal'
+import { ProbeFailedError } from '@bcos-ts/shell/internal'
 import { bytesOf, type ChainEntry, NO_GROUP, type Part } from './backup-index.ts'
 import type { ChainHead, ChainSource } from './chain-source.ts'
 import type { OpenBackup } from './open-backup.ts'

@@ -5,10 +5,15 @@
 import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile, setAside, syncFolderAsync } from '@bcos-ts/common/internal/files'
-import { OutputExistsError, writeNew } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath, unwritable } from '@bcos-ts/shell/internal'
+import {
+  MEMBER_FOLDER,
+  memberPath,
+  OutputExistsError,
+  unwritable,
+  writeNew,
+} from '@bcos-ts/shell/internal'
 import { unlockAndSeal, unlockMember, unlockWith } from '@bcos-ts/shell/internal/secrets'
 import type { FileEntry } from './backup-index.ts'
 import { readBackupSettings, saveBackupSettings } from './backup-settings.ts'

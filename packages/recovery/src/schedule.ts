@@ -11,7 +11,7 @@ import {
   messageOf,
   type Startable,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { groupRegistryOf, readNodeFiles } from '@bcos-ts/node'
 import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
 import { backUpAll, backUpKeys, type BackupTask, type NodeData } from './back-up.ts'

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
-import { isBucketAddress } from '@bcos-ts/chain-data'
+import { isBucketAddress } from '@bcos-ts/chain-data/internal'
 import {
   type Clock,
   EMPTY_BYTES,
@@ -13,12 +13,12 @@ import {
   isBcosError,
   systemRandom,
   toHex,
-} from '@bcos-ts/common'
-import { typedPath, withHome } from '@bcos-ts/common/internal'
+  typedPath,
+  withHome,
+} from '@bcos-ts/common/internal'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { systemReasonOf } from '@bcos-ts/shell'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { memberPath, systemReasonOf } from '@bcos-ts/shell/internal'
 import { backUpKeys, keepCopy } from './back-up.ts'
 import { NO_BACKUP } from './backup-index.ts'
 import {

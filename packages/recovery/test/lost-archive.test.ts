@@ -1,7 +1,7 @@
 // @module-tag system
 import { join } from 'node:path'
-import { archiveGroup } from '@bcos-ts/chain-data'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { archiveGroup } from '@bcos-ts/chain-data/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { expect, it, onTestFinished } from 'vitest'
 import { Member } from './member.ts'
 

@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'
 import { afterAll, beforeEach, expect, it } from 'vitest'
 import { ARCHIVED_FORMAT } from '../../indexer/src/index-data.ts'

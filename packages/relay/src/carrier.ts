@@ -12,7 +12,7 @@ import {
   recorderOf,
   sleep,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { isBroken, type Verdict, verdictOf } from './channel-problems.ts'
 import { ContradictionError, DeliveryUndoneError } from './errors.ts'
 import { refresh } from './follow.ts'

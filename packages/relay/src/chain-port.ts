@@ -1,7 +1,15 @@
-import { bareHex, bytesToBigInt, concatBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
+import {
+  bareHex,
+  bytesToBigInt,
+  concatBytes,
+  fromHex,
+  to0x,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { type Address, type CryptoSuite, encodeReceipt, versionRules } from '@bcos-ts/protocol'
-import { type AbiItem, decodeErrorText, encodeCall } from '@bcos-ts/protocol/abi'
+import { type AbiItem, decodeErrorText, encodeCall } from '@bcos-ts/protocol/internal/abi'
 import {
   chainHeaderOf,
   chainReceiptOf,
@@ -12,7 +20,7 @@ import {
   type ReceiptSummary,
   type SigningAccount,
   type TransactOptions,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import { CONTROL_ABI, COURIER_ABI, MESSENGER_ABI } from './abi.ts'
 import { decodeContents, encodeProof, integerBytes } from './encode.ts'
 import { AccountHasRightsError, MissingEventError } from './errors.ts'

@@ -3,7 +3,7 @@
  * repair and close that end (protocol/light-client §9).
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { Contract } from '@bcos-ts/sdk'

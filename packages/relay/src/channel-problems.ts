@@ -3,9 +3,9 @@
  * all use {@link verdictOf}, so they agree.
  * @module
  */
-import { type Clock, messageOf, systemClock, utf8 } from '@bcos-ts/common'
-import { signerOf, standardSuite } from '@bcos-ts/crypto'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Clock, messageOf, systemClock, utf8 } from '@bcos-ts/common/internal'
+import { signerOf, standardSuite } from '@bcos-ts/crypto/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { generateAccount } from '@bcos-ts/sdk'
 import { ChainPort } from './chain-port.ts'
 import { requireSameBlocks, requireSameContents } from './contradiction.ts'

@@ -1,4 +1,4 @@
-import { type Clock, messageOf, systemClock } from '@bcos-ts/common'
+import { type Clock, messageOf, systemClock } from '@bcos-ts/common/internal'
 import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { asProblem, isNoPause, lineOf, verdictOf } from './channel-problems.ts'

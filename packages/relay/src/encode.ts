@@ -13,7 +13,7 @@ import {
   merkleLeaf,
   type MerkleLevel,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 
 const HASH_BYTES = 32
 const ID_HEAD = Uint8Array.of(0xb8, 0x40)

@@ -3,8 +3,8 @@
  * partner sends those of its own end, and records them so that an interrupted command can resume.
  * @module
  */
-import { bareHex, bytesToBigInt, concatBytes } from '@bcos-ts/common'
-import { trustedBlock, type TrustLevel } from '@bcos-ts/light-client'
+import { bareHex, bytesToBigInt, concatBytes } from '@bcos-ts/common/internal'
+import { trustedBlock, type TrustLevel } from '@bcos-ts/light-client/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
 import { chainHeaderOf, type OutgoingTransaction, type TransactionReceipt } from '@bcos-ts/sdk'

@@ -3,10 +3,10 @@
  * Ethereum's rules (protocol/contracts-on-2x). Version 2 assumes that accounts run no code, which EIP-7702 has changed.
  * @module
  */
-import { bareHex, bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { type Address, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeCall } from '@bcos-ts/protocol/abi'
+import { type Address, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { Client, Transport } from '@bcos-ts/sdk'
 import { CONTROL_ABI } from './abi.ts'
 import { OldContractsError, ReentrantContractsError } from './errors.ts'

@@ -4,8 +4,13 @@
  * created or lost.
  * @module
  */
-import { bareHex, bytesToBigInt, equalBytes, toHex } from '@bcos-ts/common'
-import { integerArgument } from '@bcos-ts/common/internal'
+import {
+  bareHex,
+  bytesToBigInt,
+  equalBytes,
+  integerArgument,
+  toHex,
+} from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { CONTROL_ABI, SUPPLY_ABI } from './abi.ts'
 import { type Arrival, ChainPort, type RelayChain } from './chain-port.ts'

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import {
   type Clock,
+  integerArgument,
   type Logger,
   type Metrics,
   noMetrics,
@@ -9,8 +10,7 @@ import {
   systemClock,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
-import { integerArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { Carrier, gaugeOf, type RelayParts, REST_MS } from './carrier.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { asProblem } from './channel-problems.ts'

@@ -3,7 +3,7 @@
  * transaction, so every contract that receives a message could use those of the relay.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import {
   ContractLifeCycle,

@@ -2,7 +2,7 @@
  * Finds the channels of chains, and the other end of each. An unreachable chain affects only its own channels.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { ChainPort } from './chain-port.ts'
 import { NoMessengerError } from './errors.ts'

@@ -3,7 +3,12 @@
  * it needs no running relay, and can look beyond the headers that fit into one transaction.
  * @module
  */
-import { type SignedHeader, step, trustedBlock, type TrustLevel } from '@bcos-ts/light-client'
+import {
+  type SignedHeader,
+  step,
+  trustedBlock,
+  type TrustLevel,
+} from '@bcos-ts/light-client/internal'
 import type { Client } from '@bcos-ts/sdk'
 import type { ChainPort } from './chain-port.ts'
 import { headersAfter, sealersOf, trustsSealersOf } from './follow.ts'

@@ -1,8 +1,9 @@
 import { standardSuite } from '@bcos-ts/crypto'
 import { encodeCall } from '@bcos-ts/protocol/abi'
 import type { Contract } from '@bcos-ts/sdk'
+import type { ConnectedChain } from '../src/connect.ts'
 import { EthereumNode } from '../src/ethereum/ethereum-node.ts'
-import type { ConnectedChain, EthereumChain } from '../src/index.ts'
+import type { EthereumChain } from '../src/ethereum/ethereum-port.ts'
 import { functionOf } from '../src/target-port.ts'
 import { deployRecorder, recorderOf } from './message-run.ts'
 

@@ -1,7 +1,7 @@
 /** The JSON-RPC of Ethereum, as far as a relay needs it. `messages-across` of the package cli uses a real node. */
 import { bytesToBigInt, fromHex, to0x } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
-import { decodeErrorText } from '@bcos-ts/protocol/abi'
+import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
+import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import { RpcError, type Transport } from '@bcos-ts/sdk'
 import { createEVM, type EVMResult, type Log } from '@ethereumjs/evm'
 import { Address, ecrecover } from '@ethereumjs/util'

@@ -6,14 +6,14 @@ import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract } from '@bcos-ts/sdk'
+import { compileWith, loadSm3Compiler } from '@bcos-ts/solidity/browser'
 import {
   compileContract,
   type CompiledContract,
   type CompileRequest,
   compilerFile,
   COMPILERS,
-} from '@bcos-ts/solidity'
-import { compileWith, loadSm3Compiler } from '@bcos-ts/solidity/browser'
+} from '@bcos-ts/solidity/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { keepsFields, uncoveredAlterations } from '../../common/test/alterations.ts'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'

@@ -1,4 +1,4 @@
-import { createMetrics } from '@bcos-ts/common'
+import { createMetrics } from '@bcos-ts/common/internal'
 import { expect, it, onTestFinished } from 'vitest'
 import { gaugeOf } from '../src/carrier.ts'
 import { serveRelayMetrics } from '../src/metrics-server.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { bytesToBigInt, to0x, utf8 } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
-import { SM2_ORDER, Sm2Point } from '@bcos-ts/crypto/sm2'
+import { SM2_ORDER, Sm2Point } from '@bcos-ts/crypto/internal/sm2'
 import { compileContract } from '@bcos-ts/solidity'
 import { describe, expect, it } from 'vitest'
 import { contractSources } from '../src/index.ts'

@@ -3,9 +3,9 @@ import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { Client, Contract } from '@bcos-ts/sdk'
 import { onTestFinished } from 'vitest'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
-import { messengerOf } from '../src/connect.ts'
+import type { RelayChain } from '../src/chain-port.ts'
+import { type ChainToConnect, type ConnectedChain, messengerOf } from '../src/connect.ts'
 import { trustIn } from '../src/end-steps.ts'
-import type { ChainToConnect, ConnectedChain, RelayChain } from '../src/index.ts'
 import code from '../vectors/version-1.json' with { type: 'json' }
 import { operator } from './restricted-chains.ts'
 

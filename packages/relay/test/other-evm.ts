@@ -1,5 +1,5 @@
 /** An Ethereum chain as contracts see it: the EVM of another project, with the rules of the main network. */
-import { concatBytes, fromUtf8 } from '@bcos-ts/common'
+import { concatBytes, fromUtf8 } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import {
   type AbiItem,

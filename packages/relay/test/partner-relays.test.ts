@@ -4,7 +4,7 @@ import { systemClock } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { Contract } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from '../src/index.ts'
+import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from '../src/abi.ts'
 import { NO_WAIT, type Side, TwoChains } from './partner-sides.ts'
 
 const DAY_MS = 86_400_000

@@ -3,8 +3,9 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Cns, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { MESSENGER_ABI } from '../src/abi.ts'
 import { callOf, creationOf, trustIn } from '../src/end-steps.ts'
-import { ChannelControl, MESSENGER_ABI } from '../src/index.ts'
+import { ChannelControl } from '../src/index.ts'
 import {
   acceptInvitation,
   connectEnds,

@@ -6,11 +6,10 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { findProblemsAndPauses } from '../src/channel-problems.ts'
-import { messengerOf } from '../src/connect.ts'
+import { type ConnectedChain, messengerOf } from '../src/connect.ts'
 import {
   ChannelControl,
   connectChains,
-  type ConnectedChain,
   describeChannels,
   findChannelProblems,
 } from '../src/index.ts'

@@ -1,20 +1,12 @@
 // @module-tag system
 import { readdir } from 'node:fs/promises'
 import { type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
-import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
+import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { CONTROL_ABI, TRUST_ABI } from '../src/abi.ts'
+import { CONTROL_ABI, COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI, TRUST_ABI } from '../src/abi.ts'
 import { hashesOf } from '../src/backlog.ts'
 import { ChainPort } from '../src/chain-port.ts'
-import {
-  compiledContract,
-  contractSources,
-  COURIER_ABI,
-  explainMessage,
-  LIGHT_CLIENT_ABI,
-  MESSENGER_ABI,
-  Relay,
-} from '../src/index.ts'
+import { compiledContract, contractSources, explainMessage, Relay } from '../src/index.ts'
 import { relay } from '../src/relay-round.ts'
 import { findRoutes } from '../src/routes.ts'
 import { numbersOf, sendMessages, startTwoChains, type TwoChains } from './message-run.ts'

@@ -10,12 +10,8 @@ import { vi } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'
-import {
-  ChannelControl,
-  compiledContract,
-  connectChains,
-  type ConnectedChain,
-} from '../src/index.ts'
+import type { ConnectedChain } from '../src/connect.ts'
+import { ChannelControl, compiledContract, connectChains } from '../src/index.ts'
 import { type RelayResult, relay } from '../src/relay-round.ts'
 import { findRoutes, type Route } from '../src/routes.ts'
 import { functionOf } from '../src/target-port.ts'

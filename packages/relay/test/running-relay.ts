@@ -1,6 +1,7 @@
-import { createLogger, createMetrics, type Metrics } from '@bcos-ts/common'
+import { createLogger, createMetrics, type Metrics } from '@bcos-ts/common/internal'
 import { onTestFinished } from 'vitest'
-import { Relay, type RelayChain } from '../src/index.ts'
+import type { RelayChain } from '../src/chain-port.ts'
+import { Relay } from '../src/index.ts'
 
 /** A relay for one test, with the error codes of its log. */
 export function startRelay(chains: readonly RelayChain[]): {

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http'
-import { isBcosError, LruMap, messageOf } from '@bcos-ts/common'
+import { isBcosError, LruMap, messageOf } from '@bcos-ts/common/internal'
 
 /** Where a client asks why its download ended early, with the same header `Download-Id`. */
 export const FAILURE_PATH = '/download-failure'

@@ -1,5 +1,5 @@
-import type { ErrorGuide, NumberedGuide } from '@bcos-ts/common'
-import type { AmopResult, EventCode } from '@bcos-ts/protocol/channel'
+import type { ErrorGuide, NumberedGuide } from '@bcos-ts/common/internal'
+import type { AmopResult, EventCode } from '@bcos-ts/protocol/internal/channel'
 import type { RpcErrorCode, RpcServerErrorCode } from './errors.ts'
 
 /** Help for errors of JSON-RPC. {@link rpcErrorNumber} returns their numbers. */

@@ -1,5 +1,5 @@
-import { BcosError, type ErrorDetails, listenAdvice } from '@bcos-ts/common'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import { BcosError, type ErrorDetails, listenAdvice } from '@bcos-ts/common/internal'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 
 /** Number and message of each error in JSON-RPC (protocol/json-rpc §3, §4). */
 const FAILURES = {

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { pipeline } from 'node:stream/promises'
-import { isBcosError, type Logger, messageOf } from '@bcos-ts/common'
+import { isBcosError, type Logger, messageOf } from '@bcos-ts/common/internal'
 import type { Gate } from './access/gate.ts'
 import type { Grant } from './access/grant.ts'
 import { Refusal, tooMuch } from './access/refusal.ts'

@@ -28,7 +28,7 @@ import {
   type Startable,
   systemClock,
   systemTimers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { Gate, type GateInit, type Visitor } from './access/gate.ts'
 import { PortTls } from './access/port-tls.ts'
 import { Refusal, tooMuch } from './access/refusal.ts'

@@ -12,25 +12,5 @@
  * ```
  * @module
  */
-export { answerMemory, type ClientMemory } from './clients/client-memory.ts'
-export {
-  InvalidChannelCertificateError,
-  RpcError,
-  type RpcErrorCode,
-  RpcListenFailedError,
-  RpcServerError,
-  type RpcServerErrorCode,
-} from './errors.ts'
-export { compactJson, type JsonObject, type JsonValue, styledJson } from '@bcos-ts/protocol/json'
-export { JsonRpc, type JsonRpcOptions } from './json-rpc.ts'
-export type { GroupMethod, NodeMethod, OwnMethods } from './own-methods.ts'
-export type { PushTarget, RpcCaller, RpcServices } from './method.ts'
-export type { EthereumOptions, OwnEthereumMethod } from './ethereum/context.ts'
-export {
-  amopResultGuide,
-  eventCodeGuide,
-  otherAmopResults,
-  rpcErrorGuide,
-  rpcServerErrorGuide,
-} from './error-guide.ts'
-export { rpcErrorNumber } from './errors.ts'
+export { compactJson, styledJson } from '@bcos-ts/protocol/json'
+export { JsonRpc } from './json-rpc.ts'

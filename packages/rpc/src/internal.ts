@@ -2,6 +2,7 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export * from './index.ts'
 export { backupDownloads } from './backup-downloads.ts'
 export { Forwarder, type ForwardingRoutes } from './dispatch/forwarder.ts'
 export { validateMethod } from './own-methods.ts'
@@ -19,3 +20,15 @@ export { checkTlsPair } from './access/tls-chain.ts'
 export { type TokenEntry, TokenFolder } from './access/token-folder.ts'
 export { type BuiltInMethod, methods } from './methods/index.ts'
 export { parseOrigin } from './web-origins.ts'
+export { answerMemory } from './clients/client-memory.ts'
+export type { OwnMethods } from './own-methods.ts'
+export type { PushTarget, RpcCaller } from './method.ts'
+export type { OwnEthereumMethod } from './ethereum/context.ts'
+export {
+  amopResultGuide,
+  eventCodeGuide,
+  otherAmopResults,
+  rpcErrorGuide,
+  rpcServerErrorGuide,
+} from './error-guide.ts'
+export { rpcErrorNumber } from './errors.ts'

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Clock, type Logger, type Metrics, systemClock } from '@bcos-ts/common'
 import { localEntrance } from '@bcos-ts/protocol/internal/parts'
-import type { JsonValue } from '@bcos-ts/protocol/json'
 import type {
   AnswerTerms,
   GroupEntrance,
   GroupService,
   ParsedRequest,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
+import type { JsonValue } from '@bcos-ts/protocol/json'
 import { isRepeatable } from './access/rights.ts'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { Registrations } from './clients/registrations.ts'

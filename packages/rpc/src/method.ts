@@ -6,8 +6,8 @@ import {
   type SignatureBatches,
   type Transaction,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+} from '@bcos-ts/protocol/internal'
+import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   GroupEntrance,
   GroupService,
@@ -15,7 +15,7 @@ import type {
   ImportResult,
   NodeManagement,
   NodeService,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from './errors.ts'
 
 /** Shared parts of the methods. */

@@ -2,7 +2,7 @@
  * JSON-RPC methods that a program adds to those of 2.x.
  * @module
  */
-import { InvariantViolation, messageOf, readyOf, recordOf, toHex } from '@bcos-ts/common'
+import { InvariantViolation, messageOf, readyOf, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'

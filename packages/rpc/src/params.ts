@@ -2,7 +2,7 @@
  * Parses numbers, hashes, addresses and bytes in requests (protocol/json-rpc §5).
  * @module
  */
-import { fromHex, isHex } from '@bcos-ts/common'
+import { fromHex, isHex } from '@bcos-ts/common/internal'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import { RpcError } from './errors.ts'
 

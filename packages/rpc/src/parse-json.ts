@@ -1,4 +1,4 @@
-import { isBcosError, type JsonTextError, parseJsonText } from '@bcos-ts/common'
+import { isBcosError, type JsonTextError, parseJsonText } from '@bcos-ts/common/internal'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { RpcError } from './errors.ts'
 

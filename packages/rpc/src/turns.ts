@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { type Clock, SteadyClock } from '@bcos-ts/common'
+import { type Clock, SteadyClock } from '@bcos-ts/common/internal'
 
 /** Maximum time of requests before other work continues. Consensus shares this thread. */
 const TURN_MS = 5

@@ -6,18 +6,19 @@ import {
   systemRandom,
   systemTimers,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   ChannelType,
   decodeChannelFrame,
   encodeChannelFrame,
   PUSH_SEQ,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { rpcOf } from '../test/rpc.ts'
 import { TestService } from '../test/service.ts'
-import { ChannelServer, type ClientListener } from './channel/index.ts'
+import { ChannelServer } from './channel/index.ts'
+import type { ClientListener } from './channel/server.ts'
 import { HttpServer } from './http.ts'
 import { WebSocketListener, type WebSocketListenerInit } from './websocket.ts'
 

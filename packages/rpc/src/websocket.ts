@@ -28,7 +28,7 @@ import {
   systemTimers,
   type Timers,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { WebSocket, WebSocketServer } from 'ws'
 import type { Visitor } from './access/gate.ts'
 import { Refusal, tooMuch } from './access/refusal.ts'

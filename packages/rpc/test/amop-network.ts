@@ -1,4 +1,4 @@
-import type { Amop, AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/ports'
+import type { Amop, AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/internal/ports'
 
 /** The AMOP of one of several nodes that know each other's topics at once. */
 export class LinkedAmop implements Amop {

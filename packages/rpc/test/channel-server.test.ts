@@ -1,9 +1,9 @@
 // @module-tag system
-import { TokenBucket, utf8 } from '@bcos-ts/common'
+import { TokenBucket, utf8 } from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import { ChannelType as Type, encodeChannelFrame } from '@bcos-ts/protocol/channel'
-import type { GroupChange } from '@bcos-ts/protocol/ports'
-import { NO_SKEW, SkewedClock } from '@bcos-ts/testing/simulator'
+import type { GroupChange } from '@bcos-ts/protocol/internal/ports'
+import { NO_SKEW, SkewedClock } from '@bcos-ts/testing/internal/simulator'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { channelNodes } from './channel.ts'

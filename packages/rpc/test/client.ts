@@ -1,4 +1,4 @@
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,

@@ -1,5 +1,5 @@
-import { BcosError, InvariantViolation } from '@bcos-ts/common'
-import { isJsonObject } from '@bcos-ts/protocol/json'
+import { BcosError, InvariantViolation } from '@bcos-ts/common/internal'
+import { isJsonObject } from '@bcos-ts/protocol/internal/json'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { RpcError } from '../src/errors.ts'

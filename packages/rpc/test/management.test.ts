@@ -1,6 +1,9 @@
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import { compactJson } from '@bcos-ts/protocol/json'
-import type { GroupManagement, ManagementResult, NodeManagement } from '@bcos-ts/protocol/ports'
+import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
+import type {
+  GroupManagement,
+  ManagementResult,
+  NodeManagement,
+} from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { ask, type Exchange, HTTP_CALLER, rpcOf } from './rpc.ts'
 import { TestService } from './service.ts'

@@ -1,4 +1,4 @@
-import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { isOfGroup, methods } from '../src/methods/index.ts'
 import { readVectors } from './vectors.ts'

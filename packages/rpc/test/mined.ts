@@ -1,5 +1,5 @@
 import { fromHex } from '@bcos-ts/common'
-import { type Block, type Receipt, type Transaction, ZERO_HASH } from '@bcos-ts/protocol'
+import { type Block, type Receipt, type Transaction, ZERO_HASH } from '@bcos-ts/protocol/internal'
 
 /** A receipt as JSON-RPC shows it. */
 export interface ReceiptJson {

@@ -1,12 +1,12 @@
-import { Emitter, fromHex, toHex } from '@bcos-ts/common'
+import { Emitter, fromHex, toHex } from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockHeader,
   type CryptoSuite,
   decodeBlock,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+} from '@bcos-ts/protocol/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   AccountTotals,
   BlockCommitted,
@@ -14,7 +14,7 @@ import type {
   Membership,
   MinedReceipt,
   MinedTransaction,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { readVectors } from './vectors.ts'
 
 export interface RecordedBlock {

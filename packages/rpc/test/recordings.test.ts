@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { versionRules } from '@bcos-ts/protocol'
-import { compactJson, type JsonObject } from '@bcos-ts/protocol/json'
+import { compactJson, type JsonObject } from '@bcos-ts/protocol/internal/json'
 import { describe, expect, it } from 'vitest'
 import { recordedBlocks } from './recorded-chain.ts'
 import { ask, type Exchange, HTTP_CALLER, rpcOf } from './rpc.ts'

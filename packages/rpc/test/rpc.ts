@@ -1,5 +1,5 @@
 import { silentLogger } from '@bcos-ts/common'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { JsonRpc } from '../src/json-rpc.ts'
 import type { RpcCaller, RpcServices } from '../src/method.ts'
 import { suite, type TestService } from './service.ts'

@@ -1,4 +1,4 @@
-import { Emitter, fromHex } from '@bcos-ts/common'
+import { Emitter, fromHex } from '@bcos-ts/common/internal'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import type { Transaction } from '@bcos-ts/protocol'
 import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
@@ -18,7 +18,7 @@ import type {
   SubmissionOutcome,
   SyncStatus,
   TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { refusalOfClient } from '../../ledger/src/tx-pool/admission.ts'
 import { RecordedChain } from './recorded-chain.ts'
 

@@ -1,6 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { ChannelType } from '@bcos-ts/protocol/channel'
-import type { CallResult } from '@bcos-ts/protocol/ports'
+import type { CallResult } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { JsonRpc } from '../src/json-rpc.ts'
 import { channelNodes } from './channel.ts'

@@ -1,6 +1,6 @@
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import { ecKeyPair, encodePkcs12, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { ecKeyPair, encodePkcs12, privateKeyToPem } from '@bcos-ts/crypto/internal/key-file'
 import { describe, expect, it } from 'vitest'
 import {
   accountFromFile,

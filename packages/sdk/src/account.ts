@@ -1,5 +1,12 @@
-import { bareHex, fromHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
-import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import {
+  bareHex,
+  bytesArgument,
+  copyOfArgument,
+  fromHex,
+  type RandomSource,
+  systemRandom,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   guomiSuite,
@@ -8,7 +15,7 @@ import {
   type Signer,
   signWith,
   standardSuite,
-} from '@bcos-ts/crypto'
+} from '@bcos-ts/crypto/internal'
 import {
   curveOf,
   decodePkcs12,
@@ -16,7 +23,7 @@ import {
   generateAccountKey,
   openKeyFile,
   privateKeyFromPem,
-} from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/crypto/internal/key-file'
 import {
   type Address,
   encodeSigned,
@@ -24,7 +31,7 @@ import {
   signTransaction,
   Transaction,
   type TransactionFields,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { addressOf, type WithAddress0x } from './address.ts'
 
 /** Signs transactions. Its key may be outside of this process: see {@link accountOfSigner}. */

@@ -1,4 +1,4 @@
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '@bcos-ts/protocol'
 
 /** A contract, or an account that this package has created. */

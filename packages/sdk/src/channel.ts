@@ -17,7 +17,7 @@
  * ```
  * @module
  */
-import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
+import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/internal/ports'
 import { secureLinks } from '@bcos-ts/secure-link'
 import type { PushingTransport } from './transport.ts'
 import { failoverTransport } from './transports/failover.ts'

@@ -1,6 +1,6 @@
 import { BcosError, isBcosError, type ErrorDetails } from '@bcos-ts/common'
 import { detailsOfText } from '@bcos-ts/common/internal'
-import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
+import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol/internal'
 import type { ContractError } from '@bcos-ts/protocol/internal/abi'
 import type { SdkErrorCode } from './error-guide.ts'
 import type { TransactionReceipt } from './receipt.ts'

@@ -26,28 +26,10 @@ export {
   type SigningAccount,
 } from './account.ts'
 export { addressOf, type WithAddress0x } from './address.ts'
-export {
-  type ChainSetting,
-  type ChainSettings,
-  isChainSettings,
-  type NamedChain,
-  openChains,
-} from './across/chain-settings.ts'
-export { Chains, type ContractPlace, isChainAddress } from './across/chains.ts'
-export {
-  REMOTE_ACCOUNT_ABI,
-  type RemoteCallOptions,
-  RemoteContract,
-  type RemoteContractInit,
-  type RemoteResult,
-} from './across/remote-contract.ts'
-export {
-  AmopClient,
-  type AmopHandler,
-  type AmopMessage,
-  type AmopReply,
-  type AmopSendOptions,
-} from './amop/amop-client.ts'
+export { type ChainSettings, type NamedChain, openChains } from './across/chain-settings.ts'
+export { Chains, type ContractPlace } from './across/chains.ts'
+export { RemoteContract } from './across/remote-contract.ts'
+export { AmopClient } from './amop/amop-client.ts'
 export {
   type CallAnswer,
   Client,
@@ -57,23 +39,19 @@ export {
 export type { SubmitOptions, TransactOptions } from './client/submitter.ts'
 export { isNeverCommitted, type NeverCommitted } from './client/never-committed.ts'
 export { isOutcomeUnknown, type UnknownOutcome } from './client/unknown-outcome.ts'
-export { type BlockName, GroupQueries, type ReceiptRange } from './client/group-queries.ts'
+export { GroupQueries } from './client/group-queries.ts'
 export { NodeApi } from './client/node-api.ts'
 export {
   type Abi,
-  type AbiArgument,
-  type AbiErrorItem,
   type AnyAbi,
   type ConstructorArguments,
   type EventArguments,
-  type EventFilter,
   type EventName,
   type FunctionArguments,
   type FunctionName,
   type FunctionResult,
   type FunctionResults,
   type ArtifactCode,
-  type LinkReferences,
   type ContractError,
   decodeContractError,
 } from '@bcos-ts/protocol/internal/abi'
@@ -83,7 +61,7 @@ export {
   type ArtifactCodeOptions,
   readArtifact,
 } from './contract/artifact.ts'
-export type { CompiledContract, LibraryLink } from './contract/compiled-contract.ts'
+export type { CompiledContract } from './contract/compiled-contract.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
 export {
   Contract,
@@ -95,7 +73,6 @@ export {
   type PastEventsOptions,
   type ReadingContractInit,
   type ResumableEvent,
-  type WatchedEvent,
 } from './contract/contract.ts'
 export {
   AmbiguousFunctionError,
@@ -103,8 +80,6 @@ export {
   CallFailedError,
   EventRefusedError,
   AbandonedBlockError,
-  type FailureReason,
-  type EvidenceDoubt,
   InconclusiveEvidenceError,
   InvalidAnswerError,
   InvalidReplacementError,
@@ -124,7 +99,6 @@ export {
   RequestTooLongError,
   RpcError,
   SdkError,
-  type SdkErrorCode,
   TableError,
   SuccessorDeploysError,
   TransactionFailedError,
@@ -134,7 +108,7 @@ export {
   UnusableAccountError,
   UnverifiedAnswerError,
 } from './errors.ts'
-export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
+export type { BlockHeaderView } from './json/block.ts'
 export {
   chainReceiptOf,
   type FullyProvenReceipt,
@@ -143,28 +117,14 @@ export {
   verifyReceiptProof,
   verifyTransactionProof,
 } from './json/proof.ts'
-export type { BatchReceipts } from './json/receipt.ts'
-export type { ReceiptLog, ReceiptSummary, TransactionReceipt } from './receipt.ts'
-export type {
-  ClientVersion,
-  ConsensusStatusView,
-  ManagementAnswer,
-  NodeInfo,
-  SyncPeer,
-  SyncStatusView,
-} from './json/status.ts'
-export type { MinedTransaction, PendingTransaction, TransactionCount } from './json/transaction.ts'
+export type { ReceiptLog, TransactionReceipt } from './receipt.ts'
+export type { ManagementAnswer } from './json/status.ts'
 export { Cns, type CnsEntry } from './services/cns.ts'
 export { Consensus, type ConsensusResult } from './services/consensus.ts'
-export {
-  ContractLifeCycle,
-  type ContractState,
-  type ContractStatus,
-} from './services/contract-life-cycle.ts'
+export { ContractLifeCycle, type ContractStatus } from './services/contract-life-cycle.ts'
 export { CryptoService } from './services/crypto.ts'
 export { GasCharge, type GasChargeResult } from './services/gas-charge.ts'
 export {
-  type AccountState,
   type AccountStatus,
   Governance,
   type GovernanceMember,
@@ -173,12 +133,10 @@ export {
 } from './services/governance.ts'
 export {
   GroupManagement,
-  type GroupState,
   type GroupStatusAnswer,
   type NewGroupInit,
 } from './services/group-management.ts'
 export { KvTables } from './services/kv-tables.ts'
-export { nativeAbi } from '@bcos-ts/protocol/abi'
 export {
   NativeAddress,
   type NativeCall,
@@ -202,7 +160,6 @@ export {
   type RowRange,
   type TableCondition,
   type TableDescription,
-  type TableOperation,
   type TableRow,
   Tables,
 } from './services/tables.ts'
@@ -210,19 +167,8 @@ export type { BlockWatchOptions } from './subscriptions/block-watch.ts'
 export type { EventWatchOptions, LogsListener } from './subscriptions/event-watch.ts'
 export type { EventLog, WatchedLogs } from './subscriptions/log-filter.ts'
 export { positionOf } from './subscriptions/position.ts'
-export type { Subscription, WatchOptions } from './subscriptions/subscription.ts'
-export type {
-  EventHandler,
-  EventRequest,
-  LogFilter,
-  PushingTransport,
-  PushTransport,
-  Submission,
-  SubmitMethod,
-  TopicMessage,
-  Transport,
-  VerifyChallenge,
-} from './transport.ts'
+export type { Subscription } from './subscriptions/subscription.ts'
+export type { PushingTransport, PushTransport, Transport } from './transport.ts'
 export { failoverTransport, type FailoverOptions } from './transports/failover.ts'
 export { httpTransport, type HttpTransportInit } from './transports/http.ts'
 export { createEvidence, type EvidenceOptions } from './evidence/create.ts'
@@ -239,31 +185,24 @@ export type {
 export {
   type EvidenceAnchor,
   type EvidenceContents,
-  inspectEvidence,
   type ProvenEvidence,
   verifyEvidence,
 } from './evidence/verify.ts'
 export { chainHeaderOf } from './verify/rebuild.ts'
-export type { TrustedPoint, VerifyInit } from './verify/verify-init.ts'
-export { sdkErrorGuide } from './error-guide.ts'
+export type { VerifyInit } from './verify/verify-init.ts'
 export { everyItem } from './client/index-queries.ts'
 export {
   type DeployOptions,
-  type Publication,
-  publishedData,
   publishedDescription,
   registerContract,
   type RegistrationInit,
 } from './contract/registration.ts'
-export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'
-export { formatAmount, parseAmount } from './contract/amounts.ts'
+export { formatAmount } from './contract/amounts.ts'
 export { type TokenDetails, tokenDetails } from './contract/token.ts'
-export type { DocumentContent, DocumentSource, OpenDocument } from './documents/content.ts'
+export type { OpenDocument } from './documents/content.ts'
 export { Documents, type ListedDocument, type OutgoingDocument } from './documents/documents.ts'
 export type {
-  DocumentCopy,
   DocumentLimits,
-  DocumentRecipient,
   DocumentRecord,
   DocumentRetention,
 } from '@bcos-ts/protocol/internal/documents'

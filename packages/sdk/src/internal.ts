@@ -2,6 +2,7 @@
  * What other packages of bcos-ts need. It is no part of the public interface.
  * @module
  */
+export * from './index.ts'
 export { exportReport, usableAnchors, verifyReport } from './evidence/report.ts'
 export { parseSealerList } from './evidence/sealer-list.ts'
 export { localTransport, trustingFetch } from './transports/http.ts'
@@ -16,7 +17,12 @@ export {
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
 export { uploadDocument } from './documents/documents.ts'
 export { functionNamed } from './contract/find-item.ts'
-export { encodeArguments } from '@bcos-ts/protocol/internal/abi'
+export {
+  type AbiArgument,
+  type AbiErrorItem,
+  encodeArguments,
+  nativeAbi,
+} from '@bcos-ts/protocol/internal/abi'
 export { reasonOf } from './client/failure.ts'
 export { presentLabel } from './audit/names.ts'
 export { disputeOfName } from './audit/publishers.ts'
@@ -27,3 +33,17 @@ export { withHiddenLimits } from './audit/hidden-amounts.ts'
 export { heightSoon, whyOutdated } from './audit/outdated.ts'
 export { lastBlockAt, timeOfBlock } from './audit/block-times.ts'
 export { type Bookmark, bookmarkAfter, continueFrom, REPLACED_BLOCKS } from './audit/bookmark.ts'
+export { type ChainSetting, isChainSettings } from './across/chain-settings.ts'
+export { isChainAddress } from './across/chains.ts'
+export { REMOTE_ACCOUNT_ABI, type RemoteResult } from './across/remote-contract.ts'
+export type { LibraryLink } from './contract/compiled-contract.ts'
+export type { ReceiptSummary } from './receipt.ts'
+export type { ClientVersion, NodeInfo } from './json/status.ts'
+export type { MinedTransaction } from './json/transaction.ts'
+export { inspectEvidence } from './evidence/verify.ts'
+export { sdkErrorGuide } from './error-guide.ts'
+export { publishedData } from './contract/registration.ts'
+export type { TracedCall, TransactionTrace } from './json/trace.ts'
+export { parseAmount } from './contract/amounts.ts'
+export type { DocumentSource } from './documents/content.ts'
+export type { DocumentRecipient } from '@bcos-ts/protocol/internal/documents'

@@ -2,9 +2,9 @@
  * Moves the coin, the tokens and the NFTs of a retired account to its successor, and ends the allowances of its key.
  * @module
  */
-import { bareHex, EMPTY_BYTES, isBcosError, messageOf } from '@bcos-ts/common'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { TokenBalance } from '@bcos-ts/protocol/ports'
+import { bareHex, EMPTY_BYTES, isBcosError, messageOf } from '@bcos-ts/common/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import type { TokenBalance } from '@bcos-ts/protocol/internal/ports'
 import { everyItem } from './client/index-queries.ts'
 import { isOutcomeUnknown } from './client/unknown-outcome.ts'
 import { NativeContract, type NativeUser } from './services/native-contract.ts'

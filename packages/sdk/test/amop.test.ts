@@ -1,9 +1,10 @@
 // @module-tag system
-import { fromUtf8, toHex, utf8 } from '@bcos-ts/common'
+import { fromUtf8, toHex, utf8 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it, vi } from 'vitest'
-import { type AmopMessage, failoverTransport, generateAccount } from '../src/index.ts'
+import type { AmopMessage } from '../src/amop/amop-client.ts'
+import { failoverTransport, generateAccount } from '../src/index.ts'
 import { atEnd, clientOf, setup, transportTo } from './support.ts'
 import { createMemoryHub, startTestNode, type TestNode } from './test-node.ts'
 

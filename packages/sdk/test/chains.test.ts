@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { Chains, Cns, Contract, generateAccount, isChainSettings } from '../src/index.ts'
+import { isChainSettings } from '../src/across/chain-settings.ts'
+import { Chains, Cns, Contract, generateAccount } from '../src/index.ts'
 import { NOTES_ABI, notesCode, setup } from './support.ts'
 import { suiteOf } from './test-chain.ts'
 

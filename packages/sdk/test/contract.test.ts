@@ -4,7 +4,8 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { runSolc } from '../../solidity/test/solc.ts'
-import { Contract, generateAccount, type WatchedEvent } from '../src/index.ts'
+import type { WatchedEvent } from '../src/contract/contract.ts'
+import { Contract, generateAccount } from '../src/index.ts'
 import { setup } from './support.ts'
 
 const SOURCE = `

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToBigInt, fromHex, startAll, stopAll, to0x } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { memoryNodes, type MemoryNodesInit } from '@bcos-ts/node'
+import { memoryNodes, type MemoryNodesInit } from '@bcos-ts/node/internal'
 import {
   decodeHeader,
   decodeList,
@@ -13,9 +13,10 @@ import {
   encodeInteger,
   encodeList,
   type TransactionFields,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { expect, it } from 'vitest'
+import { inspectEvidence } from '../src/evidence/verify.ts'
 import {
   Client,
   Consensus,
@@ -27,7 +28,6 @@ import {
   generateAccount,
   Governance,
   httpTransport,
-  inspectEvidence,
   SystemConfig,
   verifyEvidence,
 } from '../src/index.ts'

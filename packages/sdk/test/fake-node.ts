@@ -1,4 +1,4 @@
-import { fromHex, fromUtf8 } from '@bcos-ts/common'
+import { fromHex, fromUtf8 } from '@bcos-ts/common/internal'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
@@ -7,7 +7,7 @@ import {
   encodeChannelFrame,
   PUSH_SEQ,
   splitTopic,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import vectors from '../../protocol/vectors/channel-frames.json' with { type: 'json' }
 import { PushLink, type PushLinkOptions } from '../src/transports/frames/push-link.ts'
 import type { WireHandler } from '../src/transports/frames/wire.ts'

@@ -1,5 +1,5 @@
 // @module-tag system
-import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
+import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, splitTopic } from '@bcos-ts/protocol/channel'

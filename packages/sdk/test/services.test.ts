@@ -1,7 +1,7 @@
 // @module-tag system
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import {
   type Account,

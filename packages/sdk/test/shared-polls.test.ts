@@ -1,7 +1,7 @@
 /** Many subscriptions of one client over a transport that cannot push. Time is simulated, and requests are counted. */
 import { setImmediate } from 'node:timers/promises'
 import { deflateSync } from 'node:zlib'
-import { isBcosError, sleep } from '@bcos-ts/common'
+import { isBcosError, sleep } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
 import { Client, type EventLog, NoConnectionError, RpcError } from '../src/index.ts'

@@ -15,10 +15,10 @@ import {
   generateAccount,
   httpTransport,
   type Transport,
-  type TrustedPoint,
   verifyReceiptProof,
   verifyTransactionProof,
 } from '../src/index.ts'
+import type { TrustedPoint } from '../src/verify/verify-init.ts'
 import { NOTES_ABI, notesCode } from './support.ts'
 import { testGroup, type TestGroup } from './test-chain.ts'
 import { startTestNode, type TestNode } from './test-node.ts'

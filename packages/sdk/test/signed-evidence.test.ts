@@ -1,7 +1,8 @@
 /** The maker of evidence changes each of its parts in turn. The verifier proves the honest facts, or refuses. */
 import { expect, it } from 'vitest'
 import { uncoveredAlterations } from '../../common/test/alterations.ts'
-import { inspectEvidence, verifyEvidence } from '../src/index.ts'
+import { inspectEvidence } from '../src/evidence/verify.ts'
+import { verifyEvidence } from '../src/index.ts'
 import older from '../vectors/older-evidence.json' with { type: 'json' }
 import { recoverEachSignatureOnce } from './known-signers.ts'
 

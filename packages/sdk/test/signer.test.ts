@@ -1,5 +1,5 @@
 import { fromHex } from '@bcos-ts/common'
-import { type Signer, signerOf } from '@bcos-ts/crypto'
+import { type Signer, signerOf } from '@bcos-ts/crypto/internal'
 import { describe, expect, it } from 'vitest'
 import { accountOf, accountOfSigner, Contract } from '../src/index.ts'
 import { NOTES_ABI, notesCode, setup } from './support.ts'

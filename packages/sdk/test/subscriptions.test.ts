@@ -6,10 +6,10 @@ import {
   Contract,
   type EventLog,
   generateAccount,
-  type LogFilter,
   type Subscription,
   type WatchedLogs,
 } from '../src/index.ts'
+import type { LogFilter } from '../src/transport.ts'
 import {
   atEnd,
   clientOf,

@@ -2,7 +2,7 @@
 import { silentLogger, systemClock, systemRandom, systemTimers } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { createGroup, createTxPool, type Group } from '@bcos-ts/ledger'
+import { createGroup, createTxPool, type Group } from '@bcos-ts/ledger/internal'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import { helloWorld } from '@bcos-ts/precompiled'
 import {

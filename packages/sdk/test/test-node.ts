@@ -10,7 +10,7 @@ import {
   systemRandom,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { P2pHost, type PeerIdentity } from '@bcos-ts/network'
 import { createMemoryHub, type MemoryHub, memoryTransport } from '@bcos-ts/network/memory'
@@ -21,10 +21,10 @@ import type {
   NewGroup,
   NodeManagement,
   NodeService,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
-import { ChannelServer, type ClientListener, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
+import { ChannelServer, type ClientListener, TlsListener } from '@bcos-ts/rpc/internal/channel'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import certificates from '../../rpc/vectors/certificates.json' with { type: 'json' }
 import { SEALER, suiteOf, type TestGroup } from './test-chain.ts'

@@ -10,8 +10,8 @@ import {
   generateAccount,
   httpTransport,
   type Transport,
-  type TrustedPoint,
 } from '../src/index.ts'
+import type { TrustedPoint } from '../src/verify/verify-init.ts'
 import { webSocketTransport } from '../src/websocket.ts'
 
 type Lie = (answer: Record<string, unknown>) => unknown

@@ -5,7 +5,11 @@ import type { Server } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { connect as connectTls, createServer as createTlsServer, type TLSSocket } from 'node:tls'
 import { fromHex } from '@bcos-ts/common'
-import { certificatesToPem, encodeName, makeCertificate } from '@bcos-ts/crypto/certificate'
+import {
+  certificatesToPem,
+  encodeName,
+  makeCertificate,
+} from '@bcos-ts/crypto/internal/certificate'
 import { afterAll, bench, describe } from 'vitest'
 import type { SuiteName } from '../src/national/profile.ts'
 import { connectTlcp, createTlcpServer, readTlcpCredentials } from '../src/tlcp/index.ts'

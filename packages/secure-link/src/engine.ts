@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Certificate } from '@bcos-ts/crypto/certificate'
-import type { LinkParameters, LinkTarget } from '@bcos-ts/protocol/ports'
+import type { LinkParameters, LinkTarget } from '@bcos-ts/protocol/internal/ports'
 import type { LinkFailedError } from './failure.ts'
 
 /** Certificates of the peer and parameters of the connection. */

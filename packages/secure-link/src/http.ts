@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { BcosError, fromUtf8, listenAdvice, messageOf } from '@bcos-ts/common'
+import { BcosError, fromUtf8, listenAdvice, messageOf } from '@bcos-ts/common/internal'
 import { readBodyBytes } from './body-bytes.ts'
 
 /** Where a server listens, and its limits. */

@@ -11,9 +11,6 @@
  * ```
  * @module
  */
-export type { Credentials } from './credentials.ts'
-export { httpErrorGuide, secureLinkErrorGuide } from './error-guide.ts'
-export { LinkFailedError, type LinkFailureKind } from './failure.ts'
 export {
   createSecureLinks as secureLinks,
   type RenewableLinks,

@@ -15,7 +15,7 @@ import {
   sleep,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 
 /** Where a key manager listens. */
 export interface KeyManagerAddress {

@@ -1,7 +1,11 @@
 import type { Duplex } from 'node:stream'
 import { assert } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import type { LinkParameters, SecureLink, SecureLinkHandler } from '@bcos-ts/protocol/ports'
+import type {
+  LinkParameters,
+  SecureLink,
+  SecureLinkHandler,
+} from '@bcos-ts/protocol/internal/ports'
 import type { Proof } from './engine.ts'
 
 /** Time limit for a peer to read the remaining data. */

@@ -2,7 +2,12 @@ import { createServer, type Server, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type Clock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import type { Certificate } from '@bcos-ts/crypto/certificate'
-import type { LinkAcceptor, LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
+import type {
+  LinkAcceptor,
+  LinkTarget,
+  SecureLink,
+  SecureLinks,
+} from '@bcos-ts/protocol/internal/ports'
 import { type Credentials, isNational } from './credentials.ts'
 import type { LinkEngine, LinkRole, Proof, SecureStream } from './engine.ts'
 import { LinkFailedError } from './failure.ts'

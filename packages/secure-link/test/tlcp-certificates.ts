@@ -12,7 +12,7 @@ import {
   type KeyUse,
   makeCertificate,
   subjectKeyIdentifier,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 
 export const START_MS: number = Date.UTC(2026, 0, 1)

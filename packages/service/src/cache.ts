@@ -1,4 +1,4 @@
-import { type Clock, LruMap } from '@bcos-ts/common'
+import { type Clock, LruMap } from '@bcos-ts/common/internal'
 
 const ENTRIES_MAX = 10_000
 

@@ -1,5 +1,4 @@
-import { BcosError, isBcosError, messageOf } from '@bcos-ts/common'
-import { hasReason } from '@bcos-ts/common/internal'
+import { BcosError, hasReason, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
 

@@ -4,12 +4,4 @@
  * @module
  */
 export { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
-export type {
-  Actor,
-  GuardsInLog,
-  GuardsVersion,
-  HostedGroup,
-  MemberHost,
-  NamedMember,
-  ServiceInit,
-} from './host.ts'
+export type { Actor, HostedGroup, MemberHost, NamedMember, ServiceInit } from './host.ts'

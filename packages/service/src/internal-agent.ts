@@ -3,8 +3,14 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { every, type Logger, messageOf, type Startable, systemTimers } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import {
+  Backoff,
+  every,
+  type Logger,
+  messageOf,
+  type Startable,
+  systemTimers,
+} from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'
 import type { AnyCall, Greeting, RunningService } from './call.ts'

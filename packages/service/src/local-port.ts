@@ -4,7 +4,7 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
-import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common'
+import { errorOf, messageOf, type PlainError, recordOf } from '@bcos-ts/common/internal'
 import { callLoopback, callLoopbackLines } from '@bcos-ts/common/internal/loopback'
 import { memberPath } from '@bcos-ts/shell/internal/client'
 import type { AnyCall, RunningService } from './call.ts'

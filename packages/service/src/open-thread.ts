@@ -1,4 +1,4 @@
-import { Thread } from '@bcos-ts/common/threads'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import type { RunningService } from './call.ts'
 import type { ServiceInit } from './host.ts'
 import type { ServiceThread, ThreadOwner } from './service-thread.ts'

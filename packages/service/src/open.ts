@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { plainErrorOf } from '@bcos-ts/common'
+import { plainErrorOf } from '@bcos-ts/common/internal'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Connection } from './business/connection.ts'

@@ -3,8 +3,8 @@
  * hidden payments on the main thread would delay the console's pages.
  * @module
  */
-import type { WorkerChannel } from '@bcos-ts/common'
-import { serveThread } from '@bcos-ts/common/threads'
+import type { WorkerChannel } from '@bcos-ts/common/internal'
+import { serveThread } from '@bcos-ts/common/internal/threads'
 import type { AnyCall, RunningService } from './call.ts'
 import { fail } from './errors.ts'
 import type { MemberHost, MemberPlace } from './host.ts'

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { recordOf, systemClock } from '@bcos-ts/common'
+import { recordOf, systemClock } from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { checkedCall } from './api/checked-call.ts'
 import { WAIT_SECONDS } from './api/routes.ts'

@@ -3,7 +3,7 @@
  * offers and collecting hidden income (`Tidying`). Each task waits in the queue of its account, as operations do.
  * @module
  */
-import { every, type Logger, messageOf } from '@bcos-ts/common'
+import { every, type Logger, messageOf } from '@bcos-ts/common/internal'
 import type { Connection } from './business/connection.ts'
 import { prepareMember, publishViewingKeys } from './business/new-assets.ts'
 import { Tidying } from './business/tidying.ts'

@@ -11,7 +11,7 @@ import {
   inspectEvidence,
   NativeContract,
   verifyEvidence,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { SHIPPED } from '../src/business/shipped-data.ts'

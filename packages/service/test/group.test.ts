@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Connection } from '../src/business/connection.ts'
 import type { Group } from '../src/business/group.ts'

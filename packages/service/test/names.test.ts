@@ -9,7 +9,7 @@ import {
   HIDDEN_ASSET_ADDRESS,
   issueHiddenAsset,
 } from '@bcos-ts/privacy'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   accountOf,
   Client,

@@ -1,7 +1,7 @@
 import { until } from '@bcos-ts/common/internal/testing'
 import { hiddenAssetAuditor } from '@bcos-ts/privacy'
 import { readAccount } from '@bcos-ts/privacy/internal'
-import { publishedData, type SigningAccount } from '@bcos-ts/sdk'
+import { publishedData, type SigningAccount } from '@bcos-ts/sdk/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Connection } from '../src/business/connection.ts'
 import type { Group } from '../src/business/group.ts'

@@ -1,8 +1,8 @@
 import { PassThrough, Writable } from 'node:stream'
-import { messageOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { messageOf, systemClock, systemTimers } from '@bcos-ts/common/internal'
 // The bank test runs the built service, also when it loads this file from its source.
 import { Operations } from '@bcos-ts/service/internal'
-import { exitCodeOf, Terminal } from '@bcos-ts/shell'
+import { exitCodeOf, Terminal } from '@bcos-ts/shell/internal'
 import { commands, type MemberContext, type ServiceClient } from '../src/internal.ts'
 
 /** Runs a command of a member. With `isLost`, its terminal is gone. With `answer`, a person types that. */

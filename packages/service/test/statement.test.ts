@@ -1,6 +1,6 @@
 // @module-tag system
 import { renameSync, rmSync } from 'node:fs'
-import { recordOf, systemClock, systemTimers, to0x } from '@bcos-ts/common'
+import { recordOf, systemClock, systemTimers, to0x } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import {
   auditHiddenAsset,

@@ -3,8 +3,8 @@
  * @module
  */
 import { rmSync } from 'node:fs'
-import { recordOf, systemClock, systemTimers } from '@bcos-ts/common'
-import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import { recordOf, systemClock, systemTimers } from '@bcos-ts/common/internal'
+import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { memberPath } from '@bcos-ts/shell/internal'
 import type {
   Api,

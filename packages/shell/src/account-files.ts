@@ -13,7 +13,7 @@ import {
   generateAccountKey,
   privateKeyToPem,
   publicKeyToPem,
-} from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/crypto/internal/key-file'
 import { unwritable, writeNew } from './files.ts'
 import { addressOf } from './key-material.ts'
 

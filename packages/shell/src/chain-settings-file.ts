@@ -3,8 +3,13 @@
  * @module
  */
 import { dirname, resolve } from 'node:path'
-import { messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
-import { type ChainSettings, isChainSettings, type NamedChain, openChains } from '@bcos-ts/sdk'
+import { messageOf, parseJsonText, recordOf } from '@bcos-ts/common/internal'
+import {
+  type ChainSettings,
+  isChainSettings,
+  type NamedChain,
+  openChains,
+} from '@bcos-ts/sdk/internal'
 import { readPemText, readText } from './files.ts'
 
 /** Throws the error that `errorOf` makes for a file that cannot be read or has another form. */

@@ -1,4 +1,4 @@
-import type { LinkTarget } from '@bcos-ts/protocol/ports'
+import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
 import { UsageError } from './errors.ts'
 
 const FORM = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/

@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { recordOf, textOfFile } from '@bcos-ts/common'
+import { recordOf, textOfFile } from '@bcos-ts/common/internal'
 import { makeFolder, removeFile } from '@bcos-ts/common/internal/files'
 import { memberPath, writeMemberFile } from './member-folder.ts'
 

@@ -3,8 +3,8 @@
  * @module
  */
 import { isBcosError, toHex } from '@bcos-ts/common'
-import { guomiSuite, nodeIdOf, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { guomiSuite, nodeIdOf, standardSuite, type SuiteName } from '@bcos-ts/crypto/internal'
 import {
   type Curve,
   type EcKeyPair,
@@ -14,8 +14,8 @@ import {
   type KeyFileOptions,
   openKeyFile,
   publicKeyFromPem,
-} from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+} from '@bcos-ts/crypto/internal/key-file'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { UnreadableFileError } from './errors.ts'
 import { readBytes, readPemText, readText } from './files.ts'
 import { formerReadingOf } from './password.ts'

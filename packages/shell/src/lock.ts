@@ -3,7 +3,7 @@
  * @module
  */
 import { readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
-import { every, sleep, systemClock, systemTimers } from '@bcos-ts/common'
+import { every, sleep, systemClock, systemTimers } from '@bcos-ts/common/internal'
 import { UnwritableFileError } from './errors.ts'
 import { systemCodeOf, systemReasonOf } from './system-code.ts'
 

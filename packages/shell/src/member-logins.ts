@@ -5,8 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { recordOf, textOfSettings } from '@bcos-ts/common/internal'
 import { makeFolder } from '@bcos-ts/common/internal/files'
 import { UnreadableFileError } from './errors.ts'
 import { memberPath, writeMemberFile } from './member-folder.ts'

@@ -1,4 +1,4 @@
-import { fromUtf8, textOfFile } from '@bcos-ts/common'
+import { fromUtf8, textOfFile } from '@bcos-ts/common/internal'
 import { readingIn } from './encoding.ts'
 import { NoPasswordError, UsageError } from './errors.ts'
 import { readBytes } from './files.ts'

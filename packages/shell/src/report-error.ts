@@ -1,4 +1,4 @@
-import { InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
+import { InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { withSourcePositions } from './source-positions.ts'
 import { systemCodeOf } from './system-code.ts'
 import type { Terminal } from './terminal.ts'

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import type { LinkTarget } from '@bcos-ts/protocol/ports'
-import { type Credentials, type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
+import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
+import { type Credentials, type LinkFailedError, secureLinks } from '@bcos-ts/secure-link/internal'
 import { readPemText } from './files.ts'
 
 /** Subfolder for national TLS in the SDK folder of `build-chain -g`. */

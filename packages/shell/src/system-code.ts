@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 
 /** The code of a system error, such as `ENOENT`. */
 export function systemCodeOf(error: unknown): string | undefined {

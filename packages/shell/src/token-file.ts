@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { textOfSettings, typedPath, withHome } from '@bcos-ts/common/internal'
-import { parseIni } from '@bcos-ts/protocol/ini'
+import { parseIni } from '@bcos-ts/protocol/internal/ini'
 
 /** A node writes its tokens into its folder, or into that of its data when it cannot. */
 export function tokenFileOf(nodeFolder: string, name: 'local.token' | 'management.token'): string {

@@ -2,7 +2,7 @@
  * Accounts whose key is in a hardware module.
  * @module
  */
-import { openPkcs11Signer, type Pkcs11Signer, readPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { openPkcs11Signer, type Pkcs11Signer, readPkcs11Uri } from '@bcos-ts/crypto/internal/pkcs11'
 import { readKnownSecret } from './password.ts'
 
 /**

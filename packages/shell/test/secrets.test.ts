@@ -4,9 +4,9 @@ import { writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
-import { equalBytes, recordOf, systemRandom } from '@bcos-ts/common'
+import { equalBytes, recordOf, systemRandom } from '@bcos-ts/common/internal'
 import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { readText, writeNew } from '@bcos-ts/shell'
+import { readText, writeNew } from '@bcos-ts/shell/internal'
 import {
   isPlainSecret,
   knownCiphers,

@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { PacketId, PbftPacketType, type VoteKind } from '@bcos-ts/consensus'
+import { PacketId, PbftPacketType, type VoteKind } from '@bcos-ts/consensus/internal'
 import { type CryptoSuite, P2pModule } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
 import { asPacket, type SignedPacket, signedPacketOf, Toolbox } from './adversaries/toolbox.ts'

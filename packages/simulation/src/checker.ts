@@ -9,7 +9,7 @@ import {
   PbftPacketType,
   refusesSyncedHeader,
   type SignedBody,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import { decodeVoteRecord, type VoteRecord } from '@bcos-ts/consensus/wire'
 import { type Block, type HashText, hashHeader, type NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'

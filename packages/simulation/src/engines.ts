@@ -4,7 +4,7 @@ import {
   type PbftHost,
   type PbftOptions,
   raftQuorum,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import type { Prng } from '@bcos-ts/testing/simulator'
 import type { ModelEpoch } from './model/chain.ts'

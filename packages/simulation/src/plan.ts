@@ -9,7 +9,7 @@ import {
   type raftStep,
   type step,
   type VoteKind,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import {
   type DiskOptions,
@@ -17,7 +17,7 @@ import {
   MIXED_FAULTS,
   type Prng,
   type Skew,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/testing/internal/simulator'
 import type { AdversaryKind } from './adversaries/adversary.ts'
 import type { ModelEpoch } from './model/chain.ts'
 import type { CompanionKind } from './model/companion.ts'

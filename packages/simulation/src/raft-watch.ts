@@ -1,6 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
-import { decodeRaftMessage, NO_HASH, type RaftMessage, VoteFlag } from '@bcos-ts/consensus'
-import { decodeRaftRecord } from '@bcos-ts/consensus/wire'
+import { decodeRaftMessage, NO_HASH, type RaftMessage, VoteFlag } from '@bcos-ts/consensus/internal'
+import { decodeRaftRecord } from '@bcos-ts/consensus/internal/wire'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { ModelMessage } from './model/message.ts'
 

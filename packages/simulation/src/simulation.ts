@@ -9,7 +9,7 @@ import {
   type NodeEnvironment,
   Prng,
   SimulatedCluster,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/testing/internal/simulator'
 import { ByzantineNode } from './adversaries/byzantine-node.ts'
 import { Recordings } from './adversaries/recordings.ts'
 import { Adversary } from './adversary.ts'

@@ -1,13 +1,9 @@
 // @module-tag system
 import { describe, expect, it } from 'vitest'
-import {
-  type AdversaryKind,
-  ADVERSARIES,
-  ENGINES,
-  FAULT_MIXES,
-  runGroups,
-  type RunReport,
-} from '../src/index.ts'
+import type { AdversaryKind } from '../src/adversaries/adversary.ts'
+import { ADVERSARIES } from '../src/adversaries/registry.ts'
+import { ENGINES, FAULT_MIXES, runGroups } from '../src/index.ts'
+import type { RunReport } from '../src/run/options.ts'
 
 const [pbft] = ENGINES
 const mixed = FAULT_MIXES.find(({ name }) => name === 'mixed')

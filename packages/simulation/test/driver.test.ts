@@ -10,8 +10,12 @@ import {
   encodeTransactionsRequest,
   PacketId,
   PbftPacketType,
-} from '@bcos-ts/consensus'
-import { encodeHashedProposal, newestRecord, PEER_MESSAGES_MAX } from '@bcos-ts/consensus/wire'
+} from '@bcos-ts/consensus/internal'
+import {
+  encodeHashedProposal,
+  newestRecord,
+  PEER_MESSAGES_MAX,
+} from '@bcos-ts/consensus/internal/wire'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'

@@ -4,20 +4,14 @@
  */
 import { createSimulatedSuite, SimulatedCluster } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import {
-  adversaryNamed,
-  type AdversaryKind,
-  describeMessage,
-  ENGINES,
-  FAULT_MIXES,
-  identitiesOf,
-  type ModelMessage,
-  ModelNode,
-  modelTransaction,
-  runGroups,
-  type RunReport,
-  voteKindOf,
-} from '../src/index.ts'
+import type { AdversaryKind } from '../src/adversaries/adversary.ts'
+import { adversaryNamed, ENGINES, FAULT_MIXES, runGroups } from '../src/index.ts'
+import { identitiesOf } from '../src/model/identity.ts'
+import type { ModelMessage } from '../src/model/message.ts'
+import { ModelNode } from '../src/model/node.ts'
+import { describeMessage, voteKindOf } from '../src/model/trace.ts'
+import { modelTransaction } from '../src/model/transaction.ts'
+import type { RunReport } from '../src/run/options.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -11,13 +11,13 @@ import {
   PacketId,
   PbftPacketType,
   type SignedBody,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import {
   encodeVoteRecord,
   encodeWholeProposal,
   prepareBinding,
   viewChangeBinding,
-} from '@bcos-ts/consensus/wire'
+} from '@bcos-ts/consensus/internal/wire'
 import {
   decodeList,
   encodeBytes,
@@ -25,7 +25,7 @@ import {
   encodeHexList,
   encodeList,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { modelTransaction } from '../src/model/transaction.ts'
 import { Puppets } from './puppets.ts'

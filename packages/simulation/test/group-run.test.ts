@@ -1,13 +1,8 @@
 // @module-tag system
 import { describe, expect, it } from 'vitest'
-import {
-  adversaryNamed,
-  ENGINES,
-  FAULT_MIXES,
-  type RunOptions,
-  runGroups,
-  summarize,
-} from '../src/index.ts'
+import { adversaryNamed, ENGINES, FAULT_MIXES, runGroups } from '../src/index.ts'
+import type { RunOptions } from '../src/run/options.ts'
+import { summarize } from '../src/run/summary.ts'
 
 function options(change: Partial<RunOptions> = {}): RunOptions {
   const [engine] = ENGINES

@@ -9,7 +9,7 @@ import {
   MIXED_FAULTS,
   type NodeEnvironment,
   type Prng,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/testing/internal/simulator'
 import { expect, it } from 'vitest'
 import { createOrderer } from '../../consensus/src/index.ts'
 import {

@@ -5,7 +5,11 @@
 import { createLogger, toHex } from '@bcos-ts/common'
 import type { PbftHost, PbftOptions } from '@bcos-ts/consensus'
 import type { Block } from '@bcos-ts/protocol'
-import { createSimulatedSuite, HEALTHY_LINKS, SimulatedCluster } from '@bcos-ts/testing/simulator'
+import {
+  createSimulatedSuite,
+  HEALTHY_LINKS,
+  SimulatedCluster,
+} from '@bcos-ts/testing/internal/simulator'
 import { identitiesOf } from '../src/model/identity.ts'
 import type { ModelMessage } from '../src/model/message.ts'
 import { ModelNode } from '../src/model/node.ts'

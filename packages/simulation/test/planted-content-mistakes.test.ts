@@ -6,22 +6,16 @@ import {
   genesisHeader,
   hashHeader,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import {
-  adversaryNamed,
-  Checker,
-  type CheckerInit,
-  ENGINES,
-  executeModel,
-  FAULT_MIXES,
-  identitiesOf,
-  modelTransaction,
-  type RunOptions,
-  runGroups,
-} from '../src/index.ts'
+import { Checker, type CheckerInit } from '../src/checker.ts'
+import { adversaryNamed, ENGINES, FAULT_MIXES, runGroups } from '../src/index.ts'
+import { executeModel } from '../src/model/chain.ts'
+import { identitiesOf } from '../src/model/identity.ts'
+import { modelTransaction } from '../src/model/transaction.ts'
+import type { RunOptions } from '../src/run/options.ts'
 
 type Alter = (host: PbftHost) => PbftHost
 

@@ -1,5 +1,5 @@
 /** What a sealer checks before its vote, and when it must vote all the same. */
-import type { CompleteProposal } from '@bcos-ts/consensus'
+import type { CompleteProposal } from '@bcos-ts/consensus/internal'
 import type { BlockHeader } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { Puppets } from './puppets.ts'

@@ -13,7 +13,7 @@ import {
   PbftPacketType,
   type SignedBody,
   type VoteKind,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import {
   completeProposal,
   encodeHashedProposal,
@@ -23,7 +23,7 @@ import {
   Signer,
   viewChangeBinding,
   voteBinding,
-} from '@bcos-ts/consensus/wire'
+} from '@bcos-ts/consensus/internal/wire'
 import type { Block, BlockHeader, Transaction } from '@bcos-ts/protocol'
 import { type CryptoSuite, P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite, SimulatedCluster } from '@bcos-ts/testing/simulator'

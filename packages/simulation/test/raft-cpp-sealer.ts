@@ -4,7 +4,7 @@
  * @module
  */
 import { raftStep } from '@bcos-ts/consensus'
-import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
+import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
 import type { ModelMessage } from '../src/model/message.ts'

@@ -1,5 +1,5 @@
 import { env } from 'node:process'
-import { decodeRaftMessage, encodeRaftMessage, type RaftMessage } from '@bcos-ts/consensus'
+import { decodeRaftMessage, encodeRaftMessage, type RaftMessage } from '@bcos-ts/consensus/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import type { ModelMessage } from '../src/model/message.ts'

@@ -1,4 +1,4 @@
-import { raftQuorum } from '@bcos-ts/consensus'
+import { raftQuorum } from '@bcos-ts/consensus/internal'
 /**
  * One seed: a Raft group has many elections, and perhaps a calm time. Then its leader loses links or its disk, and the
  * connected quorum must commit within the usual bound.

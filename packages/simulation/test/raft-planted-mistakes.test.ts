@@ -1,4 +1,4 @@
-import { NO_HASH, raftStep } from '@bcos-ts/consensus'
+import { NO_HASH, raftStep } from '@bcos-ts/consensus/internal'
 import { runSeeds } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import type { Plant } from '../src/plan.ts'

@@ -1,6 +1,6 @@
-import { PbftPacketType } from '@bcos-ts/consensus'
+import { PbftPacketType } from '@bcos-ts/consensus/internal'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
-import { injectFaults, MIXED_FAULTS } from '@bcos-ts/testing/simulator'
+import { injectFaults, MIXED_FAULTS } from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
 import { PacedGroup, type PacedGroupInit } from './paced-group.ts'
 

@@ -1,4 +1,4 @@
-import { runSeeds, type SeedFailure } from '@bcos-ts/testing/simulator'
+import { runSeeds, type SeedFailure } from '@bcos-ts/testing/internal/simulator'
 import { expect, it } from 'vitest'
 import type { SimulationOptions } from '../src/plan.ts'
 import { simulate } from '../src/simulation.ts'

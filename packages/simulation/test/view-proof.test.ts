@@ -5,8 +5,8 @@ import {
   encodeBody,
   PacketId,
   PbftPacketType,
-} from '@bcos-ts/consensus'
-import { viewChangeBinding, voteBinding } from '@bcos-ts/consensus/wire'
+} from '@bcos-ts/consensus/internal'
+import { viewChangeBinding, voteBinding } from '@bcos-ts/consensus/internal/wire'
 import { expect, it } from 'vitest'
 import { Puppets } from './puppets.ts'
 

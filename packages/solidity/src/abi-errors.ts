@@ -1,4 +1,4 @@
-import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
+import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk/internal'
 
 /** The errors in an ABI. */
 export function errorsOf(abi: AnyAbi): readonly AbiErrorItem[] {

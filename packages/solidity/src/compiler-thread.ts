@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import type { CompiledContract } from '@bcos-ts/sdk'
 import {
   compileAllSteps,

@@ -10,29 +10,14 @@
  * @module
  */
 export type { CompiledContract } from '@bcos-ts/sdk'
-export { errorsOf } from './abi-errors.ts'
 export type { CompileRequest } from './compile-steps.ts'
 export { compileContract, compileText } from './compile.ts'
 export { CompilerThread } from './compiler-thread.ts'
-export { COMPILERS } from './compilers.ts'
-export {
-  CompilationError,
-  MissingCompilerError,
-  NoCompilerError,
-  SourceNotFoundError,
-} from './errors.ts'
 export { linkCode } from './libraries.ts'
-export { compilerFile } from './run-compiler.ts'
 export { INCLUDED_FOLDER, includedSources, sourceReader, sourcesOfFile } from './source-reader.ts'
 export { collectSources } from './sources.ts'
 export { type ArtifactsInit, writeArtifacts, type WrittenArtifact } from './write-artifacts.ts'
 export { openZeppelinSource } from './openzeppelin.ts'
-export { type PublishedSource, readPublishedSource, sourceOfBuildInfo } from './published-source.ts'
-export {
-  type MatchingSource,
-  type UnprovenSource,
-  type Verification,
-  type VerifyRequest,
-  verifyWith,
-} from './verify.ts'
+export { type PublishedSource, sourceOfBuildInfo } from './published-source.ts'
+export { type Verification, type VerifyRequest, verifyWith } from './verify.ts'
 export { type PublishedContract, readPublishedContract } from './verify-request.ts'

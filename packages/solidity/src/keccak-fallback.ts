@@ -3,7 +3,7 @@
  * optimiser, each is the operand of a PUSH. Sources for which that could be wrong are refused.
  * @module
  */
-import { equalBytes, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
+import { equalBytes, fromUtf8, toHex, utf8 } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { CompilationError } from './errors.ts'

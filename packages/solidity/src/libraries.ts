@@ -4,7 +4,7 @@
  */
 import { fromHex } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
-import type { CompiledContract, LibraryLink } from '@bcos-ts/sdk'
+import type { CompiledContract, LibraryLink } from '@bcos-ts/sdk/internal'
 import type { ContractOutput } from './output.ts'
 
 const ADDRESS_DIGITS = 40

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 
 interface CachedRun {
   readonly folder: string

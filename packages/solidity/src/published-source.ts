@@ -2,7 +2,7 @@
  * All that compiles a contract again, as JSON.
  * @module
  */
-import { messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
+import { messageOf, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { SourceNotFoundError } from './errors.ts'
 import { declares } from './scan.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 
-import { concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common/internal'
 
 /** Information that is needed before compiling. */
 export interface SourceOutline {

@@ -2,8 +2,7 @@
  * Compiles a published source again, and compares it with the chain. Nothing that its publisher says is trusted.
  * @module
  */
-import { bareHex, recordOf, toHex } from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+import { bareHex, copyOfArgument, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { AnyAbi } from '@bcos-ts/sdk'
 import { compareAbi } from './compare-abi.ts'

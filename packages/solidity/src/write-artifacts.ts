@@ -12,7 +12,7 @@ import {
   type Terminal,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { CompilerThread } from './compiler-thread.ts'
 import { SourceNotFoundError } from './errors.ts'
 import { sourcesOfFile } from './source-reader.ts'

@@ -4,20 +4,9 @@
  * @module
  */
 export { beginBlock, type PlainBlock, type PlainBlockInit } from './tables/plain-block.ts'
-export type { PlainRow, PlainTable, PlainTableDefinition, RowFilter } from './tables/plain-table.ts'
 export { type BlockTablesInit, createBlockTables } from './tables/block-tables.ts'
-export {
-  type CacheCounts,
-  cachedStorage,
-  type CachedStorageInit,
-  type CachedTableStorage,
-} from './cache/cached.ts'
-export type {
-  EditableTable,
-  EditableTables,
-  NewTable,
-  WriteOptions,
-} from './tables/editable-tables.ts'
+export { cachedStorage, type CachedStorageInit, type CachedTableStorage } from './cache/cached.ts'
+export type { EditableTables } from './tables/editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
 export {
   ArchiveError,
@@ -30,7 +19,6 @@ export {
   NotByteTextError,
   NotEncryptedError,
   StorageError,
-  type StorageErrorCode,
   StorageNotOpenError,
   StorageOpenError,
   StorageReadError,
@@ -45,6 +33,3 @@ export {
   LeaseLostError,
   OtherOwnerError,
 } from './server/server-errors.ts'
-export { readOnlyStorage } from './drivers/read-only-storage.ts'
-export { RowPrefetcher } from './prefetch/row-prefetcher.ts'
-export { storageErrorGuide } from './error-guide.ts'

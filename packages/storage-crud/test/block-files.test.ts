@@ -20,17 +20,17 @@ import { crc32 } from 'node:zlib'
 import { silentLogger, utf8 } from '@bcos-ts/common'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
-import { archivedRows } from '@bcos-ts/storage-crud/archive'
 import { checkedStore, createByteTables, createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { archivedRows } from '@bcos-ts/storage-crud/internal/archive'
 import {
   createLevelReader,
   createLevelStorage,
   diskRefusalOf,
   type LevelStorage,
   type LevelStorageInit,
-} from '@bcos-ts/storage-crud/level'
+} from '@bcos-ts/storage-crud/internal/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { blockFileStore } from '../src/block-files/block-file-store.ts'
 import { StorageWriteError } from '../src/errors.ts'

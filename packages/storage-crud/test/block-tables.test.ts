@@ -1,7 +1,12 @@
 import { fromHex, textToBytes, toHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import type { StateTables, Table, TableStorage } from '@bcos-ts/protocol/ports'
-import { NOT_AUTHORIZED, TABLE_EXISTS } from '@bcos-ts/protocol/ports'
+import {
+  NOT_AUTHORIZED,
+  type StateTables,
+  type Table,
+  TABLE_EXISTS,
+  type TableStorage,
+} from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'

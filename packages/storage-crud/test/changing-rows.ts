@@ -1,6 +1,6 @@
 /** Blocks that change rows at different intervals, for tests of the history. */
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StoredRow, Table, TableStorage } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '../src/index.ts'
 

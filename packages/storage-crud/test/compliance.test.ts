@@ -2,7 +2,6 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ByteStore, TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import {
   checkedStore,
   createByteTables,
@@ -10,6 +9,7 @@ import {
   createMemoryByteStore,
 } from '@bcos-ts/storage-crud/bytes'
 import { withHistory } from '@bcos-ts/storage-crud/history'
+import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { describeByteStore, describeTableStorage } from '@bcos-ts/testing/compliance'
 

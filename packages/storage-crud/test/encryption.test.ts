@@ -9,7 +9,7 @@ import {
   createLevelReader,
   createLevelStorage,
   type LevelStorage,
-} from '@bcos-ts/storage-crud/level'
+} from '@bcos-ts/storage-crud/internal/level'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 

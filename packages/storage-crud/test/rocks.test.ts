@@ -11,14 +11,14 @@ import { utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import {
   createLevelStorage,
   diskRefusalOf,
   type LevelStorageInit,
   rocksEngine,
-} from '@bcos-ts/storage-crud/level'
+} from '@bcos-ts/storage-crud/internal/level'
 import { describeByteStore, describeStorageEngine } from '@bcos-ts/testing/compliance'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { createRocksByteStore } from '../src/bytes/rocks-store.ts'

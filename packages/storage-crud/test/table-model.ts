@@ -4,7 +4,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { isBcosError, textToUtf8, toHex, utf8ToText } from '@bcos-ts/common'
 import type { Entry, TableStorage } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
-import { beginBlock, createBlockTables, createMemoryStorage, type PlainRow } from '../src/index.ts'
+import { beginBlock, createBlockTables, createMemoryStorage } from '../src/index.ts'
+import type { PlainRow } from '../src/tables/plain-table.ts'
 
 const hash = (bytes: Uint8Array): Uint8Array => bytes
 /** A table with one value field has a faster form of its rows. */

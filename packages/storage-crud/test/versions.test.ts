@@ -1,6 +1,6 @@
 /** Tables as chains of older versions have them. */
 import { standardSuite } from '@bcos-ts/crypto'
-import { versionRules, ZERO_HASH } from '@bcos-ts/protocol'
+import { versionRules, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { Condition, StateTables } from '@bcos-ts/protocol/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'

@@ -6,7 +6,7 @@ import {
   databaseNameOf,
   readCredentials,
   reasonOf,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import type * as Driver from 'mongodb'
 import { endInterruptedWrites } from './interrupted-writes.ts'
 

@@ -1,11 +1,11 @@
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import {
   CorruptStorageError,
   DatabaseUnavailableError,
   StorageNotOpenError,
 } from '@bcos-ts/storage-crud'
-import { isAscending } from '@bcos-ts/storage-crud/driver'
+import { isAscending } from '@bcos-ts/storage-crud/internal/driver'
 import {
   BEAT_MS,
   type DatabaseEvents,
@@ -15,7 +15,7 @@ import {
   type ServerDatabase,
   type ServerWrite,
   type ThreadData,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { type Connection, withRefusalNamed } from './connection.ts'
 import { headIdOf, isLong } from './documents.ts'
 import { readRows, scanRows } from './read-rows.ts'

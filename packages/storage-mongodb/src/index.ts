@@ -6,4 +6,3 @@
 export type { DatabaseAddress, DatabaseState } from '@bcos-ts/storage-crud/server'
 export { inspectMongoDatabase } from './inspect.ts'
 export { createMongoStorage, createMongoView, mongoKind } from './mongo-storage.ts'
-export { mongoReports } from './report-database.ts'

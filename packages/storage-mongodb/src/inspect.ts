@@ -1,11 +1,11 @@
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { DatabaseUnavailableError, StorageError } from '@bcos-ts/storage-crud'
 import {
   type DatabaseAddress,
   type DatabaseState,
   reasonOf,
   TERM_MS,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { type Connection, createConnection, withRefusalNamed } from './connection.ts'
 import { readLease } from './lease.ts'
 import { readRows } from './read-rows.ts'

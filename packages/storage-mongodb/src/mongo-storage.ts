@@ -6,7 +6,7 @@ import {
   type ServerStorageInit,
   type ServerView,
   type ServerViewInit,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 
 /** MongoDB, and the program of its thread. */
 export function mongoKind(): ServerKind {

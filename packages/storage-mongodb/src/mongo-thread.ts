@@ -2,7 +2,7 @@
  * The thread that owns the connections to MongoDB.
  * @module
  */
-import { serveDatabase } from '@bcos-ts/storage-crud/server'
+import { serveDatabase } from '@bcos-ts/storage-crud/internal/server'
 import { createConnection } from './connection.ts'
 import { MongoDatabase } from './database.ts'
 import { MongoView } from './view.ts'

@@ -2,11 +2,11 @@
  * Reads rows from a snapshot.
  * @module
  */
-import { type ByteText, compareText, concatBytes, isBcosError } from '@bcos-ts/common'
+import { type ByteText, compareText, concatBytes, isBcosError } from '@bcos-ts/common/internal'
 import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import { CorruptStorageError } from '@bcos-ts/storage-crud'
 import { decodeRows } from '@bcos-ts/storage-crud/driver'
-import type { ScanPage } from '@bcos-ts/storage-crud/server'
+import type { ScanPage } from '@bcos-ts/storage-crud/internal/server'
 import {
   headIdOf,
   HEADS_FROM,

@@ -1,4 +1,9 @@
-import type { ReportDatabase, ReportTable, ReportType, ReportValue } from '@bcos-ts/protocol/ports'
+import type {
+  ReportDatabase,
+  ReportTable,
+  ReportType,
+  ReportValue,
+} from '@bcos-ts/protocol/internal/ports'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import type { Collection } from 'mongodb'
 import {

@@ -1,4 +1,4 @@
-import { NewerDataError } from '@bcos-ts/protocol'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
 import { StorageOpenError } from '@bcos-ts/storage-crud'
 import type { Connection } from './connection.ts'
 

@@ -7,7 +7,7 @@ import {
   type ScanPage,
   type ServerDatabaseView,
   type ThreadData,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { type Connection, withRefusalNamed } from './connection.ts'
 import { readRows, rowsOfTable, scanRows } from './read-rows.ts'
 import { assertUsable } from './set-up.ts'

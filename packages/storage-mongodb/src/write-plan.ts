@@ -3,10 +3,10 @@
  * free.
  * @module
  */
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { RowEncoder } from '@bcos-ts/storage-crud/driver'
-import type { ServerWrite } from '@bcos-ts/storage-crud/server'
+import type { ServerWrite } from '@bcos-ts/storage-crud/internal/server'
 import {
   bytesOfRow,
   documentOfRow,

@@ -6,7 +6,11 @@ import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { utf8ToText } from '@bcos-ts/common'
 import { CellPacker, packedBatch } from '@bcos-ts/protocol/internal/cells'
-import { type DatabaseAddress, inspectMongoDatabase, mongoReports } from '@bcos-ts/storage-mongodb'
+import {
+  type DatabaseAddress,
+  inspectMongoDatabase,
+  mongoReports,
+} from '@bcos-ts/storage-mongodb/internal'
 import { BSON, type Document, MongoClient } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'

@@ -1,8 +1,8 @@
 // @module-tag long
 /** Two shards behind a router. */
 import { silentLogger } from '@bcos-ts/common'
-import { PROPOSED_BYTES_MAX } from '@bcos-ts/protocol'
-import { mongoReports } from '@bcos-ts/storage-mongodb'
+import { PROPOSED_BYTES_MAX } from '@bcos-ts/protocol/internal'
+import { mongoReports } from '@bcos-ts/storage-mongodb/internal'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { expectRowsOfPlainMap, INTERFACES } from '../../storage-crud/test/table-model.ts'

@@ -3,7 +3,7 @@
  * records, which reads prefer to the table. The backlog names them, and further transactions move them to their tables.
  * @module
  */
-import { type ByteText, fromUtf8, utf8 } from '@bcos-ts/common'
+import { type ByteText, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import type { SqlConnection } from './dialect.ts'
 import { type DataRecord, listRecords, readRecords, recordsOf } from './records.ts'
 import { slices } from './statements.ts'

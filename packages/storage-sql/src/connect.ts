@@ -10,7 +10,7 @@ import {
   databaseNameOf,
   readCredentials,
   reasonOf,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import type { DatabaseSystem, Failure, SqlConnection, SqlDialect } from './dialect.ts'
 
 const REMEDIES: Partial<Record<Failure, string>> = {

@@ -2,7 +2,7 @@
  * The thread that owns the connections to a database.
  * @module
  */
-import { serveDatabase } from '@bcos-ts/storage-crud/server'
+import { serveDatabase } from '@bcos-ts/storage-crud/internal/server'
 import { DatabaseView } from './database-view.ts'
 import { Database } from './database.ts'
 import type { DatabaseSystem } from './dialect.ts'

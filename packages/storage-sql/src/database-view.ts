@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { SystemTableName as Name } from '@bcos-ts/protocol'
+import { SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
 import {
@@ -8,7 +8,7 @@ import {
   type ScanPage,
   type ServerDatabaseView,
   type ThreadData,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { connect } from './connect.ts'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'

@@ -1,5 +1,5 @@
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
-import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
+import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import {
   DatabaseUnavailableError,
@@ -14,7 +14,7 @@ import {
   type ScanPage,
   type ServerDatabase,
   type ThreadData,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { listBacklog, readBacklog } from './backlog.ts'
 import { connect } from './connect.ts'
 import type { ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'

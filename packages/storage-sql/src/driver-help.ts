@@ -1,4 +1,4 @@
-import { type ByteText, messageOf } from '@bcos-ts/common'
+import { type ByteText, messageOf } from '@bcos-ts/common/internal'
 
 export const CONNECT_MS = 5000
 /** Limit of one round trip. A server that is frozen or unreachable does not answer at all. */

@@ -3,16 +3,14 @@
  * when a database is opened.
  * @module
  */
-export type { DatabaseAddress, DatabaseState, DatabaseTls } from '@bcos-ts/storage-crud/server'
+export type { DatabaseAddress, DatabaseState } from '@bcos-ts/storage-crud/server'
 export type { DatabaseSystem } from './dialect.ts'
 export { inspectDatabase } from './inspect.ts'
 export {
   createSqlStorage,
   createSqlView,
-  sqlKind,
   type SqlStorage,
   type SqlStorageInit,
   type SqlView,
   type SqlViewInit,
 } from './sql-storage.ts'
-export { sqlReports } from './report-database.ts'

@@ -6,7 +6,7 @@ import {
   type DatabaseState,
   reasonOf,
   TERM_MS,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import { explained } from './connect.ts'
 import type { DatabaseSystem, SqlConnection, SqlDialect } from './dialect.ts'
 import { listOddTables } from './known-tables.ts'

@@ -1,5 +1,5 @@
 import { bytesToText, type ByteText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import type { SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import { fits, Layouts } from './layouts.ts'

@@ -1,6 +1,5 @@
-import { type ByteText, LruMap, textToUtf8, utf8ToText } from '@bcos-ts/common'
-import { groupBy } from '@bcos-ts/common/internal'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { type ByteText, groupBy, LruMap, textToUtf8, utf8ToText } from '@bcos-ts/common/internal'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type {
   Column,

@@ -2,7 +2,7 @@
  * Reads one table in ascending order of the bytes of its keys, for the web console.
  * @module
  */
-import { type ByteText, compareText } from '@bcos-ts/common'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import type { SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'

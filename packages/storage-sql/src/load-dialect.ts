@@ -1,5 +1,5 @@
 import { StorageOpenError } from '@bcos-ts/storage-crud'
-import { type DatabaseAddress, databaseNameOf } from '@bcos-ts/storage-crud/server'
+import { type DatabaseAddress, databaseNameOf } from '@bcos-ts/storage-crud/internal/server'
 import type { DatabaseSystem, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'
 

@@ -2,11 +2,11 @@
  * Writes rows outside of blocks: replaces those of some keys, or fills a whole database.
  * @module
  */
-import { type ByteText, EMPTY_BYTES } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { type ByteText, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import type { DatabaseHead } from '@bcos-ts/storage-crud/server'
-import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
+import type { DatabaseHead } from '@bcos-ts/storage-crud/internal/server'
+import { BLOCK_TABLES } from '@bcos-ts/storage-crud/internal/snapshot'
 import type { ResultRows, SqlConnection } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'
 import { OWN } from './names.ts'

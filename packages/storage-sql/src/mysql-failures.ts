@@ -3,7 +3,7 @@
  * only numbers decide.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import type { Failure } from './dialect.ts'
 import { codeOf, isTlsRefusal } from './driver-help.ts'
 

@@ -2,7 +2,11 @@
  * The system tables of C++ nodes in MySQL (protocol/storage-engines §5).
  * @module
  */
-import { SYSTEM_TABLES, SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
+import {
+  SYSTEM_TABLES,
+  SystemTableName as Name,
+  type VersionRules,
+} from '@bcos-ts/protocol/internal'
 import type { SqlConnection } from './dialect.ts'
 
 const SHORT = "VARCHAR(128) DEFAULT ''"

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
-import { type ByteText, fromUtf8, textToBytes } from '@bcos-ts/common'
+import { type ByteText, fromUtf8, textToBytes } from '@bcos-ts/common/internal'
 import type { SqlDialect } from './dialect.ts'
 
 /** Start of all names that only this implementation uses. */

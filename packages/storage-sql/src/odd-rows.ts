@@ -11,7 +11,7 @@ import {
   RowEncoder,
   splitPlace,
   withDelta,
-} from '@bcos-ts/storage-crud/driver'
+} from '@bcos-ts/storage-crud/internal/driver'
 import { recordOfKey } from './names.ts'
 import type { DataRecord } from './records.ts'
 import type { PlannedWrite } from './statements.ts'

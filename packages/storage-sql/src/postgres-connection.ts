@@ -2,7 +2,13 @@
  * Sessions of PostgreSQL, also through a pooler, and what their errors mean.
  * @module
  */
-import { bytesToText, type ByteText, fromHex, messageOf, utf8ToText } from '@bcos-ts/common'
+import {
+  bytesToText,
+  type ByteText,
+  fromHex,
+  messageOf,
+  utf8ToText,
+} from '@bcos-ts/common/internal'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import { Client } from 'pg'
 import { credentialsOf } from './connect.ts'

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { textToBytes, textToUtf8, toHex, utf8 } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { NewTable, ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'
 import { plainLiteral } from './driver-help.ts'
 import { OWN } from './names.ts'

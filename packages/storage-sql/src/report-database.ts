@@ -1,5 +1,10 @@
 import { utf8ToText } from '@bcos-ts/common'
-import type { ReportDatabase, ReportTable, ReportType, ReportValue } from '@bcos-ts/protocol/ports'
+import type {
+  ReportDatabase,
+  ReportTable,
+  ReportType,
+  ReportValue,
+} from '@bcos-ts/protocol/internal/ports'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import { connect } from './connect.ts'
 import type { DatabaseSystem, SqlConnection, SqlDialect } from './dialect.ts'

@@ -4,10 +4,10 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { CorruptStorageError } from '@bcos-ts/storage-crud'
-import type { ScanPage } from '@bcos-ts/storage-crud/server'
+import type { ScanPage } from '@bcos-ts/storage-crud/internal/server'
 import type { ResultRows, SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'
 import { OWN, recordOfKey } from './names.ts'

@@ -4,9 +4,9 @@
  * @module
  */
 import { createThrottle } from '@bcos-ts/common/internal'
-import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
+import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import type { DatabaseEvents } from '@bcos-ts/storage-crud/server'
+import type { DatabaseEvents } from '@bcos-ts/storage-crud/internal/server'
 import type { ServerTraits } from './dialect.ts'
 import type { KnownTables } from './known-tables.ts'
 import type { Link } from './link.ts'

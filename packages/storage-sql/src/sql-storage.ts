@@ -8,7 +8,7 @@ import {
   type ServerStorageInit,
   type ServerView,
   type ServerViewInit,
-} from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/storage-crud/internal/server'
 import type { DatabaseSystem } from './dialect.ts'
 
 /** A database for one group of one node. */

@@ -3,7 +3,7 @@
  * @module
  */
 import { bytesToText, type ByteText, fromHex, textToBytes, to0x } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell, Column, ColumnValues, ResultRows, SqlDialect, TableLayout } from './dialect.ts'
 import { fits } from './layouts.ts'

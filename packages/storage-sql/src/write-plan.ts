@@ -4,7 +4,7 @@
  */
 import { type ByteText, textToBytes } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
-import { SYSTEM_TABLES } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { backlogRecords, type PostponedTable } from './backlog.ts'
 import type { ServerTraits, SqlConnection, TableLayout } from './dialect.ts'

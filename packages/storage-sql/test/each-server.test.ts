@@ -8,7 +8,7 @@ import {
   startDatabaseServer,
   whyNoDatabaseServer,
   whyNoMysqlRelease,
-} from '@bcos-ts/testing/servers'
+} from '@bcos-ts/testing/internal/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { itChecksAccess, makeCertificates } from './access.ts'
 import { itStoresKnownCases, itStoresRandomBlocks } from './any-block.ts'

@@ -1,6 +1,6 @@
 // @module-tag system
 /** What only SQL has to show about loads and scans. The compliance suite has the rest. */
-import { SYSTEM_TABLES } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 import { KnownTables } from '../src/known-tables.ts'

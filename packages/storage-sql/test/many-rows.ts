@@ -1,7 +1,7 @@
 /** Tests for writes of many rows at once, which PostgreSQL gets through `COPY` and arrays. */
 import { textToUtf8, utf8ToText } from '@bcos-ts/common'
-import type { ReportDatabase, ReportTable, ReportValue } from '@bcos-ts/protocol/ports'
-import { type DatabaseAddress, sqlReports } from '@bcos-ts/storage-sql'
+import type { ReportDatabase, ReportTable, ReportValue } from '@bcos-ts/protocol/internal/ports'
+import { type DatabaseAddress, sqlReports } from '@bcos-ts/storage-sql/internal'
 import { expect, onTestFinished } from 'vitest'
 import { runSql, type TestDatabases } from './databases.ts'
 

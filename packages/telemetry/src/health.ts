@@ -1,4 +1,4 @@
-import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/ports'
+import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/internal/ports'
 
 /** Whether clients can use a node. */
 export interface Health {

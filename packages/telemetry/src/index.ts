@@ -4,10 +4,8 @@
  */
 export { type Health, healthOf } from './health.ts'
 export { FileSink, type FileSinkInit } from './log/file-sink.ts'
-export type { KeptFiles } from './log/old-files.ts'
 export { Statistics, type StatisticsParts } from './log/statistics.ts'
 export { type BlockMetricsParts, recordBlocks } from './metrics/block-metrics.ts'
 export { applyMetricChanges, type MetricChanges, MetricsBuffer } from './metrics/metrics-buffer.ts'
-export type { Span } from './spans.ts'
 export { TraceExporter, type TraceExporterInit } from './trace-exporter.ts'
 export { TransactionTimes } from './transaction-times.ts'

@@ -5,7 +5,7 @@
 import { Buffer } from 'node:buffer'
 import { env } from 'node:process'
 import { unescape } from 'node:querystring'
-import { type Clock, type Logger, messageOf, type Timers } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf, type Timers } from '@bcos-ts/common/internal'
 
 const PATH = '/v1/traces'
 const TIMEOUT_MS = 10_000

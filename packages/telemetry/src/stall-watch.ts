@@ -5,7 +5,7 @@
  */
 import { every, isBcosError, type Startable, type Timers } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/ports'
+import type { GroupService, NodeService, Stall } from '@bcos-ts/protocol/internal/ports'
 import { missingSealers } from './health.ts'
 
 /** The watch counts its samples, so neither a change of the clock nor a suspended process looks like a wait. */

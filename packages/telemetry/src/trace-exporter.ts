@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type Clock,
   type Logger,
   type Metrics,
@@ -11,8 +12,7 @@ import {
   systemClock,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { HashText } from '@bcos-ts/protocol'
 import { OtlpClient, type Outcome } from './otlp-client.ts'
 import { type Attribute, type Span, spansOf, text } from './spans.ts'

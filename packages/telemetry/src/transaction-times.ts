@@ -1,4 +1,4 @@
-import { Emitter } from '@bcos-ts/common'
+import { Emitter } from '@bcos-ts/common/internal'
 import type { HashText } from '@bcos-ts/protocol'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type {
@@ -6,7 +6,7 @@ import type {
   BlockExecutor,
   GroupService,
   TransactionTimes as Times,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { RecentValues } from './recent-values.ts'
 
 /** Pending and recent transactions. A full pool has more; then only the newest can be asked for. */

@@ -11,9 +11,5 @@
  * ```
  * @module
  */
-export { startWebConsole, type WebConsole, type WebConsoleInit } from './server/web-console.ts'
-export { hasWebUsers, listWebUsers, removeWebUser, setWebPassword } from './server/password-file.ts'
+export { startWebConsole } from './server/web-console.ts'
 export { addWebToken, removeWebToken } from './server/tokens.ts'
-export { WEB_ROLES, type WebRole, type WebUser } from './server/roles.ts'
-export type { Problem } from './server/problem.ts'
-export type { Setup, SetupRequest, SetupState } from './server/setup.ts'

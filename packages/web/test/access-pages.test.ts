@@ -17,7 +17,7 @@ import {
 import { accountOf, NativeContract, Tables, verifyEvidence } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { setWebPassword } from '../src/index.ts'
+import { setWebPassword } from '../src/server/password-file.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
 import { tradeInBrowser } from './hidden-trade.ts'
 import { startTestConsole, type TestConsole } from './support.ts'

@@ -5,18 +5,15 @@ import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
 import { fromHex, startAll, stopAll, systemClock, utf8 } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { memoryNodes } from '@bcos-ts/node'
+import { memoryNodes } from '@bcos-ts/node/internal'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
+import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
-import {
-  type Problem,
-  startWebConsole,
-  type WebConsole,
-  type WebConsoleInit,
-} from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import type { Problem } from '../src/server/problem.ts'
+import type { WebConsole, WebConsoleInit } from '../src/server/web-console.ts'
 import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 /** Its constructor logs 150 events without topics. */

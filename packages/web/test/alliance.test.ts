@@ -1,7 +1,7 @@
 /** The server's part of the pages for alliances, with a control and a setup that note what reaches them. */
-import { type AllianceControl, type AllianceView, RefusedError } from '@bcos-ts/alliance'
+import { type AllianceControl, type AllianceView, RefusedError } from '@bcos-ts/alliance/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { SetupRequest, SetupState } from '../src/index.ts'
+import type { SetupRequest, SetupState } from '../src/server/setup.ts'
 import { logIn, type Reply, send, startTestConsole, type TestConsole } from './support.ts'
 
 const VIEW: AllianceView = {

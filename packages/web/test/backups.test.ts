@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import type { WebConsoleInit } from '../src/index.ts'
+import type { WebConsoleInit } from '../src/server/web-console.ts'
 import { logIn, send, startTestConsole } from './support.ts'
 
 async function consoleWith(backups: WebConsoleInit['backups']) {

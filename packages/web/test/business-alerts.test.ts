@@ -3,7 +3,7 @@
 import { createHmac } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
+import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { GROUP } from '../../service/test/members.ts'
 import { type MemberConsole, startMemberConsole } from './member-console.ts'

@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { FileGroupRegistry, memoryNodes } from '@bcos-ts/node'
+import { FileGroupRegistry, memoryNodes } from '@bcos-ts/node/internal'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'

@@ -6,7 +6,8 @@ import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import type { ServiceClient } from '@bcos-ts/service/internal'
 import { GROUP, startMembers } from '../../service/test/members.ts'
-import { startWebConsole, type WebConsole, type WebConsoleInit } from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import type { WebConsole, WebConsoleInit } from '../src/server/web-console.ts'
 import { logIn, send } from './support.ts'
 
 type Headers = Readonly<Record<string, string>>

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { readBody } from '@bcos-ts/secure-link/http'
+import { readBody } from '@bcos-ts/secure-link/internal/http'
 import { Provider } from 'oidc-provider'
 
 export const CLIENT = { id: 'console', secret: 'hush: +/%' }

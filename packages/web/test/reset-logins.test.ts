@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
 import { memberPath, noteLoginPlaces } from '@bcos-ts/shell/internal'
 import { afterAll, expect, it } from 'vitest'
-import { addWebToken, setWebPassword } from '../src/index.ts'
+import { addWebToken } from '../src/index.ts'
 import { renewForReset, staffOf } from '../src/internal-staff.ts'
-import { PasswordFile } from '../src/server/password-file.ts'
+import { PasswordFile, setWebPassword } from '../src/server/password-file.ts'
 import { Tokens } from '../src/server/tokens.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'reset-'))

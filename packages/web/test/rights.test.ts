@@ -4,9 +4,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { agentClient, type AllianceControl } from '@bcos-ts/alliance'
 import { methods } from '@bcos-ts/rpc/internal'
-import { type HttpListener, readBody, sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import {
+  type HttpListener,
+  readBody,
+  sendJson,
+  serveHttp,
+} from '@bcos-ts/secure-link/internal/http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { startWebConsole, WEB_ROLES, type WebConsole } from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import { WEB_ROLES } from '../src/server/roles.ts'
+import type { WebConsole } from '../src/server/web-console.ts'
 import { cookieOf, send } from './support.ts'
 
 const USERS = 'viewer developer administrator clerk auditor operator application'

@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { to0x } from '@bcos-ts/common'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { listWebUsers, setWebPassword, startWebConsole, WEB_ROLES } from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import { listWebUsers, setWebPassword } from '../src/server/password-file.ts'
+import { WEB_ROLES } from '../src/server/roles.ts'
 import { cookieOf, logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-roles-'))

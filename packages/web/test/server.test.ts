@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { to0x } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { hasWebUsers, setWebPassword, startWebConsole } from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import { hasWebUsers, setWebPassword } from '../src/server/password-file.ts'
 import { cookieOf, logIn, type Reply, send, startTestConsole, type TestConsole } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-web-'))

@@ -3,13 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import {
-  addWebToken,
-  removeWebToken,
-  removeWebUser,
-  setWebPassword,
-  WEB_ROLES,
-} from '../src/index.ts'
+import { addWebToken, removeWebToken } from '../src/index.ts'
+import { removeWebUser, setWebPassword } from '../src/server/password-file.ts'
+import { WEB_ROLES } from '../src/server/roles.ts'
 import { bearer, type MemberConsole, startMemberConsole } from './member-console.ts'
 import { cookieOf, send } from './support.ts'
 

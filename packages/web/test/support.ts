@@ -1,10 +1,11 @@
 import { request } from 'node:http'
-import { concatBytes, fromUtf8 } from '@bcos-ts/common'
+import { concatBytes, fromUtf8 } from '@bcos-ts/common/internal'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { type Account, accountOf, Client, httpTransport } from '@bcos-ts/sdk'
-import { startWebConsole, type WebConsole, type WebConsoleInit } from '../src/index.ts'
+import { startWebConsole } from '../src/index.ts'
+import type { WebConsole, WebConsoleInit } from '../src/server/web-console.ts'
 
 export interface TestConsole {
   readonly chain: DevNode

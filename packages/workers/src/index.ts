@@ -3,31 +3,8 @@
  * program of the threads, and decides which parts run there.
  * @module
  */
-export {
-  type CallsInit,
-  type CallsParts,
-  type InspectedChain,
-  type Inspecting,
-  openCalls,
-  openInspector,
-} from './calls/open-calls.ts'
-export type { InspectedState, OldRows } from './lanes/inspected-state.ts'
-export { workersErrorGuide } from './error-guide.ts'
-export type { AboutNode, GroupOwner, GroupThread } from './group/messages.ts'
-export {
-  type GroupHost,
-  type GroupThreadData,
-  type OpenedGroup,
-  serveGroup,
-  type ServeGroupInit,
-} from './group/serve-group.ts'
-export { serviceOfGroups } from './group/service-of-groups.ts'
-export {
-  WorkerGroup,
-  type WorkerGroupComponents,
-  type WorkerGroupInit,
-} from './group/worker-group.ts'
-export { laneClocks } from './lanes/lane-clocks.ts'
-export type { Lane, LaneThreadData } from './lanes/lane.ts'
-export { type LaneInit, openLane } from './lanes/open-lane.ts'
-export { createThreadLanes, type ThreadLanesInit } from './lanes/thread-lanes.ts'
+export { openCalls, openInspector } from './calls/open-calls.ts'
+export { serveGroup } from './group/serve-group.ts'
+export { WorkerGroup } from './group/worker-group.ts'
+export { openLane } from './lanes/open-lane.ts'
+export { createThreadLanes } from './lanes/thread-lanes.ts'

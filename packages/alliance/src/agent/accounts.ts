@@ -2,8 +2,8 @@
  * Registers and lists the accounts that may write on behalf of an organisation. Each group's chain stores these rights.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex } from '@bcos-ts/common/internal'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { AccountView, Registration } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'

@@ -7,13 +7,13 @@ import {
   InvariantViolation,
   isBcosError,
   messageOf,
+  SerialQueue,
   sleep,
   type Startable,
   SteadyClock,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { consentDigest, encodeMandate } from '@bcos-ts/protocol/internal/groups'
 import type { GroupStatus } from '../control/chain-view.ts'
 import type { Phase } from '../control/view.ts'

@@ -1,5 +1,5 @@
 import type { Timers } from '@bcos-ts/common'
-import type { Credentials } from '@bcos-ts/secure-link'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { RemoteLog } from './remote-log.ts'
 

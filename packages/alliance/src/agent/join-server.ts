@@ -12,10 +12,10 @@ import {
   type Timers,
   toHex,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
-import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
+import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/internal/ports'
+import { type Credentials, secureLinks } from '@bcos-ts/secure-link/internal'
 import type { GroupStatus } from '../control/chain-view.ts'
 import { RefusedError } from '../errors.ts'
 import { agreedGroups } from '../log/agreed-group.ts'

@@ -1,5 +1,9 @@
-import { InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
-import type { SerialQueue } from '@bcos-ts/common/internal'
+import {
+  InvariantViolation,
+  isBcosError,
+  messageOf,
+  type SerialQueue,
+} from '@bcos-ts/common/internal'
 import { isNote } from '../log/apply-notes.ts'
 import type { Content } from '../log/content.ts'
 import { nextStatement } from '../log/next-statement.ts'

@@ -1,5 +1,12 @@
-import { ByteQueue, fromUtf8, isBcosError, parseJsonText, type Timers, utf8 } from '@bcos-ts/common'
-import type { SecureLink } from '@bcos-ts/protocol/ports'
+import {
+  ByteQueue,
+  fromUtf8,
+  isBcosError,
+  parseJsonText,
+  type Timers,
+  utf8,
+} from '@bcos-ts/common/internal'
+import type { SecureLink } from '@bcos-ts/protocol/internal/ports'
 
 const HEAD_BYTES = 4
 const SILENCE_MS = 30_000

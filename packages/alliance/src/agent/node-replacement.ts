@@ -2,7 +2,7 @@
  * Gives an organisation a new node after the certificate of its node was revoked.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { RefusedError } from '../errors.ts'
 import type { Content, Place } from '../log/content.ts'
 import { canLoseOne } from '../log/plan.ts'

@@ -2,7 +2,7 @@
  * The interfaces through which an agent reaches the alliance log, its node, and its saved state.
  * @module
  */
-import type { AccountRight, ClosedGroup } from '@bcos-ts/protocol'
+import type { AccountRight, ClosedGroup } from '@bcos-ts/protocol/internal'
 import type { Holding } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import type { ActualRoles, GroupPlan, NetworkPlan, RoleStep } from '../log/plan.ts'

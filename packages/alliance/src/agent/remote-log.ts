@@ -1,7 +1,14 @@
-import { fromHex, isBcosError, messageOf, recordOf, type Timers, toHex } from '@bcos-ts/common'
+import {
+  fromHex,
+  isBcosError,
+  messageOf,
+  recordOf,
+  type Timers,
+  toHex,
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
-import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
-import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
+import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/internal/ports'
+import { type Credentials, secureLinks } from '@bcos-ts/secure-link/internal'
 import { InvitationError, UnreachableError, UntrustedError } from '../errors.ts'
 import { fingerprintOf } from '../invitation.ts'
 import { Fields } from '../log/fields.ts'

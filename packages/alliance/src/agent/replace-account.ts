@@ -2,7 +2,7 @@
  * Replaces and retires the accounts of an organisation (protocol/ownership §2).
  * @module
  */
-import type { AccountRight } from '@bcos-ts/protocol'
+import type { AccountRight } from '@bcos-ts/protocol/internal'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { Replacement } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'

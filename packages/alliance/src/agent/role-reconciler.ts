@@ -1,6 +1,5 @@
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { Backoff, type Clock, type Logger, messageOf } from '@bcos-ts/common/internal'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { type AgreedGroup, nodesOf } from '../log/agreed-group.ts'
 import { towardsAssignments } from '../log/assignments.ts'
 import { isSameEntry, type MemberStep } from '../log/member-steps.ts'

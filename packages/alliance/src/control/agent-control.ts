@@ -1,4 +1,4 @@
-import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
+import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { register, registeredAccounts, type Registrar, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'

@@ -1,4 +1,4 @@
-import { BcosError, recordOf } from '@bcos-ts/common'
+import { BcosError, recordOf } from '@bcos-ts/common/internal'
 import { callLoopback } from '@bcos-ts/common/internal/loopback'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'

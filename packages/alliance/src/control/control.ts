@@ -1,4 +1,4 @@
-import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol'
+import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol/internal'
 import type { ExtensionRequest } from '../inbox/extension-votes.ts'
 import type { Inbox, InboxAnswer, InboxOutcome, VoteCount } from '../inbox/item.ts'
 import type { VoteCall } from '../inbox/ports.ts'

@@ -6,7 +6,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { GroupRules } from '../agent/ports.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import { displayNameOf, everyMember, nameOf, notesOf } from '../log/notes.ts'

@@ -3,9 +3,9 @@
  * derived from it.
  * @module
  */
-import { isHex } from '@bcos-ts/common'
-import { GROUP_ID_MAX } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { isHex } from '@bcos-ts/common/internal'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
 import { privateExtensionsIn } from '@bcos-ts/protocol/internal/groups'
 import type { Fields } from '../log/fields.ts'
 import { readExpected, readGuardsVersion, readSignedText } from '../log/statement.ts'

@@ -3,7 +3,7 @@
  * (ADR 0055).
  * @module
  */
-import { type Clock, SteadyClock } from '@bcos-ts/common'
+import { type Clock, SteadyClock } from '@bcos-ts/common/internal'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { nameOf, notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP } from '../log/state.ts'

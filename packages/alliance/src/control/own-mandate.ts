@@ -3,8 +3,7 @@
  * names the recovery key and the trustee that can consent to a new root key (protocol/consent).
  * @module
  */
-import { bareHex, type Clock, isBcosError } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { bareHex, type Clock, isBcosError, SerialQueue } from '@bcos-ts/common/internal'
 import {
   decodeMandates,
   encodeMandate,

@@ -9,7 +9,7 @@ import {
   type RandomSource,
   type Startable,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { LoopbackAnswer } from '@bcos-ts/common/internal/loopback'
 import type { HttpListener } from '@bcos-ts/secure-link/http'
 import { serveLoopback } from '@bcos-ts/secure-link/internal'

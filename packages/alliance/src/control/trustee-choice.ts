@@ -3,7 +3,7 @@
  * options, and resolves the choice to a root key.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import { isPrepared, trusteeOf } from '@bcos-ts/protocol/internal/groups'
 import { consentOf } from '../log/consent.ts'
 import { regulatorsOf } from '../log/group-roles.ts'

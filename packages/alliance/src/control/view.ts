@@ -2,7 +2,7 @@
  * The view of an alliance that commands and the web console show.
  * @module
  */
-import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
+import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol/internal'
 import { type AgreedGroup, agreedGroups, sealingMembers } from '../log/agreed-group.ts'
 import { assignmentOf } from '../log/assignments.ts'
 import type { Expected, Protection, Role, MemberStanding } from '../log/content.ts'

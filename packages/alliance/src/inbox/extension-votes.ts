@@ -3,9 +3,8 @@
  * have, the agents of the remaining nodes sign automatically, and the sealers' agents send the signatures to the chain.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
-import { decodeExtensionProposal } from '@bcos-ts/protocol'
+import { messageOf, SerialQueue } from '@bcos-ts/common/internal'
+import { decodeExtensionProposal } from '@bcos-ts/protocol/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { OwnState } from '../control/find-by-name.ts'
 import { RefusedError } from '../errors.ts'

@@ -1,5 +1,5 @@
 import type { RandomSource } from '@bcos-ts/common'
-import { decodeExtensionProposal } from '@bcos-ts/protocol'
+import { decodeExtensionProposal } from '@bcos-ts/protocol/internal'
 import type { AllianceAgent } from '../agent/agent.ts'
 import type { AllianceControl } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'

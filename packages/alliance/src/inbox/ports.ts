@@ -2,7 +2,7 @@
  * The interfaces through which the inbox reads the groups' chains, and the form in which its sources deliver items.
  * @module
  */
-import type { ExtensionProposal } from '@bcos-ts/protocol'
+import type { ExtensionProposal } from '@bcos-ts/protocol/internal'
 import type { ExtensionsProposed } from '../log/content.ts'
 import type { InboxItem, InboxOutcome, VoteCount } from './item.ts'
 

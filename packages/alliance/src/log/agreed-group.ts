@@ -2,7 +2,7 @@
  * Derives from the alliance log what each running group should look like on its chain, including group 1.
  * @module
  */
-import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
+import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol/internal'
 import { type Assignment, assignmentOf, slotOf } from './assignments.ts'
 import { hasReplacedItself, isReplaced } from './consent.ts'
 import type { Protection, Role } from './content.ts'

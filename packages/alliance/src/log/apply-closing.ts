@@ -1,4 +1,4 @@
-import { encodeClosedGroup } from '@bcos-ts/protocol'
+import { encodeClosedGroup } from '@bcos-ts/protocol/internal'
 import { agreedGroups } from './agreed-group.ts'
 import type { Change, Stated } from './apply-members.ts'
 import type { ClosingVoted } from './content.ts'

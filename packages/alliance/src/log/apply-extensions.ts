@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol'
+import { decodeExtensionProposal, extensionDigest } from '@bcos-ts/protocol/internal'
 import { agreedGroups } from './agreed-group.ts'
 import type { Change, Stated } from './apply-members.ts'
 import type { ExtensionsProposed, ExtensionsSigned } from './content.ts'

@@ -1,6 +1,10 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
 import { type CryptoSuite } from '@bcos-ts/crypto'
-import { type Certificate, encodeName, parseCertificate } from '@bcos-ts/crypto/certificate'
+import {
+  type Certificate,
+  encodeName,
+  parseCertificate,
+} from '@bcos-ts/crypto/internal/certificate'
 import { isPrepared, problemOfNextMandate } from '@bcos-ts/protocol/internal/groups'
 import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'

@@ -3,7 +3,7 @@
  * their own replay counter, so that all revisions accept and reject exactly the same other statements.
  * @module
  */
-import { fromHex, toHex, unreachable } from '@bcos-ts/common'
+import { fromHex, toHex, unreachable } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isConfusable } from '../display-names.ts'
 import { agreedGroups } from './agreed-group.ts'

@@ -1,4 +1,4 @@
-import { isBcosError, unreachable } from '@bcos-ts/common'
+import { isBcosError, unreachable } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { applyClosing } from './apply-closing.ts'
 import { applyAboutConsent } from './apply-consent.ts'

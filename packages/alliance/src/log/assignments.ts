@@ -7,7 +7,7 @@
  */
 import { toHex, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import type { GroupMember } from '@bcos-ts/protocol'
+import type { GroupMember } from '@bcos-ts/protocol/internal'
 import { additionalNodes, notesOf } from './notes.ts'
 import type { ActualRoles } from './plan.ts'
 import type { AllianceState } from './state.ts'

@@ -3,7 +3,7 @@
  * format.
  * @module
  */
-import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
+import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol/internal'
 
 /** How many members must agree: more than half, all, or a number. */
 export type Approvals = 'majority' | 'all' | number

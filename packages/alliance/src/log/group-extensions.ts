@@ -2,7 +2,7 @@
  * The fields in which a statement names the extensions of a group.
  * @module
  */
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
 import { extensionListsOf } from '@bcos-ts/protocol/internal/groups'
 import type { GroupExtensionFields } from './content.ts'
 import type { Fields } from './fields.ts'

@@ -3,7 +3,7 @@
  * making blocks.
  * @module
  */
-import type { GroupMember, GroupRole } from '@bcos-ts/protocol'
+import type { GroupMember, GroupRole } from '@bcos-ts/protocol/internal'
 import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { type ActualRoles, nextToRemove } from './plan.ts'
 

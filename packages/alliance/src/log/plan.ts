@@ -3,7 +3,7 @@
  * which roles to change.
  * @module
  */
-import type { ClosedGroup } from '@bcos-ts/protocol'
+import type { ClosedGroup } from '@bcos-ts/protocol/internal'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import type { Place, Role } from './content.ts'
 import { additionalNodes, notesOf } from './notes.ts'

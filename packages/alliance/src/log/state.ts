@@ -3,7 +3,7 @@
  * state.
  * @module
  */
-import type { ExtensionProposal } from '@bcos-ts/protocol'
+import type { ExtensionProposal } from '@bcos-ts/protocol/internal'
 import type { GroupTerms, Mandate, Mandates, NodeList } from '@bcos-ts/protocol/internal/groups'
 import type {
   Approvals,

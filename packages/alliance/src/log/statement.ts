@@ -3,9 +3,16 @@
  * bytes.
  * @module
  */
-import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
+import {
+  concatBytes,
+  fromUtf8,
+  isBcosError,
+  parseJsonText,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
-import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol/internal'
 import { DOCUMENT_DAYS_MAX, VIEWING_KEY } from '@bcos-ts/protocol/internal/groups'
 import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'

@@ -3,7 +3,7 @@
  * making blocks.
  * @module
  */
-import type { ClosedGroup } from '@bcos-ts/protocol'
+import type { ClosedGroup } from '@bcos-ts/protocol/internal'
 import {
   consentedKeyOf,
   decodeMandates,

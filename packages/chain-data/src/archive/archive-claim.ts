@@ -1,6 +1,6 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { ArchiveError } from '@bcos-ts/storage-crud'
-import { archivesAmong } from '@bcos-ts/storage-crud/archive'
+import { archivesAmong } from '@bcos-ts/storage-crud/internal/archive'
 import type { Place } from './place.ts'
 
 interface Claim {

@@ -4,10 +4,10 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { ArchiveError } from '@bcos-ts/storage-crud'
-import { archivesAmong } from '@bcos-ts/storage-crud/archive'
+import { archivesAmong } from '@bcos-ts/storage-crud/internal/archive'
 import { Folder } from './folder.ts'
 import { type Place, PlaceError, refusalOf } from './place.ts'
 

@@ -4,14 +4,14 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { isBcosError, whenLoaded } from '@bcos-ts/common'
+import { isBcosError, whenLoaded } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import {
   type ArchivedRange,
   archivedStorage,
   archivesAmong,
   type BlockArchive,
-} from '@bcos-ts/storage-crud/archive'
+} from '@bcos-ts/storage-crud/internal/archive'
 import { type GroupData, readData } from '../group-data.ts'
 import { rowsOfBlock } from './copy-blocks.ts'
 import { openPlace } from './open-place.ts'

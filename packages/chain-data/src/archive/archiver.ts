@@ -1,5 +1,11 @@
-import { assert, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import {
+  assert,
+  type Logger,
+  messageOf,
+  type Startable,
+  type Timers,
+} from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import type { BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import type { LevelStorage } from '@bcos-ts/storage-crud/level'
 import type { ThreadProgram } from '../thread-program.ts'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { isBcosError, LruMap } from '@bcos-ts/common'
+import { isBcosError, LruMap } from '@bcos-ts/common/internal'
 import { type CryptoSuite, decodeBlock, type VersionRules } from '@bcos-ts/protocol'
 import { changedPartOf } from '@bcos-ts/protocol/internal/codecs'
 

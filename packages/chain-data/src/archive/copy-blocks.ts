@@ -2,8 +2,8 @@
  * Copies blocks from a database into its archive, and compares the copy. Nothing here changes the database.
  * @module
  */
-import { assert, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common'
-import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
+import { assert, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common/internal'
+import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StoreCipher, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import {
@@ -12,7 +12,7 @@ import {
   archiveFileName,
   archivesAmong,
   type BlockArchive,
-} from '@bcos-ts/storage-crud/archive'
+} from '@bcos-ts/storage-crud/internal/archive'
 import { archivePieces, blockHashOf } from '@bcos-ts/storage-crud/internal/maintenance'
 import { ArchiveCopyError, TargetUnwritableError } from '../errors.ts'
 import { WRITE_REASONS } from '../target-folder.ts'

@@ -6,7 +6,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { resolve as absolute } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { messageOf, sleep, systemTimers, type Timers } from '@bcos-ts/common'
+import { messageOf, sleep, systemTimers, type Timers } from '@bcos-ts/common/internal'
 import type { FolderAnswer, FolderRequest } from './folder-calls.ts'
 
 const IDLE_MS = 10_000

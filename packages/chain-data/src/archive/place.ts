@@ -4,7 +4,7 @@
  */
 import { equalBytes } from '@bcos-ts/common'
 import { ArchiveError } from '@bcos-ts/storage-crud'
-import type { ArchiveBucket } from '@bcos-ts/storage-crud/archive'
+import type { ArchiveBucket } from '@bcos-ts/storage-crud/internal/archive'
 
 /** Called with the bytes that were sent, and those of the whole file. */
 export type UploadProgress = (sent: number, size: number) => void

@@ -16,7 +16,7 @@ import {
   systemTimers,
   type Timers,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { failedWrite } from '../target-folder.ts'
 import {

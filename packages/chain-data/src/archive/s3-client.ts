@@ -5,15 +5,16 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import {
+  Backoff,
   fromUtf8,
   randomBelow,
   type Recorder,
   sleep,
   systemRandom,
+  textOfSettings,
   type Timers,
-} from '@bcos-ts/common'
-import { Backoff, textOfSettings } from '@bcos-ts/common/internal'
-import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/common/internal'
+import { type IniFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { AwsV4Signer } from 'aws4fetch'
 import { PlaceError, type Refusal } from './place.ts'

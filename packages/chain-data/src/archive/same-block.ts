@@ -1,5 +1,10 @@
 import { equalBytes } from '@bcos-ts/common'
-import { type CryptoSuite, decodeList, decodeHeader, decodeSignatures } from '@bcos-ts/protocol'
+import {
+  type CryptoSuite,
+  decodeList,
+  decodeHeader,
+  decodeSignatures,
+} from '@bcos-ts/protocol/internal'
 import { SignatureCheck } from '../verify/signature-check.ts'
 
 /** Positions in an encoded block (protocol/blocks §2). */

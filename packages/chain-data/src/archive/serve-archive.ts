@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import type { Served } from '@bcos-ts/common/threads'
+import type { Served } from '@bcos-ts/common/internal/threads'
 import type { CryptoSuite, VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { withClaim } from './archive-claim.ts'

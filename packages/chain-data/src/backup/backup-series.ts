@@ -11,7 +11,7 @@ import {
   type BackupHeader,
   decodeBackup,
   readBackupHeader,
-} from '@bcos-ts/storage-crud/backup'
+} from '@bcos-ts/storage-crud/internal/backup'
 import { OtherHistoryError } from '../errors.ts'
 
 /** A backup in a folder, and the blocks that it covers. */

@@ -1,5 +1,5 @@
 import { assert, systemTimers, toHex } from '@bcos-ts/common'
-import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
+import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'

@@ -1,5 +1,5 @@
-import { isBcosError, messageOf, type Startable, type Timers } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import { isBcosError, messageOf, type Startable, type Timers } from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import { BackupFailedError } from '../errors.ts'
 import type { ThreadProgram } from '../thread-program.ts'
 import type { BackupJob, BackupThread } from './serve-backup.ts'

@@ -1,8 +1,8 @@
-import { textToBytes, toHex, whenLoaded } from '@bcos-ts/common'
-import { type CryptoSuite, decodeBlock, SystemTableName as Name } from '@bcos-ts/protocol'
+import { textToBytes, toHex, whenLoaded } from '@bcos-ts/common/internal'
+import { type CryptoSuite, decodeBlock, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
-import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
+import { BLOCK_TABLES } from '@bcos-ts/storage-crud/internal/snapshot'
 
 /**
  * The rows that a backup of the blocks after `since` may need: the changes of the state, and the rows of these blocks. Older blocks

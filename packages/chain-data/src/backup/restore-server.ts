@@ -4,8 +4,8 @@
  */
 import { assert } from '@bcos-ts/common'
 import type { EngineStorage, RowsOfKey } from '@bcos-ts/protocol/ports'
-import { placeOf } from '@bcos-ts/storage-crud/driver'
-import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
+import { placeOf } from '@bcos-ts/storage-crud/internal/driver'
+import { BLOCK_TABLES } from '@bcos-ts/storage-crud/internal/snapshot'
 import { counted, type DraftContent } from '../draft.ts'
 import { DatabaseNotEmptyError } from '../errors.ts'
 import { type GroupData, withData } from '../group-data.ts'

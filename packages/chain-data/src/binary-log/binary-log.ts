@@ -13,9 +13,9 @@ import {
   silentLogger,
   textToBytes,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { replaceFile, setAside, syncFolder } from '@bcos-ts/common/internal/files'
-import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
+import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { TableChanges, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { StorageWriteError } from '@bcos-ts/storage-crud'
 import { WriteQueue } from '@bcos-ts/storage-crud/internal/write-queue'

@@ -3,11 +3,17 @@
  * or the folders must be copies. A database server can be read at any time.
  * @module
  */
-import { bytesToText, compareText, fromHex, isBcosError, utf8ToText } from '@bcos-ts/common'
+import {
+  bytesToText,
+  compareText,
+  fromHex,
+  isBcosError,
+  utf8ToText,
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import { shownValue } from '@bcos-ts/ledger'
-import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
+import { shownValue } from '@bcos-ts/ledger/internal'
+import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol/internal'
 import type {
   DifferingField,
   DifferingRow,
@@ -15,7 +21,7 @@ import type {
   StoredRow,
   TableStorage,
   WrittenRow,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { type GroupData, hasDatabase, type OpenData, readData } from '../group-data.ts'
 
 /** Where the data of two nodes differ around a block. */

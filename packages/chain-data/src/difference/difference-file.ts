@@ -4,12 +4,20 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fromHex, fromUtf8, isHex, type Logger, messageOf, toHex, utf8 } from '@bcos-ts/common'
+import {
+  fromHex,
+  fromUtf8,
+  isHex,
+  type Logger,
+  messageOf,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import type { KeepDifference } from '@bcos-ts/ledger'
-import { NewerDataError } from '@bcos-ts/protocol'
-import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
+import type { KeepDifference } from '@bcos-ts/ledger/internal'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
+import type { ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import { InvalidDifferenceError } from '../errors.ts'
 
 const FORMAT = 1

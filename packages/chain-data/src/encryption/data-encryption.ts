@@ -7,7 +7,7 @@ import type { VoteStore } from '@bcos-ts/consensus'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createDiskCipher, type DiskCipher } from '@bcos-ts/crypto/disk-encryption'
 import { createEntryCipher, type EntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import { nodeBlockEngines, nodeDiskCipherEngines } from '@bcos-ts/crypto/node'
+import { nodeBlockEngines, nodeDiskCipherEngines } from '@bcos-ts/crypto/internal/node'
 import type { VoteFile } from '../votes/vote-file.ts'
 
 /** The ciphers of a node. */

@@ -7,7 +7,7 @@ import {
   createLevelByteStore,
   encryptedStore,
   ENCRYPTION_MARK,
-} from '@bcos-ts/storage-crud/bytes'
+} from '@bcos-ts/storage-crud/internal/bytes'
 
 const BATCH_ENTRIES = 1000
 

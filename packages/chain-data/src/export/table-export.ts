@@ -4,9 +4,9 @@
  */
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ByteText, csvHead, csvLine, textToBytes, toHex } from '@bcos-ts/common'
+import { type ByteText, csvHead, csvLine, textToBytes, toHex } from '@bcos-ts/common/internal'
 import { publishFile } from '@bcos-ts/common/internal/files'
-import { SystemTableName as Name } from '@bcos-ts/protocol'
+import { SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { failedWrite } from '../target-folder.ts'
 import { ParquetFile } from './parquet-file.ts'

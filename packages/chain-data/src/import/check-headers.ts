@@ -4,16 +4,16 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { bytesToText, type ByteText, isBcosError, textToBytes, toHex } from '@bcos-ts/common'
-import { firstBlockRow } from '@bcos-ts/ledger'
+import { firstBlockRow } from '@bcos-ts/ledger/internal'
 import {
   BLOCK_LIMIT_WINDOW,
   decodeList,
   encodeBlock,
   genesisHeader,
   SystemTableName as Name,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { DraftBatch, type LevelDraft } from '@bcos-ts/storage-crud/level'
+import { DraftBatch, type LevelDraft } from '@bcos-ts/storage-crud/internal/level'
 import { LogFolder } from '../binary-log/log-folder.ts'
 import { ImportFailedError } from '../errors.ts'
 import { binaryLogOf } from '../former-node.ts'

@@ -15,7 +15,7 @@ import {
   encodeNonces,
   splitTransactionList,
   SystemTableName as Name,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { ImportFailedError } from '../errors.ts'
 import { SignatureCheck, signsBlocks } from '../verify/signature-check.ts'
 import type { HeaderCheckInit } from './check-headers.ts'

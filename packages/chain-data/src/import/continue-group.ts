@@ -25,7 +25,7 @@ import {
   recoverSenders,
   type SignatureBatches,
   SystemTableName as Name,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
 import { LogFolder } from '../binary-log/log-folder.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'

@@ -7,8 +7,12 @@ import { basename, dirname, join } from 'node:path'
 import { type ByteText, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { DiskCipher } from '@bcos-ts/crypto/disk-encryption'
-import { OtherGenesisError } from '@bcos-ts/ledger'
-import { genesisHash, type GenesisParameters, SystemTableName as Name } from '@bcos-ts/protocol'
+import { OtherGenesisError } from '@bcos-ts/ledger/internal'
+import {
+  genesisHash,
+  type GenesisParameters,
+  SystemTableName as Name,
+} from '@bcos-ts/protocol/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { FOLDER_TABLE, type FormerDatabase, openFormerDatabase } from './former-database.ts'
 import { refuse, stateFolders } from './former-files.ts'

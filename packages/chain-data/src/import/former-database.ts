@@ -6,11 +6,15 @@ import {
   fromHex,
   isBcosError,
   textToBytes,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { DiskCipher } from '@bcos-ts/crypto/disk-encryption'
-import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
-import { type DraftBatch, type FolderReader, readLevelFolder } from '@bcos-ts/storage-crud/level'
+import {
+  type DraftBatch,
+  type FolderReader,
+  readLevelFolder,
+} from '@bcos-ts/storage-crud/internal/level'
 import { ImportFailedError } from '../errors.ts'
 import { ArchiveReader, isArchive } from './boost-archive.ts'
 import { refuse } from './former-files.ts'

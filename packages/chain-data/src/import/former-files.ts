@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { UnknownDataError } from '@bcos-ts/storage-crud'
-import { isInUse } from '@bcos-ts/storage-crud/level'
+import { isInUse } from '@bcos-ts/storage-crud/internal/level'
 import { ImportFailedError } from '../errors.ts'
 
 const existing = (dataFolder: string, ...names: readonly string[]): readonly string[] =>

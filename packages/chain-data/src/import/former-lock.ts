@@ -2,10 +2,10 @@
  * The block that a C++ sealer has promised to commit (protocol/pbft §11). Its successor must not vote for another one.
  * @module
  */
-import { bytesToText, fromHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { bytesToText, fromHex, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { VoteStore } from '@bcos-ts/consensus'
-import { decodePrepare } from '@bcos-ts/consensus/pbft'
-import { completeProposal, encodeVoteRecord, newestRecord } from '@bcos-ts/consensus/wire'
+import { decodePrepare } from '@bcos-ts/consensus/internal/pbft'
+import { completeProposal, encodeVoteRecord, newestRecord } from '@bcos-ts/consensus/internal/wire'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { decodeBlock } from '@bcos-ts/protocol'
 import { readLevelFolder } from '@bcos-ts/storage-crud/level'

@@ -9,7 +9,7 @@ import { moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/file
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { GenesisParameters } from '@bcos-ts/protocol'
 import type { RowsOfKey, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
-import { createLevelDraft, isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
+import { createLevelDraft, isInUse, levelEngine } from '@bcos-ts/storage-crud/internal/level'
 import { counted, writeDraft } from '../draft.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { ImportFailedError } from '../errors.ts'

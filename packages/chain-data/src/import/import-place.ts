@@ -4,7 +4,7 @@
  */
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ByteText, recordOf } from '@bcos-ts/common'
+import { type ByteText, recordOf } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 
 /** Everything before it is durable in the draft. */

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
 import { ImportFailedError } from '../errors.ts'
 import { importNoteOf, takeoverNoteOf } from '../former-node.ts'

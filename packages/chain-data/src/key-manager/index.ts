@@ -2,5 +2,4 @@
  * A key manager with the interface of the one of 2.x. Nodes with encrypted data ask it for their data key.
  * @module
  */
-export { type KeyManager, type KeyManagerInit, startKeyManager } from './server.ts'
-export { SuperKeys } from './super-keys.ts'
+export { startKeyManager } from './server.ts'

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto'
-import { type Clock, isBcosError, messageOf, parseJsonText } from '@bcos-ts/common'
+import { type Clock, isBcosError, messageOf, parseJsonText } from '@bcos-ts/common/internal'
 import {
   type Exchange,
   type HttpListener,
   readBody,
   sendJson,
   serveHttp,
-} from '@bcos-ts/secure-link/http'
+} from '@bcos-ts/secure-link/internal/http'
 import type { SuperKeys } from './super-keys.ts'
 
 type Keys = Pick<SuperKeys, 'encryptDataKey' | 'decryptDataKey' | 'encryptWith'>

@@ -1,4 +1,4 @@
-import { fromUtf8, isBcosError, toHex, utf8 } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, toHex, utf8 } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import {
   createDiskCipher,

@@ -4,17 +4,17 @@
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { assert, equalBytes, silentLogger, toHex, whenLoaded } from '@bcos-ts/common'
+import { assert, equalBytes, silentLogger, toHex, whenLoaded } from '@bcos-ts/common/internal'
 import { moveFile, setAside } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { ChainCheck, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
+import { ChainCheck, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger/internal'
 import {
   DEFAULT_RULES,
   genesisHash,
   type GenesisParameters,
   type NodeId,
   SystemTableName,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type {
   BlockStore,
   CarriedVotes,
@@ -22,8 +22,8 @@ import type {
   RowsOfKey,
   StorageEngine,
   TableStorage,
-} from '@bcos-ts/protocol/ports'
-import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+} from '@bcos-ts/protocol/internal/ports'
+import { archivedStorage } from '@bcos-ts/storage-crud/internal/archive'
 import { openArchive } from '../archive/open-archive.ts'
 import { counted, writeDraft } from '../draft.ts'
 import { DatabaseNotEmptyError, MoveFailedError } from '../errors.ts'

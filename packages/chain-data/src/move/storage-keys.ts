@@ -1,5 +1,5 @@
 import { type ByteText, utf8ToText } from '@bcos-ts/common'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 
 const TLS = /^\s*db_(?:tls[ \t]*=[ \t]*(?:true|1)|(?:ca|cert)[ \t]*=[ \t]*\S)/im
 

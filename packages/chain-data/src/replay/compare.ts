@@ -1,6 +1,6 @@
 import { bytesToText, equalBytes, fromHex, to0x } from '@bcos-ts/common'
 import { encodeReceipt, type LogEntry, type Receipt } from '@bcos-ts/protocol'
-import type { HashedTable } from '@bcos-ts/protocol/ports'
+import type { HashedTable } from '@bcos-ts/protocol/internal/ports'
 import type { RecordedStateDiff } from './recording.ts'
 
 /** One field with different values. */

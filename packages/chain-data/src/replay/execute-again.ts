@@ -5,9 +5,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { compareText, equalBytes, startAll, stopAll } from '@bcos-ts/common'
+import { compareText, equalBytes, startAll, stopAll } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { CorruptChainError, openBlockStore } from '@bcos-ts/ledger'
+import { CorruptChainError, openBlockStore } from '@bcos-ts/ledger/internal'
 import type { Block, VersionRules } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
@@ -19,8 +19,8 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
+import { BLOCK_TABLES, canonicalRows } from '@bcos-ts/storage-crud/internal/snapshot'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { BLOCK_TABLES, canonicalRows } from '@bcos-ts/storage-crud/snapshot'
 
 /** All rows of a group, and how its blocks are executed. */
 export interface ExecuteAgainInit {

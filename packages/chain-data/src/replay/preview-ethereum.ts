@@ -3,8 +3,13 @@
  * @module
  */
 import { equalBytes, toHex } from '@bcos-ts/common'
-import { type HashText, type Receipt, statusMessage, SystemTableName } from '@bcos-ts/protocol'
-import { enableEthereum, ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import {
+  type HashText,
+  type Receipt,
+  statusMessage,
+  SystemTableName,
+} from '@bcos-ts/protocol/internal'
+import { enableEthereum, ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { executeAgain, type ExecuteAgainInit } from './execute-again.ts'

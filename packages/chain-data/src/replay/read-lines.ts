@@ -2,7 +2,7 @@ import { createReadStream, existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { InvalidRecordingError } from '../errors.ts'
 
 /** A block with a thousand large transactions has several megabytes. */

@@ -4,15 +4,14 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { messageOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { messageOf, textOfSettings } from '@bcos-ts/common/internal'
 import {
   versionRules,
   type GenesisParameters,
   SUPPORTED_VERSION_DEFAULT,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/protocol/internal'
+import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { InvalidRecordingError } from '../errors.ts'
 import { readLines } from './read-lines.ts'
 

@@ -10,7 +10,7 @@ import {
   transactionsRoot,
   type VersionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { BlockExecutor, BlockStore, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { compareRows, type RowComparison } from './compare-rows.ts'

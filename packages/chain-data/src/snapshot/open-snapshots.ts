@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { assert, toHex } from '@bcos-ts/common'
-import type { SynchronizerComponents } from '@bcos-ts/ledger'
+import type { SynchronizerComponents } from '@bcos-ts/ledger/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { databaseOf, type GroupData } from '../group-data.ts'
 import type { ThreadProgram } from '../thread-program.ts'

@@ -15,9 +15,9 @@ import {
   FalseSnapshotError,
   PIECE_HEADERS,
   type SnapshotPoint,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import type { HashText } from '@bcos-ts/protocol'
-import { type BackupCipher, packPiece, unpackPiece } from '@bcos-ts/storage-crud/backup'
+import { type BackupCipher, packPiece, unpackPiece } from '@bcos-ts/storage-crud/internal/backup'
 
 /** In the data folder of a group. */
 export const SNAPSHOTS_FOLDER = 'snapshots'

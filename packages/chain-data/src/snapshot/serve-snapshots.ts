@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Served } from '@bcos-ts/common/threads'
-import type { SnapshotPoint } from '@bcos-ts/ledger'
+import type { Served } from '@bcos-ts/common/internal/threads'
+import type { SnapshotPoint } from '@bcos-ts/ledger/internal'
 import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type {
   RowsOfKey,
@@ -11,7 +11,7 @@ import type {
   StorageSnapshot,
 } from '@bcos-ts/protocol/ports'
 import { piecesOfEntries } from '@bcos-ts/storage-crud/internal/maintenance'
-import { BLOCK_TABLES, snapshotPieces, sortedRows } from '@bcos-ts/storage-crud/snapshot'
+import { BLOCK_TABLES, snapshotPieces, sortedRows } from '@bcos-ts/storage-crud/internal/snapshot'
 import { PieceFiles } from './piece-files.ts'
 import { writeSnapshot } from './write-snapshot.ts'
 

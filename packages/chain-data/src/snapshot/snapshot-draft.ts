@@ -9,18 +9,18 @@ import {
   type SnapshotDraft,
   type SnapshotPoint,
   type StoredBlock,
-} from '@bcos-ts/ledger'
-import { type HashText, SystemTableName } from '@bcos-ts/protocol'
+} from '@bcos-ts/ledger/internal'
+import { type HashText, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteStore, RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
-import { unpackPieceSync } from '@bcos-ts/storage-crud/backup'
+import { unpackPieceSync } from '@bcos-ts/storage-crud/internal/backup'
 import {
   checkedStore,
   createLevelByteStore,
   encryptedStore,
   type StoreCipher,
-} from '@bcos-ts/storage-crud/bytes'
-import { levelEngine } from '@bcos-ts/storage-crud/level'
-import { rowsOfPiece, withBlocks } from '@bcos-ts/storage-crud/snapshot'
+} from '@bcos-ts/storage-crud/internal/bytes'
+import { levelEngine } from '@bcos-ts/storage-crud/internal/level'
+import { rowsOfPiece, withBlocks } from '@bcos-ts/storage-crud/internal/snapshot'
 import { counted, writeDraft } from '../draft.ts'
 import { withData } from '../group-data.ts'
 import { openPiece } from './piece-files.ts'

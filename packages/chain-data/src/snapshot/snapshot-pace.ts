@@ -2,7 +2,7 @@
  * How often a group takes a snapshot. It reads the whole state, so a large state with few changes skips intervals.
  * @module
  */
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 
 /** A smaller state is written in seconds. */

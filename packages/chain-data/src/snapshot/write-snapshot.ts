@@ -1,8 +1,8 @@
 import { assert, textToBytes } from '@bcos-ts/common'
-import { encodeHeaderPiece, PIECE_HEADERS, type SnapshotPoint } from '@bcos-ts/ledger'
-import { SystemTableName as Name } from '@bcos-ts/protocol'
+import { encodeHeaderPiece, PIECE_HEADERS, type SnapshotPoint } from '@bcos-ts/ledger/internal'
+import { SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
-import { recentRows } from '@bcos-ts/storage-crud/snapshot'
+import { recentRows } from '@bcos-ts/storage-crud/internal/snapshot'
 import type { PieceFiles } from './piece-files.ts'
 
 export interface SnapshotContent {

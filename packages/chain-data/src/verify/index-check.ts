@@ -8,14 +8,14 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { bytesToText, type ByteText, textToBytes, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { CorruptChainError } from '@bcos-ts/ledger'
+import { CorruptChainError } from '@bcos-ts/ledger/internal'
 import {
   decodeBlock,
   type DecodedBlock,
   encodeNonces,
   SystemTableName as Name,
-} from '@bcos-ts/protocol'
-import { settledTransactions } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { settledTransactions } from '@bcos-ts/protocol/internal/ethereum'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 
 const DIGEST_BYTES = 6

@@ -4,8 +4,12 @@
  */
 import { fromHex, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { ChainCheck, CorruptChainError } from '@bcos-ts/ledger'
-import { type DecodedBlock, DEFAULT_RULES, type GenesisParameters } from '@bcos-ts/protocol'
+import { ChainCheck, CorruptChainError } from '@bcos-ts/ledger/internal'
+import {
+  type DecodedBlock,
+  DEFAULT_RULES,
+  type GenesisParameters,
+} from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { IndexCheck } from './index-check.ts'
 import { SignatureCheck, signsBlocks } from './signature-check.ts'

@@ -1,6 +1,6 @@
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
-import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
+import type { ConsensusType, NodeId } from '@bcos-ts/protocol/internal'
 import type { EngineStorage } from '@bcos-ts/protocol/ports'
 import { type DataEncryption, encryptedVotes } from '../encryption/data-encryption.ts'
 import { VoteFile, votesFolder } from './vote-file.ts'

@@ -8,10 +8,10 @@ import { join } from 'node:path'
 import type { Logger } from '@bcos-ts/common'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VoteStore } from '@bcos-ts/consensus'
-import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/wire'
+import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/internal/wire'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { engineOf } from '@bcos-ts/ledger'
-import { type ConsensusType, NewerDataError, type NodeId } from '@bcos-ts/protocol'
+import { engineOf } from '@bcos-ts/ledger/internal'
+import { type ConsensusType, NewerDataError, type NodeId } from '@bcos-ts/protocol/internal'
 import type { BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
 
 export interface LostVotesInit {

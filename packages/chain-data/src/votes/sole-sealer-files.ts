@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
-import type { SoleSealerNotes } from '@bcos-ts/ledger'
+import type { SoleSealerNotes } from '@bcos-ts/ledger/internal'
 
 const EXPLANATION =
   'This node was recovered. It seals again when it has the blocks of the other members.\n'

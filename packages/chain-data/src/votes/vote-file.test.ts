@@ -9,7 +9,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { VoteFile } from './vote-file.ts'
 

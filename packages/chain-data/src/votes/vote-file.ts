@@ -9,9 +9,9 @@ import {
   fromHex,
   type Startable,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { makeFolder, moveFile, replaceFile, syncFolder } from '@bcos-ts/common/internal/files'
-import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
+import type { ConsensusType, NodeId } from '@bcos-ts/protocol/internal'
 
 const SLOTS = 2
 const COUNTER_BYTES = 8

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { curveOf } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { curveOf } from '@bcos-ts/crypto/internal/key-file'
+import { isPkcs11Uri } from '@bcos-ts/crypto/internal/pkcs11'
 import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import {
   ACCOUNT_FOLDER_DEFAULT,
@@ -16,7 +16,7 @@ import {
   tableOf,
   type Terminal,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { type Command, Option } from 'commander'
 import { addAccountCommands } from './alliance/account-commands.ts'
 import { addAccountReplacement, addRecoveryAnswer } from './alliance/emergencies.ts'

@@ -1,16 +1,16 @@
 import { join } from 'node:path'
 import {
   addFurtherNode,
+  addTwin,
   type FurtherNodeRequest,
   joinGroups,
   planNode,
   startScript,
   suiteOfNode,
   writeNode,
-} from '@bcos-ts/provision'
-import { addTwin } from '@bcos-ts/provision/internal'
-import { filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
-import { UsageError } from '@bcos-ts/shell'
+} from '@bcos-ts/provision/internal'
+import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'

@@ -4,19 +4,16 @@ import {
   type Approvals,
   decodeInvitation,
   InvitationError,
-  isName,
-  NAME_RULE,
-} from '@bcos-ts/alliance'
-import {
   invitePartner,
   invitePartners,
+  isName,
+  NAME_RULE,
   partnersOf,
   type TrusteeChoice,
   type TrusteeOffer,
 } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
-import type { OrganisationRequest } from '@bcos-ts/provision'
-import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
+import type { OrganisationRequest } from '@bcos-ts/provision/internal'
 import {
   type AllianceSettings,
   connectAgent,
@@ -24,8 +21,9 @@ import {
   FOLDER_DEFAULT,
   followAgent,
   readSettings,
-} from '@bcos-ts/provision/organisation'
-import { EXIT_OK, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+  serviceInitOf,
+} from '@bcos-ts/provision/internal/organisation'
+import { EXIT_OK, parseCount, type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import { runInBackground } from '../background.ts'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
@@ -131,7 +129,7 @@ async function create(
     readonly chooseTrustee?: (offer: TrusteeOffer) => Promise<TrusteeChoice | undefined>
   } = {},
 ): Promise<AllianceSettings> {
-  const { createOrganisation } = await import('@bcos-ts/provision')
+  const { createOrganisation } = await import('@bcos-ts/provision/internal')
   const command = [process.execPath, MAIN_FILE]
   const settings = await createOrganisation(request, {
     ...question,
@@ -336,7 +334,7 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
         const text = [first, ...rest].join('')
         const { folder } = flags
         const invitation = decodeInvitation(text)
-        const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
+        const { followRequest, hasAskedWith } = await import('@bcos-ts/provision/internal')
         const named = await openNamedFile(flags, invitation.name, terminal)
         if (hasAskedWith(folder, text)) {
           assertSameTrustee(readSettings(folder).trustee, flags)
@@ -372,11 +370,12 @@ function addAgent({ alliance, terminal, clock }: Parts): void {
     .argument('<settings>', 'settings.json in the folder of the agent')
     .action(async (settings: string) => {
       runInBackground()
-      const { HEAP_GROWTH, YOUNG_ALONE } = await import('@bcos-ts/provision/process-options')
+      const { HEAP_GROWTH, YOUNG_ALONE } =
+        await import('@bcos-ts/provision/internal/process-options')
       setFlagsFromString(`${HEAP_GROWTH} ${YOUNG_ALONE}`)
       const folder = dirname(dirname(resolve(settings)))
       const logger = printLogger(terminal, clock)
-      const { runAgent } = await import('@bcos-ts/provision')
+      const { runAgent } = await import('@bcos-ts/provision/internal')
       const { ServiceProcess } = await import('@bcos-ts/provision/internal/agent')
       const { repeatChecks } = await import('./alliance/repeat-checks.ts')
       for (let isReplaced = true; isReplaced;) {

@@ -1,5 +1,5 @@
-import { connectAgent, followAgent } from '@bcos-ts/provision/organisation'
-import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell'
+import { connectAgent, followAgent } from '@bcos-ts/provision/internal/organisation'
+import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/shell/internal'
 import { completeTrusteeAnswer, type FileFlags } from './alliance/consent.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { Answers } from './approve/answers.ts'

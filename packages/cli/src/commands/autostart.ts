@@ -6,7 +6,7 @@ import {
   thisMachine,
   watchOrganisation,
 } from '@bcos-ts/provision/internal/autostart'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK } from '@bcos-ts/shell/internal'
 import { Option } from 'commander'
 import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'

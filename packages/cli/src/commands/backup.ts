@@ -9,13 +9,13 @@ import {
   checkBackup,
   failedWrite,
   seriesOf,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import type { Clock } from '@bcos-ts/common'
 import { publishFile } from '@bcos-ts/common/internal/files'
-import type { NodeFolder } from '@bcos-ts/node'
+import type { NodeFolder } from '@bcos-ts/node/internal'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
-import { isOrganisation } from '@bcos-ts/provision/organisation'
-import { type Terminal } from '@bcos-ts/shell'
+import { isOrganisation } from '@bcos-ts/provision/internal/organisation'
+import { type Terminal } from '@bcos-ts/shell/internal'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { blockHashes, openBackup } from '../node-data/open-backup.ts'

@@ -10,10 +10,15 @@ import {
   runningChain,
   type Workload,
   WORKLOADS,
-} from '@bcos-ts/bench'
+} from '@bcos-ts/bench/internal'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { parseEndpointText, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
-import { shownUrl } from '@bcos-ts/shell/internal'
+import {
+  parseEndpointText,
+  shownUrl,
+  UsageError,
+  wholeNumber,
+  writeJson,
+} from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'

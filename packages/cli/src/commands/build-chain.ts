@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { StorageType } from '@bcos-ts/node'
+import type { StorageType } from '@bcos-ts/node/internal'
 import {
   buildChain,
   type ChainOptions,
@@ -12,7 +12,7 @@ import {
   parsePorts,
   readGivenAuthority,
   writeChain,
-} from '@bcos-ts/provision'
+} from '@bcos-ts/provision/internal'
 import {
   existingPassword,
   parseCount,
@@ -21,7 +21,7 @@ import {
   type Terminal,
   UnsupportedFlagError,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'

@@ -7,8 +7,12 @@ import {
   issueFiles,
   renewCertificates,
   writeChain,
-} from '@bcos-ts/provision'
-import { certificateFileOf, isOrganisation, nodeFolderOf } from '@bcos-ts/provision/organisation'
+} from '@bcos-ts/provision/internal'
+import {
+  certificateFileOf,
+  isOrganisation,
+  nodeFolderOf,
+} from '@bcos-ts/provision/internal/organisation'
 import {
   existingPassword,
   fieldsOf,
@@ -16,7 +20,7 @@ import {
   type Terminal,
   UsageError,
   utcTime,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
 import { daysOf, ENCODING } from './options.ts'

@@ -1,5 +1,4 @@
-import { closePorts } from '@bcos-ts/provision/internal/organisation'
-import { filesOf } from '@bcos-ts/provision/organisation'
+import { closePorts, filesOf } from '@bcos-ts/provision/internal/organisation'
 import type { CommandContext } from './context.ts'
 import { ORGANISATION_FOLDER, requireOrganisation } from './organisation-folder.ts'
 

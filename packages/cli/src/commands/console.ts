@@ -1,16 +1,18 @@
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
+import { type ConsoleOptions, runConsole } from '@bcos-ts/console/internal'
 import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
-import { knownGroups, resolveGroup, votingAgent } from '@bcos-ts/provision/internal/organisation'
 import {
   connectAgent,
+  knownGroups,
   nodeFolderOf,
   registerOwnAccount,
+  resolveGroup,
   urlOfNode,
-} from '@bcos-ts/provision/organisation'
-import { CONTRACT_FOLDER } from '@bcos-ts/relay'
-import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
+  votingAgent,
+} from '@bcos-ts/provision/internal/organisation'
+import { CONTRACT_FOLDER } from '@bcos-ts/relay/internal'
+import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
 import { append, CA_FILE, ENCODING, TOKEN_FILE } from './options.ts'

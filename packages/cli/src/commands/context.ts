@@ -1,5 +1,5 @@
 import type { Clock, Timers } from '@bcos-ts/common'
-import type { Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 
 /** Parameters for adding a command to the command line. */

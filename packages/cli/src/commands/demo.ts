@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

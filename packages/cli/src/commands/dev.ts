@@ -1,8 +1,8 @@
 import { isIP } from 'node:net'
 import { toHex } from '@bcos-ts/common'
-import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain'
+import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain/internal'
 import { startDevNode } from '@bcos-ts/node'
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
 import { extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import {
   EXIT_FAILURE,
@@ -12,7 +12,7 @@ import {
   type Terminal,
   UsageError,
   visible,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'

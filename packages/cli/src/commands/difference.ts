@@ -1,8 +1,13 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareGroups, type GroupData, hasDatabase, readDifference } from '@bcos-ts/chain-data'
+import {
+  compareGroups,
+  type GroupData,
+  hasDatabase,
+  readDifference,
+} from '@bcos-ts/chain-data/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { EXIT_FAILURE, EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
+import { EXIT_FAILURE, EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell/internal'
 import { comparisonText, differenceText } from '../difference.ts'
 import { openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'

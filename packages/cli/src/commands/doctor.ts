@@ -1,18 +1,19 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, messageOf, type Timers } from '@bcos-ts/common'
+import { type Clock, messageOf, type Timers } from '@bcos-ts/common/internal'
 import {
   checkKeptRelay,
+  checkKeyFiles,
   checkRelayContracts,
+  examineConditions,
   examineNode,
   examineNodeBriefly,
-  examineConditions,
-  publishConditions,
   examineSdk,
   type Finding,
-} from '@bcos-ts/doctor'
-import { checkKeyFiles, maintenanceNote } from '@bcos-ts/doctor/internal'
-import { buildInfo } from '@bcos-ts/node/build-info'
+  maintenanceNote,
+  publishConditions,
+} from '@bcos-ts/doctor/internal'
+import { buildInfo } from '@bcos-ts/node/internal/build-info'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   EXIT_FAILURE,
@@ -21,7 +22,7 @@ import {
   tableOf,
   type Terminal,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { organisationOf } from '../organisation-of.ts'

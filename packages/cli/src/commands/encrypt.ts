@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from 'node:path'
-import { plainDataOf } from '@bcos-ts/chain-data'
+import { plainDataOf } from '@bcos-ts/chain-data/internal'
 import { systemRandom } from '@bcos-ts/common'
 import {
   defaultComponents,
@@ -8,7 +8,7 @@ import {
   type NodeFiles,
   readNodeFiles,
   renewCipher,
-} from '@bcos-ts/node'
+} from '@bcos-ts/node/internal'
 import {
   consoleFoldersOutside,
   encryptMember,
@@ -21,8 +21,8 @@ import {
   isOrganisation,
   nodeFolderOf,
   readSettings,
-} from '@bcos-ts/provision/organisation'
-import { type Terminal, UsageError } from '@bcos-ts/shell'
+} from '@bcos-ts/provision/internal/organisation'
+import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import type { CommandContext } from './context.ts'
 
 interface EncryptOptions {

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { textOfFile } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import {
   Client,
   createEvidence,
@@ -11,8 +11,10 @@ import {
 } from '@bcos-ts/sdk'
 import { exportReport, parseSealerList, verifyReport } from '@bcos-ts/sdk/internal'
 import {
+  type AccessFiles,
   EXIT_OK,
   EXIT_USAGE,
+  readAccess,
   readText,
   systemReasonOf,
   type Terminal,
@@ -20,8 +22,7 @@ import {
   UsageError,
   wholeNumber,
   writeNew,
-} from '@bcos-ts/shell'
-import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'
+} from '@bcos-ts/shell/internal'
 import { Option } from 'commander'
 import type { CommandContext } from './context.ts'
 import { CA_FILE, TOKEN_FILE } from './options.ts'

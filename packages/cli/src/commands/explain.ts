@@ -1,5 +1,5 @@
-import type { ErrorHelp } from '@bcos-ts/node'
-import { type Terminal, UsageError } from '@bcos-ts/shell'
+import type { ErrorHelp } from '@bcos-ts/node/internal'
+import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import { errorHelp, findHelp, nearestCodes, numberText, titleOf } from '../explain/error-help.ts'
 import type { CommandContext } from './context.ts'
 

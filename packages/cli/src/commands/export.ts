@@ -1,6 +1,10 @@
-import { columnsOfTables, type ExportFormat, TableExport } from '@bcos-ts/chain-data/export'
-import { isOrganisation } from '@bcos-ts/provision/organisation'
-import { tableOf, UsageError } from '@bcos-ts/shell'
+import {
+  columnsOfTables,
+  type ExportFormat,
+  TableExport,
+} from '@bcos-ts/chain-data/internal/export'
+import { isOrganisation } from '@bcos-ts/provision/internal/organisation'
+import { tableOf, UsageError } from '@bcos-ts/shell/internal'
 import { type Command, Option } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'

@@ -2,8 +2,8 @@
  * The flags of the optional extensions. Every command that makes a group gets them from the table of extensions.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import type { OptionalExtension } from '@bcos-ts/protocol'
+import { recordOf } from '@bcos-ts/common/internal'
+import type { OptionalExtension } from '@bcos-ts/protocol/internal'
 import { EXTENSIONS, flagOfExtension, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
 import type { CommandContext } from './context.ts'
 

@@ -1,5 +1,6 @@
-import { previewEthereum } from '@bcos-ts/chain-data'
-import { executionOf } from '@bcos-ts/node'
+import { previewEthereum } from '@bcos-ts/chain-data/internal'
+import { executionOf } from '@bcos-ts/node/internal'
+import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/provision/internal'
 import {
   applyProposal,
   assertFitsEthereum,
@@ -7,10 +8,15 @@ import {
   type ProposeOptions,
   signProposal,
   type VoteOptions,
-} from '@bcos-ts/provision/extension'
-import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/provision/internal'
+} from '@bcos-ts/provision/internal/extension'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { EXIT_FAILURE, EXIT_OK, type Terminal, UsageError, wholeNumber } from '@bcos-ts/shell'
+import {
+  EXIT_FAILURE,
+  EXIT_OK,
+  type Terminal,
+  UsageError,
+  wholeNumber,
+} from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
 import { countText } from './approve/decide.ts'

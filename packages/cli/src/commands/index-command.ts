@@ -1,12 +1,18 @@
 import { basename } from 'node:path'
-import { assertStopped, executeAgain, indexOf } from '@bcos-ts/chain-data'
-import { IndexDraft } from '@bcos-ts/indexer'
+import { assertStopped, executeAgain, indexOf } from '@bcos-ts/chain-data/internal'
+import { IndexDraft } from '@bcos-ts/indexer/internal'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
-import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node'
-import type { ReportDatabase } from '@bcos-ts/protocol/ports'
+import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node/internal'
+import type { ReportDatabase } from '@bcos-ts/protocol/internal/ports'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import { readText, type Terminal, UsageError } from '@bcos-ts/shell'
-import { type AccessFiles, readAccess, shownUrl } from '@bcos-ts/shell/internal'
+import {
+  type AccessFiles,
+  readAccess,
+  readText,
+  shownUrl,
+  type Terminal,
+  UsageError,
+} from '@bcos-ts/shell/internal'
 import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { openRows } from '../node-data/open-rows.ts'
 import { stopSignal } from '../stop-signal.ts'

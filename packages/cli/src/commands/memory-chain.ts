@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { startMemoryChain } from '@bcos-ts/node'
-import { EXIT_FAILURE, EXIT_OK, reportError, UsageError } from '@bcos-ts/shell'
+import { EXIT_FAILURE, EXIT_OK, reportError, UsageError } from '@bcos-ts/shell/internal'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 

@@ -1,14 +1,19 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { databaseOf, moveGroup, withStorage } from '@bcos-ts/chain-data'
-import { changeEngine, isEmbedded } from '@bcos-ts/chain-data/internal'
+import {
+  changeEngine,
+  databaseOf,
+  isEmbedded,
+  moveGroup,
+  withStorage,
+} from '@bcos-ts/chain-data/internal'
 import { editTextFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { nodeIdOfPem } from '@bcos-ts/doctor'
-import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node'
+import { nodeIdOfPem } from '@bcos-ts/doctor/internal'
+import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node/internal'
 import { hasTwin } from '@bcos-ts/provision/internal/twin'
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import { Option } from 'commander'
 import { assertNotServed, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'

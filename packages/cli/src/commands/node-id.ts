@@ -1,5 +1,5 @@
-import { certificateFileOf } from '@bcos-ts/provision/organisation'
-import { nodeIdOfFile } from '@bcos-ts/shell'
+import { certificateFileOf } from '@bcos-ts/provision/internal/organisation'
+import { nodeIdOfFile } from '@bcos-ts/shell/internal'
 import type { CommandContext } from './context.ts'
 
 export function addNodeId({ program, terminal }: CommandContext): void {

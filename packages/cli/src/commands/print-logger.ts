@@ -1,5 +1,5 @@
 import { type Clock, createLogger, type Logger } from '@bcos-ts/common'
-import type { Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell/internal'
 
 /** Prints one line with its time for each entry of the level info or above. */
 export function printLogger(terminal: Terminal, clock: Clock): Logger {

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { createLogger } from '@bcos-ts/common'
-import { startQueryServer } from '@bcos-ts/node'
+import { startQueryServer } from '@bcos-ts/node/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

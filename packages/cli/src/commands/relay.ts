@@ -1,5 +1,5 @@
 import { describeChannels, explainMessage } from '@bcos-ts/relay'
-import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/settings'
+import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
 import type { CommandContext } from './context.ts'
 import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from './relay/arguments.ts'
 import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/connect-commands.ts'

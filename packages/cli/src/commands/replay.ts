@@ -4,11 +4,18 @@ import {
   openRecordings,
   type ReplayProgress,
   type ReplayReport,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import type { Clock } from '@bcos-ts/common'
-import { defaultComponents, replay, type ReplayComponents } from '@bcos-ts/node'
-import { isOrganisation } from '@bcos-ts/provision/organisation'
-import { EXIT_FAILURE, EXIT_OK, isTty, tableOf, type Terminal, UsageError } from '@bcos-ts/shell'
+import { defaultComponents, replay, type ReplayComponents } from '@bcos-ts/node/internal'
+import { isOrganisation } from '@bcos-ts/provision/internal/organisation'
+import {
+  EXIT_FAILURE,
+  EXIT_OK,
+  isTty,
+  tableOf,
+  type Terminal,
+  UsageError,
+} from '@bcos-ts/shell/internal'
 import type { CommandContext } from './context.ts'
 import { verifyAll } from './verify.ts'
 

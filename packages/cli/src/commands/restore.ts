@@ -1,13 +1,16 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
-import { lastBlockIn } from '@bcos-ts/chain-data/internal'
-import { nodeIdOfPem } from '@bcos-ts/doctor'
-import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node'
+import {
+  lastBlockIn,
+  type LaterBlocks,
+  restoreGroup,
+  settleLaterBlocks,
+} from '@bcos-ts/chain-data/internal'
+import { nodeIdOfPem } from '@bcos-ts/doctor/internal'
+import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node/internal'
 import { messengerIn } from '@bcos-ts/relay'
 import { managedRelayFiles } from '@bcos-ts/relay/internal/partners'
-import { type Terminal, wholeNumber } from '@bcos-ts/shell'
-import { hasLinkAccount, LINK_ADVICE } from '@bcos-ts/shell/internal'
+import { hasLinkAccount, LINK_ADVICE, type Terminal, wholeNumber } from '@bcos-ts/shell/internal'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { isLinkCode } from '../node-data/link-code.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'

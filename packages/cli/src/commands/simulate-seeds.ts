@@ -1,4 +1,4 @@
-import { serveSeeds } from '@bcos-ts/simulation/seeds'
+import { serveSeeds } from '@bcos-ts/simulation/internal/seeds'
 import type { CommandContext } from './context.ts'
 
 /** Started by `simulate --jobs` as a process that receives seeds. */

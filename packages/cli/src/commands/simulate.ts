@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
-import { EXIT_FAILURE, EXIT_OK, writeJson } from '@bcos-ts/shell'
-import { ADVERSARIES, ENGINES, FAULT_MIXES, summarize } from '@bcos-ts/simulation'
+import { EXIT_FAILURE, EXIT_OK, writeJson } from '@bcos-ts/shell/internal'
+import { ADVERSARIES, ENGINES, FAULT_MIXES, summarize } from '@bcos-ts/simulation/internal'
 import {
   jobsOf,
   printSummary,
@@ -10,7 +10,7 @@ import {
   settingOf,
   type SimulateOptions,
   traceSeed,
-} from '@bcos-ts/simulation/seeds'
+} from '@bcos-ts/simulation/internal/seeds'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

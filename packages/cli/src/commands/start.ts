@@ -6,16 +6,16 @@ import {
   type StartedNode,
   startNode,
   type StartOptions as NodeOptions,
-} from '@bcos-ts/node'
-import { threadPlanOf } from '@bcos-ts/node/internal'
-import { hasTwin, runTwin } from '@bcos-ts/provision/internal/twin'
+  threadPlanOf,
+} from '@bcos-ts/node/internal'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
   STAY_YOUNG,
   YOUNG_ALONE,
-} from '@bcos-ts/provision/process-options'
-import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
+} from '@bcos-ts/provision/internal/process-options'
+import { hasTwin, runTwin } from '@bcos-ts/provision/internal/twin'
+import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell/internal'
 import { keepRelease } from '../own-program.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

@@ -11,7 +11,7 @@ import {
   type TokenEntry,
   TokenFolder,
 } from '@bcos-ts/rpc/internal'
-import { tableOf, type Terminal, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell'
+import { tableOf, type Terminal, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell/internal'
 import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
 

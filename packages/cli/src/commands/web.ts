@@ -12,16 +12,23 @@ import {
   linkOfConsole,
 } from '@bcos-ts/provision/internal/autostart'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
-import { serviceInitOf } from '@bcos-ts/provision/internal/organisation'
-import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
-import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
+import {
+  connectAgent,
+  filesOf,
+  FOLDER_DEFAULT,
+  serviceInitOf,
+  urlOfNode,
+} from '@bcos-ts/provision/internal/organisation'
+import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/internal/process-options'
 import { isAddressRange } from '@bcos-ts/secure-link/internal'
-import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
 import {
   localTokenOf,
   memberPath,
+  newPassword,
   readAccess,
   shownUrl,
+  type Terminal,
+  UsageError,
   writeMemberFile,
 } from '@bcos-ts/shell/internal'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
@@ -36,7 +43,7 @@ import {
   WEB_ROLES,
   type WebConsoleInit,
   type WebRole,
-} from '@bcos-ts/web'
+} from '@bcos-ts/web/internal'
 import { type Command, Option } from 'commander'
 import { organisationOf } from '../organisation-of.ts'
 import { keepRelease } from '../own-program.ts'

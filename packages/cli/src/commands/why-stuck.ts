@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
-import { type Ask, listOf, numberOf, progressText, viewRunningNode } from '@bcos-ts/doctor'
+import { recordOf } from '@bcos-ts/common/internal'
+import { type Ask, listOf, numberOf, progressText, viewRunningNode } from '@bcos-ts/doctor/internal'
 import { readNodeFiles } from '@bcos-ts/node'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
+import { ProbeFailedError, UsageError } from '@bcos-ts/shell/internal'
 import type { CommandContext } from './context.ts'
 
 export function addWhyStuck({ program, terminal }: CommandContext): void {

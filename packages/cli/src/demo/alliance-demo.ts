@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { startWebConsole, type WebConsole, type WebRole } from '@bcos-ts/web'
+import { startWebConsole, type WebConsole, type WebRole } from '@bcos-ts/web/internal'
 import { nodeIn } from '../commands/web.ts'
 import { type AllianceInit, LocalAlliance, type MemberName } from './local-alliance.ts'
 import { Trade } from './trade.ts'

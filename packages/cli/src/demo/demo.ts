@@ -2,7 +2,7 @@
  * The demonstration of `npm start`.
  * @module
  */
-import { messageOf, systemClock, systemRandom } from '@bcos-ts/common'
+import { messageOf, systemClock, systemRandom } from '@bcos-ts/common/internal'
 import { examineNode } from '@bcos-ts/doctor'
 import {
   type LocalChain,
@@ -10,10 +10,10 @@ import {
   prepareChain,
   startNodes,
   until,
-} from '@bcos-ts/provision'
+} from '@bcos-ts/provision/internal'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
-import { startWebConsole, type WebConsole } from '@bcos-ts/web'
+import { startWebConsole, type WebConsole } from '@bcos-ts/web/internal'
 import { COUNTER_SOURCE } from './counter-contract.ts'
 
 export interface DemoInit {

@@ -6,14 +6,18 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AllianceView } from '@bcos-ts/alliance'
-import { invitePartners } from '@bcos-ts/alliance/internal'
-import { messageOf, sleep, systemClock, systemTimers } from '@bcos-ts/common'
+import { type AllianceView, invitePartners } from '@bcos-ts/alliance/internal'
+import { messageOf, sleep, systemClock, systemTimers } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
-import { createOrganisation, type OrganisationRequest } from '@bcos-ts/provision'
-import { freePorts, isFree, startOrganisation } from '@bcos-ts/provision/internal'
-import { connectAgent, filesOf, readSettings } from '@bcos-ts/provision/organisation'
-import { OutputExistsError, PortInUseError, ProbeFailedError } from '@bcos-ts/shell'
+import {
+  createOrganisation,
+  freePorts,
+  isFree,
+  type OrganisationRequest,
+  startOrganisation,
+} from '@bcos-ts/provision/internal'
+import { connectAgent, filesOf, readSettings } from '@bcos-ts/provision/internal/organisation'
+import { OutputExistsError, PortInUseError, ProbeFailedError } from '@bcos-ts/shell/internal'
 import { obstacleIn } from '../commands/approve/await-group.ts'
 import type { DemoInit } from './demo.ts'
 

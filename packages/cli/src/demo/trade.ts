@@ -15,7 +15,7 @@ import {
   ServiceClient,
   ServiceGateway,
 } from '@bcos-ts/service/internal'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { GROUP as group, type LocalAlliance, type MemberName } from './local-alliance.ts'
 
 const asset = 'cny'

@@ -1,12 +1,12 @@
-import { allianceErrorGuide } from '@bcos-ts/alliance'
-import { lightErrorGuide } from '@bcos-ts/light-client'
-import { type ErrorHelp, nodeErrorHelp, helpOf } from '@bcos-ts/node'
+import { allianceErrorGuide } from '@bcos-ts/alliance/internal'
+import { lightErrorGuide } from '@bcos-ts/light-client/internal'
+import { type ErrorHelp, nodeErrorHelp, helpOf } from '@bcos-ts/node/internal'
 import { recoveryErrorGuide } from '@bcos-ts/recovery'
-import { relayErrorGuide } from '@bcos-ts/relay'
-import { sdkErrorGuide } from '@bcos-ts/sdk'
-import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link'
+import { relayErrorGuide } from '@bcos-ts/relay/internal'
+import { sdkErrorGuide } from '@bcos-ts/sdk/internal'
+import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link/internal'
 import { serviceErrorGuide } from '@bcos-ts/service'
-import { cliErrorGuide, editDistance } from '@bcos-ts/shell'
+import { cliErrorGuide, editDistance } from '@bcos-ts/shell/internal'
 
 /** All errors with a code or a number, by area. */
 export const errorHelp: readonly ErrorHelp[] = [

@@ -1,9 +1,8 @@
 import { join } from 'node:path'
-import { failedWrite } from '@bcos-ts/chain-data'
+import { failedWrite } from '@bcos-ts/chain-data/internal'
 import { backUpDocuments, restoreDocuments } from '@bcos-ts/documents'
-import type { StoredGroup } from '@bcos-ts/node'
-import { documentPlaceOf } from '@bcos-ts/node/internal'
-import type { Terminal } from '@bcos-ts/shell'
+import { documentPlaceOf, type StoredGroup } from '@bcos-ts/node/internal'
+import type { Terminal } from '@bcos-ts/shell/internal'
 
 /** Copies the documents of a group to or from a folder of backups, and says what is lacking. */
 export async function copyDocuments(

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
-import { viewRunningNode } from '@bcos-ts/doctor'
+import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data/internal'
+import { viewRunningNode } from '@bcos-ts/doctor/internal'
 import {
   type Feature,
+  isAssignedAway,
   type NodeFolder,
   openNodeFolder,
   readNodeFiles,
   type StoredGroup,
-} from '@bcos-ts/node'
-import { isAssignedAway } from '@bcos-ts/node/internal'
+} from '@bcos-ts/node/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
-import { ProbeFailedError, type Terminal, wholeNumber } from '@bcos-ts/shell'
+import { ProbeFailedError, type Terminal, wholeNumber } from '@bcos-ts/shell/internal'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {

@@ -1,9 +1,9 @@
 import { toHex } from '@bcos-ts/common'
-import { textOf } from '@bcos-ts/doctor'
-import type { NodeFolder } from '@bcos-ts/node'
-import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { textOf } from '@bcos-ts/doctor/internal'
+import type { NodeFolder } from '@bcos-ts/node/internal'
+import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { downloadChain, openStoredChain, readStoredChain } from '@bcos-ts/recovery'
-import { ProbeFailedError } from '@bcos-ts/shell'
+import { ProbeFailedError } from '@bcos-ts/shell/internal'
 import { runningNodeOf } from './node-folder.ts'
 
 const NO_SUCH_BLOCK = -40_004

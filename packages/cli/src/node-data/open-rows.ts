@@ -1,7 +1,11 @@
-import { rowsOfSeries, WITHOUT_BLOCKS } from '@bcos-ts/chain-data'
+import { rowsOfSeries, WITHOUT_BLOCKS } from '@bcos-ts/chain-data/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { NodeFolder } from '@bcos-ts/node'
-import { DEFAULT_RULES, type GenesisParameters, type VersionRules } from '@bcos-ts/protocol'
+import type { NodeFolder } from '@bcos-ts/node/internal'
+import {
+  DEFAULT_RULES,
+  type GenesisParameters,
+  type VersionRules,
+} from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupHeader, decodeBackup } from '@bcos-ts/storage-crud/backup'
 import { backupSeries, groupsFor, openNode } from './node-folder.ts'

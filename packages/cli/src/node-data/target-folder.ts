@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { makeFolder } from '@bcos-ts/chain-data'
-import { assertWritable } from '@bcos-ts/chain-data/export'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { makeFolder } from '@bcos-ts/chain-data/internal'
+import { assertWritable } from '@bcos-ts/chain-data/internal/export'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 
 /** Creates the folder for backups, archives or exports. Throws `CLI_FILE_UNWRITABLE`. */
 export function prepareTarget(folder: string): void {

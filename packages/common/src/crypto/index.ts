@@ -3,6 +3,6 @@
  * `@bcos-ts/crypto` implements and exports them.
  * @module
  */
-export type * from './batches.ts'
-export * from './certificate.ts'
+export type { ManyAtOnce, SignatureBatches } from './batches.ts'
+export type { Certificate, Curve } from './certificate.ts'
 export type * from './suite.ts'

@@ -1,4 +1,4 @@
-import { type Clock, TokenBucket } from '@bcos-ts/common'
+import { type Clock, TokenBucket } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { TransactionsAnswer } from '../pbft/messages.ts'
 

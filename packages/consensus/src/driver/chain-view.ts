@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { type NodeId, TX_COUNT_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { type NodeId, TX_COUNT_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { type Committee, committeeOf } from '../committee.ts'
 import type { Head, HeadEvent, PbftState } from '../pbft/state.ts'

@@ -3,7 +3,7 @@
  * proposal until they have committed that parent, so a block takes two messages of time instead of three.
  * @module
  */
-import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import type { PbftHost } from './host.ts'
 

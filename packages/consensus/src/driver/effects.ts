@@ -2,8 +2,15 @@
  * Executes the effects that a protocol step returns. Contains no protocol decisions.
  * @module
  */
-import { type Clock, isBcosError, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
-import { createThrottle } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  createThrottle,
+  isBcosError,
+  type Logger,
+  sleep,
+  toHex,
+  unreachable,
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Attendance } from '../attendance.ts'
 import { HostFailedError } from '../errors.ts'

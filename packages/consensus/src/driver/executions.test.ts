@@ -1,5 +1,5 @@
-import { type Block, ZERO_HASH } from '@bcos-ts/protocol'
-import { NO_TABLES } from '@bcos-ts/protocol/ports'
+import { type Block, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { NO_TABLES } from '@bcos-ts/protocol/internal/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { expect, it } from 'vitest'
 import { headerOf } from '../../test/header.ts'

@@ -1,4 +1,4 @@
-import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
+import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol/internal'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 
 /** Maximum number of queued messages per peer. */

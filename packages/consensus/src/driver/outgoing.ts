@@ -2,7 +2,7 @@
  * Sends to the other sealers, and forwards messages to sealers that their author cannot reach (protocol/pbft §9).
  * @module
  */
-import { LruMap, toHex } from '@bcos-ts/common'
+import { LruMap, toHex } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'

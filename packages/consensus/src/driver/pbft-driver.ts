@@ -1,4 +1,4 @@
-import { type Clock, isBcosError, type Logger, SteadyClock } from '@bcos-ts/common'
+import { type Clock, isBcosError, type Logger, SteadyClock } from '@bcos-ts/common/internal'
 import type { Block, HashText, NodeId } from '@bcos-ts/protocol'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
 import type {

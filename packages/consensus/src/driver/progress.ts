@@ -3,7 +3,7 @@
  * @module
  */
 import type { NodeId } from '@bcos-ts/protocol'
-import type { ConsensusProgress, SealerProgress } from '@bcos-ts/protocol/ports'
+import type { ConsensusProgress, SealerProgress } from '@bcos-ts/protocol/internal/ports'
 import { isSealer, NOT_A_SEALER } from '../committee.ts'
 import type { VoteKind } from '../pbft/messages.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'

@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { encodeBytes, encodeInteger } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { newestOf, openRecord, quickCheck, sealRecord } from './sealed-record.ts'
 

@@ -4,7 +4,7 @@
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { decodeList, NewerDataError, type RlpList } from '@bcos-ts/protocol'
+import { decodeList, NewerDataError, type RlpList } from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { CorruptVotesError } from '../errors.ts'
 import { listOf, type Pieces } from '../wrapped.ts'

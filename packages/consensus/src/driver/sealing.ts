@@ -3,7 +3,7 @@
  * @module
  */
 import type { Logger } from '@bcos-ts/common'
-import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { type HashText, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
 import { isFirstTurn, isTurnToSeal, isTurnToSealEarly } from '../pbft/round.ts'

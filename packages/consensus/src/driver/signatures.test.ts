@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import { mirrored } from '@bcos-ts/testing/arbitraries'
+import { mirrored } from '@bcos-ts/testing/internal/arbitraries'
 import { describe, expect, it } from 'vitest'
 import { isSignedBy, Signer } from './signatures.ts'
 

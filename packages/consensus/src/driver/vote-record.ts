@@ -2,8 +2,8 @@
  * Encodes the persisted votes of this node.
  * @module
  */
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { decodeBlock, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
+import { decodeBlock, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import {

@@ -11,7 +11,7 @@ import {
   encodeInteger,
   encodeList,
   NewerDataError,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { InvalidOrdererError } from '../errors.ts'
 import type { SavedState } from './application.ts'
 import type { Context } from './context.ts'

@@ -1,6 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import type { BatchLog, ProvenBatch } from './batch-log.ts'
 import type { Background } from './context.ts'
 import type { HistoryCheck } from './history-check.ts'

@@ -1,5 +1,4 @@
-import { EMPTY_BYTES, equalBytes, fromHex } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { EMPTY_BYTES, equalBytes, fromHex, SerialQueue } from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockHeader,
@@ -12,7 +11,7 @@ import {
   type HashText,
   TX_COUNT_LIMIT_DEFAULT,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { InvalidPacketError, StoreDamagedError } from '../errors.ts'
 import { announcedHash, decodeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import { type Bundle, type Bundles, isBundle } from './bundle.ts'

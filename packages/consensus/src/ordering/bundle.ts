@@ -7,7 +7,7 @@
  * log ends its plain values.
  * @module
  */
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import {
   decodeList,
   decodeTransaction,
@@ -19,7 +19,7 @@ import {
   type NodeId,
   type RlpList,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { Context } from './context.ts'
 import { NO_SIGNATURE } from './keyring.ts'
 

@@ -1,4 +1,4 @@
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import { SEQUEL } from './batch-download.ts'
 import type { AppliedBatch, BatchLog } from './batch-log.ts'
 import type { Background, Context } from './context.ts'

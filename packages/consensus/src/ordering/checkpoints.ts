@@ -6,7 +6,7 @@ import {
   encodeInteger,
   encodeList,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { StateDiffersError } from '../errors.ts'
 import type { SavedState } from './application.ts'
 import type { Context } from './context.ts'

@@ -9,7 +9,7 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { bytesArgument, guardedLogger, saysYes } from '@bcos-ts/common/internal'
-import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol'
+import { type BlockHeader, hashHeader, type NodeId, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { InvalidOrdererError } from '../errors.ts'
 import type { MemberName, OrdererOptions, OrdererStore } from './init.ts'
 import { Keyring } from './keyring.ts'

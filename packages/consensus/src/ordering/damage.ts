@@ -3,7 +3,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { NewerDataError } from '@bcos-ts/protocol'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
 import { StoreDamagedError } from '../errors.ts'
 import type { Context } from './context.ts'
 

@@ -1,5 +1,5 @@
-import { ZERO_HASH } from '@bcos-ts/protocol'
-import { type ConsensusEngine, NO_TABLES } from '@bcos-ts/protocol/ports'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { type ConsensusEngine, NO_TABLES } from '@bcos-ts/protocol/internal/ports'
 import type { PbftHost, VoteStore } from '../driver/host.ts'
 import type { BuiltInEngine } from '../driver/standing.ts'
 import type { RaftHost } from '../raft/host.ts'

@@ -3,8 +3,8 @@
  * find the same state in a stored log, so no rule here may change.
  * @module
  */
-import { type ByteText, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'
-import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { type ByteText, bytesToText, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { RESULTS_BYTES_MAX, sizeOf } from './kept-results.ts'
 import { encodeRecords, encodeText, numberAt, recordsIn, rowsOf, textOfNumber } from './rows.ts'
 import { KEEP_MS_MAX } from './timeouts.ts'

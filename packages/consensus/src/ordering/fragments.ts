@@ -5,7 +5,7 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { Message } from './messages.ts'
 

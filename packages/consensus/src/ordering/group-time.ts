@@ -7,7 +7,7 @@
  * @module
  */
 import { type ByteText, bytesToText } from '@bcos-ts/common'
-import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import type { RoundReport } from './bundle.ts'
 import { encodeText, rowsOf } from './rows.ts'
 

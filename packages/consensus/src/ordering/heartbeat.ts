@@ -2,7 +2,7 @@
  * What a member tells each other one twice a second.
  * @module
  */
-import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 
 export const HEARTBEAT_MS = 500
 /** A member that misses this number of heartbeats counts as disconnected. */

@@ -4,7 +4,7 @@
  * @module
  */
 import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
-import { decodeList, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { NO_RESULT, Refusal } from './awaited-values.ts'
 import type { Extension } from './bundle.ts'
 import type { Context } from './context.ts'

@@ -1,5 +1,5 @@
 import { type ByteText, bytesToText } from '@bcos-ts/common'
-import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { encodeRecords, encodeText, recordsIn, rowsOf } from './rows.ts'
 import { KEEP_MS_MAX } from './timeouts.ts'
 

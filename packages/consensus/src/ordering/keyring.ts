@@ -2,8 +2,14 @@
  * The keys of everybody who is or was a member, and the user's signature scheme in the forms that the orderer needs.
  * @module
  */
-import { concatBytes, EMPTY_BYTES, toHex, utf8 } from '@bcos-ts/common'
-import { copyOfArgument, saysYes } from '@bcos-ts/common/internal'
+import {
+  concatBytes,
+  copyOfArgument,
+  EMPTY_BYTES,
+  saysYes,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { MemberName, OrdererOptions } from './init.ts'

@@ -1,5 +1,5 @@
-import { Emitter, EMPTY_BYTES } from '@bcos-ts/common'
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { Emitter, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import { TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 import type { Context } from './context.ts'

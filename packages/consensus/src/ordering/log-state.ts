@@ -10,7 +10,7 @@ import {
   NewerDataError,
   type NodeId,
   type RlpList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { type Bundle, costOf, stringsOf } from './bundle.ts'
 import {
   afterVote,

@@ -1,6 +1,12 @@
 import { equalBytes } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import {
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type NodeId,
+} from '@bcos-ts/protocol/internal'
 import { HistoryDiffersError, StoreDamagedError } from '../errors.ts'
 import { stringsOf } from './bundle.ts'
 import { type Context, otherLog } from './context.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { integerArgument, isThenable } from '@bcos-ts/common/internal'
-import { ZERO_HASH } from '@bcos-ts/protocol'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { InvalidOrdererError } from '../errors.ts'
 import type {
   MemberName,

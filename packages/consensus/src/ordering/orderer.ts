@@ -1,8 +1,10 @@
-import { equalBytes, every, messageOf } from '@bcos-ts/common'
 import {
   catchRejection,
   copyOfArgument,
+  equalBytes,
+  every,
   InvalidArgumentError,
+  messageOf,
   saysYes,
   SerialQueue,
 } from '@bcos-ts/common/internal'

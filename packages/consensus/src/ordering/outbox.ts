@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import {
   decodeList,
   encodeBytes,
@@ -7,7 +7,7 @@ import {
   type HashText,
   type NodeId,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { OutcomeUnknownError } from '../errors.ts'
 import { NO_RESULT, type Settle } from './awaited-values.ts'
 import {

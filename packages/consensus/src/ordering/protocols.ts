@@ -12,7 +12,7 @@ import {
   encodeList,
   hashHeader,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { committeeOf } from '../committee.ts'

@@ -1,4 +1,4 @@
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import { ValueRefusedError } from '../errors.ts'
 import type { Context } from './context.ts'

@@ -7,7 +7,7 @@
  * batch that was committed before the question. A cheater can only take itself out of the count. No clock is involved.
  * @module
  */
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import type { Standing } from '../driver/standing.ts'
 import type { Settle } from './awaited-values.ts'
 import type { BatchLog } from './batch-log.ts'

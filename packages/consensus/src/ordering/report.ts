@@ -2,8 +2,14 @@
  * What a member shows to its program and its operator: the status, the metrics and the list of members.
  * @module
  */
-import { messageOf, type Recorder, recorderOf, toHex } from '@bcos-ts/common'
-import { catchRejection, guardedMetrics } from '@bcos-ts/common/internal'
+import {
+  catchRejection,
+  guardedMetrics,
+  messageOf,
+  type Recorder,
+  recorderOf,
+  toHex,
+} from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Standing } from '../driver/standing.ts'
 import type { BatchLog } from './batch-log.ts'

@@ -2,8 +2,14 @@
  * The results of `deliver` as bytes, so that a repeated call gets an equal one. Each value is `[kind, content]`.
  * @module
  */
-import { EMPTY_BYTES, fromUtf8, utf8 } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { EMPTY_BYTES, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import {
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type RlpList,
+} from '@bcos-ts/protocol/internal'
 import { InvalidPacketError } from '../errors.ts'
 
 const RESULT_BYTES_MAX = 1 << 16

@@ -1,4 +1,4 @@
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { decodeList, decodeTransaction, type NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
 import { decodeHeartbeat, type Heartbeat } from './heartbeat.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
-import { encodeBytes, type RlpList } from '@bcos-ts/protocol'
+import { encodeBytes, type RlpList } from '@bcos-ts/protocol/internal'
 
 const LENGTH_BYTES = 3
 

@@ -1,4 +1,4 @@
-import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { decodeList, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import type { Context } from './context.ts'
 import type { Links } from './links.ts'
 import { OrdererMessage } from './messages.ts'

@@ -1,12 +1,11 @@
-import { concatBytes, equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { concatBytes, equalBytes, fromUtf8, SerialQueue, utf8 } from '@bcos-ts/common/internal'
 import {
   decodeList,
   encodeBytes,
   encodeInteger,
   encodeList,
   NewerDataError,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { quickCheck } from '../driver/sealed-record.ts'
 import { BATCH_PREFIX } from './batch-log.ts'
 import { type Context, otherLog } from './context.ts'

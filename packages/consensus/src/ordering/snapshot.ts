@@ -4,7 +4,7 @@
  * with the signatures of a quorum: `[manifest, [[member, signature], …]]`.
  * @module
  */
-import { equalBytes, fromHex, sleep, toHex } from '@bcos-ts/common'
+import { equalBytes, fromHex, sleep, toHex } from '@bcos-ts/common/internal'
 import {
   type BlockHeader,
   decodeHeader,
@@ -14,7 +14,7 @@ import {
   encodeInteger,
   encodeList,
   type NodeId,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { SavedState } from './application.ts'
 import { stringsOf } from './bundle.ts'
 import type { Context } from './context.ts'

@@ -1,4 +1,10 @@
-import { decodeList, encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import {
+  decodeList,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type NodeId,
+} from '@bcos-ts/protocol/internal'
 import { InvalidOrdererError, StoreDamagedError } from '../errors.ts'
 import type { Application } from './application.ts'
 import type { Origin } from './backup.ts'

@@ -1,6 +1,6 @@
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList, type NodeId } from '@bcos-ts/protocol/internal'
 import type { VoteStore } from '../driver/host.ts'
 import { openRecord, quickCheck, sealRecord } from '../driver/sealed-record.ts'
 import { StoreDamagedError } from '../errors.ts'

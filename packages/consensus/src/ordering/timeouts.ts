@@ -1,4 +1,10 @@
-import { type Clock, SteadyClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  SteadyClock,
+  systemClock,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import { HEARTBEAT_MS, SILENT_BEATS_MAX } from './heartbeat.ts'
 import type { OrdererOptions } from './init.ts'
 

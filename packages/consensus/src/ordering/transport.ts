@@ -1,5 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
-import { catchRejection } from '@bcos-ts/common/internal'
+import { catchRejection, messageOf } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { Context } from './context.ts'
 import { SILENT_BEATS_MAX } from './heartbeat.ts'

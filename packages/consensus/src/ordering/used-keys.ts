@@ -4,7 +4,7 @@
  * @module
  */
 import { type ByteText, bytesToText, textToBytes } from '@bcos-ts/common'
-import { encodeBytes, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList, type RlpList } from '@bcos-ts/protocol/internal'
 import { FINGERPRINT_BYTES, FingerprintSet } from './fingerprint-set.ts'
 import { encodeText, rowsOf } from './rows.ts'
 

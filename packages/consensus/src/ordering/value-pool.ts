@@ -1,5 +1,10 @@
-import { Emitter, fromHex, isBcosError } from '@bcos-ts/common'
-import { type HashText, type NodeId, SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { Emitter, fromHex, isBcosError } from '@bcos-ts/common/internal'
+import {
+  type HashText,
+  type NodeId,
+  SEALED_BYTES_MAX,
+  type Transaction,
+} from '@bcos-ts/protocol/internal'
 import { encodedBytesOf } from '@bcos-ts/protocol/internal/codecs'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { Submission } from './batch-log.ts'

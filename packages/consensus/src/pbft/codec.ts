@@ -6,8 +6,7 @@
  * can change what a receiver uses, stores or passes on (protocol/pbft §16).
  * @module
  */
-import { concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   decodeList,
   encodeBytes,
@@ -17,7 +16,7 @@ import {
   type NodeId,
   type RlpList,
   splitTransactionList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   BODY_ITEMS,
   encodeSignedFields,

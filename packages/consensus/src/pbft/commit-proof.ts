@@ -4,7 +4,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import { encodeBytes, encodeList, type HashText } from '@bcos-ts/protocol'
+import { encodeBytes, encodeList, type HashText } from '@bcos-ts/protocol/internal'
 import { type CommitProof, isCommitProof } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'

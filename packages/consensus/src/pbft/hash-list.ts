@@ -2,7 +2,7 @@
  * The RLP list of transaction hashes in a proposal. All its items have one length, so they need no parser.
  * @module
  */
-import { rangeToHex } from '@bcos-ts/common'
+import { rangeToHex } from '@bcos-ts/common/internal'
 import type { HashText, RlpList, Transaction } from '@bcos-ts/protocol'
 
 const HASH_BYTES = 32

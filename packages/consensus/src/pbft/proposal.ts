@@ -2,8 +2,14 @@
  * The block in a prepare, complete or by transaction hashes (protocol/pbft §3, §6).
  * @module
  */
-import { concatBytes, equalBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  equalBytes,
+  fromHex,
+  messageOf,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   decodeBlock,
@@ -17,7 +23,7 @@ import {
   type RlpList,
   transactionsRoot,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { hashesOf, merkleRootOfDigests } from '@bcos-ts/protocol/internal/codecs'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { InvalidPacketError } from '../errors.ts'

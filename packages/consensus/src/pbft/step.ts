@@ -3,7 +3,7 @@
  * node and in every replay. Invalid messages of peers leave the state unchanged.
  * @module
  */
-import { unreachable } from '@bcos-ts/common'
+import { unreachable } from '@bcos-ts/common/internal'
 import { type Committee, isSameCommittee, isSealer } from '../committee.ts'
 import { refusesVote } from './checks.ts'
 import { noteBinding } from './cpp-sealers.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
-import { encodeBytes, encodeInteger } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger } from '@bcos-ts/protocol/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { wrap } from '../wrapped.ts'

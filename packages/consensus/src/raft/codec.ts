@@ -2,14 +2,14 @@
  * Encodes and decodes Raft packets (protocol/raft §2). Decoding returns a message or throws {@link InvalidPacketError}.
  * @module
  */
-import { concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   decodeSequence,
   encodeBytes,
   encodeInteger,
   type HashText,
   type RlpList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { InvalidPacketError } from '../errors.ts'
 import { encodeLow32, unwrap, wrap } from '../wrapped.ts'
 import { SEQUENCE_ENTRY_BYTES } from './known-sequences.ts'

@@ -4,7 +4,7 @@
  * their own votes.
  * @module
  */
-import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 
 const KEY_BYTES = 8

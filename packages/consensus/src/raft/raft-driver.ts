@@ -1,4 +1,4 @@
-import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common'
+import { type Clock, isBcosError, type Logger, SteadyClock, toHex } from '@bcos-ts/common/internal'
 import type { Block, NodeId } from '@bcos-ts/protocol'
 import {
   type ConsensusStatus,

@@ -2,14 +2,14 @@
  * Encodes the persisted term, vote and accepted block.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   decodeBlock,
   decodeList,
   encodeBytes,
   encodeInteger,
   type RlpList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { CHECK_BYTES, newestOf, openRecord, sealRecord } from '../driver/sealed-record.ts'
 import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'

@@ -1,5 +1,5 @@
 import { type Clock, isBcosError, type Logger } from '@bcos-ts/common'
-import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
+import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol/internal'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { viewChain } from '../driver/chain-view.ts'
 import { shortHash } from '../driver/report.ts'

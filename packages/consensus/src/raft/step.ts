@@ -3,7 +3,7 @@
  * where this implementation is safe and the C++ one is not.
  * @module
  */
-import { unreachable } from '@bcos-ts/common'
+import { unreachable } from '@bcos-ts/common/internal'
 import type { Committee } from '../committee.ts'
 import { isSameCommittee, NOT_A_SEALER } from '../committee.ts'
 import type { Head } from '../pbft/state.ts'

@@ -3,8 +3,8 @@
  * 4 and 5).
  * @module
  */
-import { fromHex, messageOf, toHex } from '@bcos-ts/common'
-import { encodeBytes, encodeInteger, type HashText } from '@bcos-ts/protocol'
+import { fromHex, messageOf, toHex } from '@bcos-ts/common/internal'
+import { encodeBytes, encodeInteger, type HashText } from '@bcos-ts/protocol/internal'
 import { InvalidPacketError } from '../errors.ts'
 import { safeInteger, unwrap, wrap } from '../wrapped.ts'
 

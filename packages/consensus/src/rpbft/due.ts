@@ -2,7 +2,7 @@
  * Decides when the committee of an rPBFT group changes (protocol/rpbft §2, protocol/system-contracts §12).
  * @module
  */
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 /** What the committed chain requires of the next block. */

@@ -1,5 +1,5 @@
-import { isBcosError, LruMap, randomBelow } from '@bcos-ts/common'
-import { type HashText, type NodeId, placeInTree } from '@bcos-ts/protocol'
+import { isBcosError, LruMap, randomBelow } from '@bcos-ts/common/internal'
+import { type HashText, type NodeId, placeInTree } from '@bcos-ts/protocol/internal'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
 import { type Committee, isSealer, leaderOf } from '../committee.ts'
 import type { Passage, Spreading } from '../driver/extension.ts'

@@ -2,7 +2,12 @@
  * The transaction with which a leader changes the committee. It is the first of its block (protocol/rpbft §2).
  * @module
  */
-import { bytesToBigInt, concatBytes, EMPTY_BYTES, type RandomSource } from '@bcos-ts/common'
+import {
+  bytesToBigInt,
+  concatBytes,
+  EMPTY_BYTES,
+  type RandomSource,
+} from '@bcos-ts/common/internal'
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'

@@ -2,7 +2,7 @@
  * Chooses the time for which a leader collects transactions, when the operator has not set one.
  * @module
  */
-import type { BlockBudget } from '@bcos-ts/protocol/ports'
+import type { BlockBudget } from '@bcos-ts/protocol/internal/ports'
 
 /** Few pending transactions show a quiet group, in which waiting would not fill the block. */
 const TRANSACTION_MS = 25

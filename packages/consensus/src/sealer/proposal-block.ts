@@ -5,7 +5,7 @@ import {
   transactionsRoot,
   type VersionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 

@@ -1,7 +1,12 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
-import type { BlockExecutor, ExecutedBlock, ProposalSource, TxPool } from '@bcos-ts/protocol/ports'
+import type {
+  BlockExecutor,
+  ExecutedBlock,
+  ProposalSource,
+  TxPool,
+} from '@bcos-ts/protocol/internal/ports'
 
 /** Why a proposed block gets no vote. */
 export interface Refusal {

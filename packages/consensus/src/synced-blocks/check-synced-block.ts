@@ -1,6 +1,6 @@
 import { equalBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { type Block, encodeHeader } from '@bcos-ts/protocol'
+import { type Block, encodeHeader } from '@bcos-ts/protocol/internal'
 import { byIndex, countSigners, NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
 import type { CryptoSuite, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'

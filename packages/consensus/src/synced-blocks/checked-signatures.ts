@@ -1,4 +1,4 @@
-import { LruMap, toHex } from '@bcos-ts/common'
+import { LruMap, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 
 /** Enough for a few blocks of a large group. */

@@ -10,8 +10,12 @@
  */
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
 import type { BlockSignature, HashText, NodeId } from '@bcos-ts/protocol'
+import type {
+  CryptoSuite,
+  SuccessorClaim,
+  SyncedBlockEvidence,
+} from '@bcos-ts/protocol/internal/ports'
 import { countSigners } from '@bcos-ts/protocol/internal/quorum'
-import type { CryptoSuite, SuccessorClaim, SyncedBlockEvidence } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
 

@@ -4,7 +4,7 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import type { Block, ConsensusType, HashText, NodeId } from '@bcos-ts/protocol'
+import type { Block, ConsensusType, HashText, NodeId } from '@bcos-ts/protocol/internal'
 import type {
   BlockStore,
   CryptoSuite,

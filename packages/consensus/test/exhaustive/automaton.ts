@@ -2,7 +2,7 @@
  * States of single sealers, and where events lead them: each pair is computed once, by the shipping step.
  * @module
  */
-import { messageOf as textOfError } from '@bcos-ts/common'
+import { messageOf as textOfError } from '@bcos-ts/common/internal'
 import type { NumberedPair, Other, Pair } from './heard.ts'
 import { KeyTable } from './key-table.ts'
 import { BLOCKS, dueOptions, fetchOption, freeOptions, type Option, type Sizes } from './options.ts'

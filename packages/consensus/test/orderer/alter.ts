@@ -9,7 +9,7 @@ import {
   encodeInteger,
   encodeList,
   type RlpList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { Prng } from '@bcos-ts/testing/simulator'
 import { oneOf } from './group.ts'
 

@@ -1,4 +1,4 @@
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
 import { type Init, memberOf, type Options } from './group.ts'
 import { Ledgers } from './ledger.ts'

@@ -11,7 +11,7 @@ import {
   silentLogger,
   toHex,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   createSimulatedSuite,
   type NodeEnvironment,

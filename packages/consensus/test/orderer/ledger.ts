@@ -2,7 +2,7 @@
  * An application for the simulator that shows a second effect of a call: it lists every value, and returns the length of the list.
  * @module
  */
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import type { OrdererMember } from '../../src/index.ts'
 import { Group, type GroupOptions, type Init } from './group.ts'
 

@@ -1,4 +1,4 @@
-import { createMetrics, fromUtf8, utf8 } from '@bcos-ts/common'
+import { createMetrics, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
 import type { ListedMember } from '../../src/index.ts'
 import { type GroupOptions, type Init, keyOf, memberOf, type Options } from './group.ts'

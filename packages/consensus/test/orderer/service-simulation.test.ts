@@ -3,9 +3,14 @@
  * a cheating member.
  * `ORDERER_SEEDS=1-500` runs other seeds. `npm run test:mistakes -- orderer` plants a mistake in each of the three.
  */
-import { concatBytes, isBcosError, sleep, utf8 } from '@bcos-ts/common'
-import { decodeList, encodeInteger, encodeList } from '@bcos-ts/protocol'
-import { faultsEndMs, injectFaults, MIXED_FAULTS, type Prng } from '@bcos-ts/testing/simulator'
+import { concatBytes, isBcosError, sleep, utf8 } from '@bcos-ts/common/internal'
+import { decodeList, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
+import {
+  faultsEndMs,
+  injectFaults,
+  MIXED_FAULTS,
+  type Prng,
+} from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { type Init, keyOf, oneOf, seedsOf, typeOf } from './group.ts'

@@ -9,7 +9,7 @@ import {
   encodeBytes,
   encodeInteger,
   encodeList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { originOf } from '../../src/ordering/backup.ts'

@@ -3,7 +3,12 @@
  * `ORDERER_SEEDS=1-500` runs other seeds.
  */
 import { utf8 } from '@bcos-ts/common'
-import { faultsEndMs, injectFaults, MIXED_FAULTS, type Prng } from '@bcos-ts/testing/simulator'
+import {
+  faultsEndMs,
+  injectFaults,
+  MIXED_FAULTS,
+  type Prng,
+} from '@bcos-ts/testing/internal/simulator'
 import { describe, expect, it } from 'vitest'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import { PART_BYTES } from '../../src/ordering/snapshot.ts'

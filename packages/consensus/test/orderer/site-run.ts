@@ -3,7 +3,7 @@
  * fault or a load, and then checks the time to the next value and how often values were sent.
  * @module
  */
-import { every as repeat, sleep } from '@bcos-ts/common'
+import { every as repeat, sleep } from '@bcos-ts/common/internal'
 import {
   CopyCounter,
   drawIdleMs,

@@ -1,4 +1,4 @@
-import { createLogger, sleep, utf8 } from '@bcos-ts/common'
+import { createLogger, sleep, utf8 } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
 import { Group, type Init } from './group.ts'
 

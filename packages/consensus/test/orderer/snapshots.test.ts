@@ -1,5 +1,5 @@
 import { concatBytes, utf8 } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol'
+import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'

@@ -1,4 +1,4 @@
-import { concatBytes, createLogger, fromUtf8, utf8 } from '@bcos-ts/common'
+import { concatBytes, createLogger, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
 import { createOrderer } from '../../src/index.ts'
 import { Group, type Init, keyOf } from './group.ts'

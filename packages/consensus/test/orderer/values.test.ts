@@ -1,5 +1,5 @@
-import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common'
-import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol'
+import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol/internal'
 import {
   createSimulatedSuite,
   injectFaults,
@@ -7,18 +7,17 @@ import {
   SimulatedCluster,
 } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
+import { createOrderer, type OrdererInit } from '../../src/index.ts'
+import { OrdererMessage } from '../../src/ordering/messages.ts'
 import {
   boundTimestamp,
-  createOrderer,
   decodeBody,
   decodeEnvelope,
   encodeBody,
   encodeEnvelope,
   encodeSignedFields,
-  type OrdererInit,
   PacketId,
-} from '../../src/index.ts'
-import { OrdererMessage } from '../../src/ordering/messages.ts'
+} from '../../src/pbft/index.ts'
 import { messageLike, typeOf } from './group.ts'
 
 const suite = createSimulatedSuite()

@@ -4,7 +4,7 @@
  */
 import { to0x } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import type { RemoteResult } from '@bcos-ts/sdk'
+import type { RemoteResult } from '@bcos-ts/sdk/internal'
 import { decodedToJson } from '../abi-value.ts'
 import { bytesOfText } from '../bytes-value.ts'
 import type { ConsoleCommand } from '../command.ts'

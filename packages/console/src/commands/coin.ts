@@ -3,10 +3,10 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { resultCodeMessage, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { assertPayable, formatAmount, parseAmount } from '@bcos-ts/sdk'
+import { resultCodeMessage, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import { assertPayable, formatAmount, parseAmount } from '@bcos-ts/sdk/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, ConsoleStateError } from '../errors.ts'

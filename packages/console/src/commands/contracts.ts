@@ -3,9 +3,9 @@
  * @module
  */
 import { isBcosError, to0x, utf8 } from '@bcos-ts/common'
-import { type AbiItem, selectorOf, signatureOf, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
-import { nativeAbi } from '@bcos-ts/sdk'
-import { errorsOf } from '@bcos-ts/solidity'
+import { type AbiItem, selectorOf, signatureOf, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
+import { nativeAbi } from '@bcos-ts/sdk/internal'
+import { errorsOf } from '@bcos-ts/solidity/internal'
 import { isReadOnly } from '../abi-value.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { callContract } from '../contract-call.ts'

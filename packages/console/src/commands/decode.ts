@@ -10,7 +10,12 @@ import {
   decodeResult,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
-import { decodeContractError, decodeInput, nativeAbi, type TransactionReceipt } from '@bcos-ts/sdk'
+import {
+  decodeContractError,
+  decodeInput,
+  nativeAbi,
+  type TransactionReceipt,
+} from '@bcos-ts/sdk/internal'
 import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { decodedToJson, namedJson } from '../abi-value.ts'
 import type { ConsoleCommand } from '../command.ts'

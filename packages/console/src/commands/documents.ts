@@ -5,7 +5,7 @@
 import { existsSync, openAsBlob } from 'node:fs'
 import { access, constants, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { isBcosError, withoutBidi } from '@bcos-ts/common'
+import { isBcosError, withoutBidi } from '@bcos-ts/common/internal'
 import { removeDrafts, replaceFileAsync } from '@bcos-ts/common/internal/files'
 import {
   type DocumentRecipient,
@@ -13,14 +13,14 @@ import {
   Documents,
   type DocumentSource,
   type OpenDocument,
-} from '@bcos-ts/sdk'
-import { ownersIn } from '@bcos-ts/sdk/audit'
+} from '@bcos-ts/sdk/internal'
+import { ownersIn } from '@bcos-ts/sdk/internal/audit'
 import {
   OutputExistsError,
   systemReasonOf,
   UnreadableFileError,
   UnwritableFileError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError } from '../errors.ts'

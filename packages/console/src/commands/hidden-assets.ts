@@ -11,8 +11,8 @@ import {
   publicViewingKey,
   upgradeHiddenAsset,
   upgradeHiddenGroup,
-} from '@bcos-ts/privacy'
-import { writeNew } from '@bcos-ts/shell'
+} from '@bcos-ts/privacy/internal'
+import { writeNew } from '@bcos-ts/shell/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { resultOutput } from '../native.ts'

@@ -2,7 +2,7 @@
  * Sends the change of an auditor in the name of the asset's creator, and says why a sender is not taken for that.
  * @module
  */
-import { isBcosError, recordOf } from '@bcos-ts/common'
+import { isBcosError, recordOf } from '@bcos-ts/common/internal'
 import { replaceHiddenAuditor } from '@bcos-ts/privacy'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'

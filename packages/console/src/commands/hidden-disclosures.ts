@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
+import { isBcosError, parseJsonText } from '@bcos-ts/common/internal'
 import {
   auditHiddenAsset,
   discloseAuditedPayment,
@@ -16,8 +16,8 @@ import {
   type NativeResult,
   type SigningAccount,
   verifyEvidence,
-} from '@bcos-ts/sdk'
-import { OutputExistsError, readText } from '@bcos-ts/shell'
+} from '@bcos-ts/sdk/internal'
+import { OutputExistsError, readText } from '@bcos-ts/shell/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'

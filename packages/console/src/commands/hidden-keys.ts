@@ -2,7 +2,7 @@
  * Commands that replace viewing keys, and that decide on auditors.
  * @module
  */
-import { bareHex, fromHex, isHex, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isHex, to0x } from '@bcos-ts/common/internal'
 import {
   allowHiddenAuditor,
   answerHiddenRecovery,

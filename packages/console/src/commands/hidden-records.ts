@@ -11,7 +11,7 @@ import {
   type HiddenRecord,
   readHiddenPayment,
   reportHiddenAsset,
-} from '@bcos-ts/privacy'
+} from '@bcos-ts/privacy/internal'
 import type { NativeContract } from '@bcos-ts/sdk'
 import type { Output } from '../output.ts'
 import type { Listing } from './hidden-shared.ts'

@@ -2,7 +2,7 @@
  * Parameters, keys and clients of the commands for hidden assets.
  * @module
  */
-import { bareHex, fromHex, isBcosError, isHex, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isBcosError, isHex, to0x } from '@bcos-ts/common/internal'
 import {
   type BlockRange,
   HIDDEN_ASSET_ADDRESS,
@@ -12,8 +12,8 @@ import {
   requiredHiddenAuditors,
 } from '@bcos-ts/privacy'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
-import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {
   Governance,
@@ -22,7 +22,7 @@ import {
   type NativeResult,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell'
+import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell/internal'
 import { readingsOfUser } from '@bcos-ts/shell/internal/sealed'
 import type { Arguments } from '../arguments.ts'
 import { ConsoleStateError } from '../errors.ts'

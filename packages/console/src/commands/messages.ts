@@ -2,7 +2,7 @@
  * Commands for incoming data: messages of applications (AMOP) and events of contracts.
  * @module
  */
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { Contract, type EventLog, type NativeUser } from '@bcos-ts/sdk'
 import type { ConsoleCommand } from '../command.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { ContractFilter, ContractRegistration } from '@bcos-ts/protocol/ports'
+import type { ContractFilter, ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import { type AnyAbi, everyItem, registerContract } from '@bcos-ts/sdk'
 import { readText } from '@bcos-ts/shell'
 import {
@@ -12,7 +12,7 @@ import {
   readPublishedContract,
   sourceOfBuildInfo,
   type VerifyRequest,
-} from '@bcos-ts/solidity'
+} from '@bcos-ts/solidity/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { sourceFor } from '../deploy.ts'

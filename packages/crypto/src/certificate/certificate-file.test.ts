@@ -1,20 +1,14 @@
-import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outsideFile } from '../../test/outside-files.ts'
 import { encodePem, toBase64 } from '../der/pem.ts'
 import { DerReader } from '../der/read.ts'
-import { encodePkcs8, encodeSec1, privateKeyFromPem } from '../key-file/index.ts'
+import { encodeSec1 } from '../key-file/ec-key.ts'
+import { encodePkcs8, privateKeyFromPem } from '../key-file/index.ts'
 import { allVerifiers } from '../node/index.ts'
-import {
-  certificatesOfFile,
-  certificatesToPem,
-  encodeName,
-  nameText,
-  pemOfFile,
-  verifyChain,
-} from './index.ts'
-import { readName } from './name.ts'
+import { certificatesOfFile, certificatesToPem, pemOfFile, verifyChain } from './index.ts'
+import { encodeName, nameText, readName } from './name.ts'
 
 const [root] = certificatesOfFile(outsideFile('sm2-root.crt'))
 const [leaf] = certificatesOfFile(outsideFile('empty-id.crt'))

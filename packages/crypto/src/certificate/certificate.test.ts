@@ -8,12 +8,11 @@ import {
   type Certificate,
   certificatesFromPem,
   certificatesToPem,
-  type CertificateSigner,
-  ecVerifiers,
-  makeCertificate,
   parseCertificate,
   verifyChain,
 } from './index.ts'
+import { makeCertificate } from './make.ts'
+import { type CertificateSigner, ecVerifiers } from './signer.ts'
 
 const verifiers = [...ecVerifiers, rsaVerifier]
 const cases = vectors.sets.flatMap(({ name, cases: inSet }) =>

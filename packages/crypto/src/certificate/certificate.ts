@@ -3,8 +3,8 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import type { Certificate, CertificateKey } from '@bcos-ts/common/crypto'
 import { copyOfArgument } from '@bcos-ts/common/internal'
+import type { Certificate, CertificateKey } from '@bcos-ts/common/internal/crypto'
 import { nodeIdOf } from '../address.ts'
 import { curveOfOid } from '../curve.ts'
 import { OID } from '../der/oid.ts'

@@ -1,3 +1,4 @@
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 /**
  * Certificate extensions (RFC 5280 §4.2) that chains of 2.x use.
  * @module
@@ -7,8 +8,7 @@ import {
   type Extension,
   KEY_USES,
   type KeyUse,
-} from '@bcos-ts/common/crypto'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal/crypto'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { assertChoice } from '../arguments.ts'
 import { OID } from '../der/oid.ts'

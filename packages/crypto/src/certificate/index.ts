@@ -18,45 +18,18 @@
  */
 export {
   type Certificate,
-  type CertificateKey,
   certificatesFromPem,
   certificatesToPem,
   parseCertificate,
 } from './certificate.ts'
 export { certificatesOfFile, pemOfFile } from './certificate-file.ts'
 export {
-  authorityKeyIdentifier,
-  type BasicConstraints,
-  basicConstraints,
-  type ExtendedKeyUsage,
-  type Extension,
-  keyUsage,
-  type KeyUse,
-  subjectKeyIdentifier,
-} from './extension.ts'
-export {
   type Authority,
   issueAgency,
   issueChainCa,
-  issueChannelCa,
-  issueChannelLeaf,
   issueLeaf,
   type IssueOptions,
   type LeafRole,
 } from './issue.ts'
-export { type CertificateInit, makeCertificate } from './make.ts'
-export {
-  type DistinguishedName,
-  encodeName,
-  type NameAttribute,
-  type NameInit,
-  nameText,
-} from './name.ts'
-export {
-  type CertificateSigner,
-  type CertificateVerifier,
-  ecSigner,
-  ecVerifiers,
-  type SignedBytes,
-} from './signer.ts'
+export type { CertificateVerifier } from './signer.ts'
 export { type ChainOptions, verifyChain } from './verify-chain.ts'

@@ -4,23 +4,22 @@ import { describe, expect, it } from 'vitest'
 import vectors from '../../vectors/certificates.json' with { type: 'json' }
 import type { Curve } from '../curve.ts'
 import type { ChainFailure } from '../errors.ts'
-import { type EcKeyPair, ecKeyPair } from '../key-file/index.ts'
+import { ecKeyPair } from '../key-file/ec-key.ts'
+import type { EcKeyPair } from '../key-file/index.ts'
+import { basicConstraints, type Extension, keyUsage } from './extension.ts'
 import {
   type Authority,
-  basicConstraints,
   type Certificate,
   certificatesFromPem,
   certificatesToPem,
-  encodeName,
-  type Extension,
   issueAgency,
   issueChainCa,
   issueLeaf,
-  keyUsage,
   type LeafRole,
-  makeCertificate,
   verifyChain,
 } from './index.ts'
+import { makeCertificate } from './make.ts'
+import { encodeName } from './name.ts'
 
 const FROM_MS = Date.UTC(2026, 10, 22, 7, 12, 28)
 const YEAR_MS = 365 * 86_400_000

@@ -2,8 +2,8 @@
  * Distinguished names (RFC 5280 §4.1.2.4).
  * @module
  */
-import { bytesToText, fromUtf8, textToUtf8, utf8, utf8ToText } from '@bcos-ts/common'
-import type { DistinguishedName, NameAttribute } from '@bcos-ts/common/crypto'
+import { bytesToText, fromUtf8, textToUtf8, utf8, utf8ToText } from '@bcos-ts/common/internal'
+import type { DistinguishedName, NameAttribute } from '@bcos-ts/common/internal/crypto'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'

@@ -2,17 +2,13 @@ import { concatBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import * as der from '../der/write.ts'
 import { CertificateChainError } from '../errors.ts'
-import { type EcKeyPair, ecKeyPair } from '../key-file/index.ts'
-import {
-  basicConstraints,
-  type Certificate,
-  type ChainOptions,
-  ecSigner,
-  encodeName,
-  type Extension,
-  makeCertificate,
-  verifyChain,
-} from './index.ts'
+import { ecKeyPair } from '../key-file/ec-key.ts'
+import type { EcKeyPair } from '../key-file/index.ts'
+import { basicConstraints, type Extension } from './extension.ts'
+import { type Certificate, type ChainOptions, verifyChain } from './index.ts'
+import { makeCertificate } from './make.ts'
+import { encodeName } from './name.ts'
+import { ecSigner } from './signer.ts'
 
 const DAY_MS = 86_400_000
 const NOW_MS = Date.UTC(2026, 5, 1)

@@ -2,7 +2,6 @@
  * DER and PEM, the formats of key files, for keys of algorithms that are not part of a chain.
  * @module
  */
-export { OID } from './oid.ts'
 export { decodePem, encodePem, type PemBlock } from './pem.ts'
 export { type DerElement, DerReader } from './read.ts'
-export { algorithm, bitString, integer, nothing, octetString, sequence } from './write.ts'
+export { algorithm, nothing } from './write.ts'

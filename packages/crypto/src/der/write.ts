@@ -2,8 +2,14 @@
  * Encodes DER (X.690 §10). Each function returns one complete element.
  * @module
  */
-import { bigIntToMinimalBytes, compareBytes, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import {
+  bigIntToMinimalBytes,
+  bytesArgument,
+  compareBytes,
+  concatBytes,
+  EMPTY_BYTES,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { type Bytes, withBytes } from '../bytes.ts'
 import { contextTag, TAG } from './tag.ts'
 

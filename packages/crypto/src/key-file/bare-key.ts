@@ -3,7 +3,7 @@
  * files do not name a curve.
  * @module
  */
-import { bigIntToBytes, bytesToText, fromHex, isHex, toHex } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToText, fromHex, isHex, toHex } from '@bcos-ts/common/internal'
 import { addressOf } from '../address.ts'
 import type { Curve } from '../curve.ts'
 import { fromBase64 } from '../der/pem.ts'

@@ -12,32 +12,16 @@
  * ```
  * @module
  */
-export { type Curve, curveOf } from '../curve.ts'
-export {
-  decodePkcs8,
-  decodeSec1,
-  decodeSpki,
-  type EcKeyPair,
-  ecKeyPair,
-  type EcPublicKey,
-  encodePkcs8,
-  encodeSec1,
-  encodeSpki,
-} from './ec-key.ts'
+export type { Curve } from '../curve.ts'
+export { type EcKeyPair, type EcPublicKey, encodePkcs8 } from './ec-key.ts'
 export {
   privateKeyFromPem,
   privateKeyToEncryptedPem,
   privateKeyToPem,
-  privateKeyToSec1Pem,
   publicKeyFromPem,
   publicKeyToPem,
 } from './pem-key.ts'
 export { generateAccountKey, generateNodeKey, isNodeKey } from './generate.ts'
-export {
-  type KeyFile,
-  type KeyFileFormat,
-  type KeyFileOptions,
-  openKeyFile,
-} from './open-key-file.ts'
+export { type KeyFile, type KeyFileOptions, openKeyFile } from './open-key-file.ts'
 export { decodePkcs12, encodePkcs12, type Pkcs12Entry, type Pkcs12Options } from './pkcs12.ts'
 export { sm2KeyPairOf, type Sm2PublicKeyFormat, sm2PublicKeyOf } from './sm2-keys.ts'

@@ -6,24 +6,21 @@ import vectors from '../../vectors/key-files.json' with { type: 'json' }
 import type { Curve } from '../curve.ts'
 import { fromBase64 } from '../der/pem.ts'
 import { element } from '../der/write.ts'
+import { decodePkcs8, decodeSpki, ecKeyPair, encodeSec1 } from './ec-key.ts'
 import {
   decodePkcs12,
-  decodePkcs8,
-  decodeSpki,
   type EcKeyPair,
-  ecKeyPair,
   encodePkcs12,
   encodePkcs8,
-  encodeSec1,
   generateAccountKey,
   generateNodeKey,
   isNodeKey,
   privateKeyFromPem,
   privateKeyToPem,
-  privateKeyToSec1Pem,
   publicKeyFromPem,
   publicKeyToPem,
 } from './index.ts'
+import { privateKeyToSec1Pem } from './pem-key.ts'
 
 /** What `run` returns or throws. */
 function attempt(run: () => unknown): unknown {

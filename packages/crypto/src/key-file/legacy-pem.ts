@@ -3,7 +3,7 @@
  * the block name the cipher (RFC 1421 §4.6.1.3).
  * @module
  */
-import { concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common/internal'
 import { md5 } from '@noble/hashes/legacy.js'
 import { portableAesCbc } from '../aes.ts'
 import type { CbcEngine } from '../cbc.ts'

@@ -9,12 +9,11 @@ import { encodePem, fromBase64, toBase64 } from '../der/pem.ts'
 import * as der from '../der/write.ts'
 import { guomiSuite } from '../guomi.ts'
 import { standardSuite } from '../standard.ts'
+import { ecKeyPair, encodeSec1 } from './ec-key.ts'
 import {
   decodePkcs12,
-  ecKeyPair,
   encodePkcs12,
   encodePkcs8,
-  encodeSec1,
   type KeyFileOptions,
   openKeyFile,
   privateKeyToPem,

@@ -2,7 +2,7 @@
  * Key stores of Ethereum tools: JSON of version 3 ("Web3 Secret Storage"), as geth, web3.py and the Python SDK write them.
  * @module
  */
-import { concatBytes, equalBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
+import { concatBytes, equalBytes, fromHex, isHex, utf8 } from '@bcos-ts/common/internal'
 import { ctr } from '@noble/ciphers/aes.js'
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js'
 import { sha256 } from '@noble/hashes/sha2.js'

@@ -16,24 +16,19 @@ export {
   createSignatureBatches,
   type SignatureBatchesOptions,
 } from './batches/signature-batches.ts'
-export { nativeEcdsa } from './native-ecdsa.ts'
-export { opensslSm2 } from './openssl-sm2.ts'
 export { opensslSm2Multiplier } from './openssl-sm2-multiplier.ts'
-export { opensslSm3 } from './openssl-sm3.ts'
 export {
-  nodeBlockEngines,
   nodeDiskCipherEngines,
-  opensslAes256Cbc,
   opensslSm4Cbc,
   opensslSm4CbcNoPadding,
   opensslSm4Ctr,
   opensslSm4Ecb,
   opensslSm4EcbNoPadding,
 } from './openssl-ciphers.ts'
-export { type NodeSm2, nodeSm2 } from './node-sm2.ts'
+export { nodeSm2 } from './node-sm2.ts'
 export { nodePkcs7Engines } from './node-pkcs7.ts'
 export { nodeSm3Kdf } from './node-sm3-kdf.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
-export { allVerifiers, authoritySigner } from './outside-authority.ts'
-export { generateRsaKey, type RsaKey, rsaKeyFromPem, rsaVerifier } from './rsa.ts'
+export { allVerifiers } from './outside-authority.ts'
+export { rsaVerifier } from './rsa.ts'
 export { type OsakaCurves, osakaCurves } from './osaka-curves.ts'

@@ -6,7 +6,7 @@ import {
   getHashes,
   type KeyObject,
 } from 'node:crypto'
-import { bytesToText, concatBytes, equalBytes, fromHex, LruMap } from '@bcos-ts/common'
+import { bytesToText, concatBytes, equalBytes, fromHex, LruMap } from '@bcos-ts/common/internal'
 import type { Bytes, WithBytes } from '../bytes.ts'
 import { signatureFromDer, signatureToDer } from '../der/signature.ts'
 import { InvalidKeyError } from '../errors.ts'

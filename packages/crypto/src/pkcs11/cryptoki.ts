@@ -3,7 +3,7 @@
  * @module
  */
 import { createRequire } from 'node:module'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import type koffi from 'koffi'
 import { KeyModuleError } from '../errors.ts'
 import { meaningOf, ReturnCode } from './return-codes.ts'

@@ -14,10 +14,3 @@
  */
 export { openPrivateKey, sharedSecretOf, tokenKeyOf } from './private-key.ts'
 export { openPkcs11Signer, type Pkcs11Signer, type Pkcs11SignerOptions } from './signer.ts'
-export {
-  isPkcs11Uri,
-  type Pkcs11Key,
-  type Pkcs11Uri,
-  readPkcs11Uri,
-  type TokenAttribute,
-} from './uri.ts'

@@ -2,7 +2,7 @@
  * Finds a token among the slots of a module.
  * @module
  */
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import { KeyNotFoundError } from '../errors.ts'
 import type { Cryptoki } from './cryptoki.ts'
 import { ReturnCode } from './return-codes.ts'

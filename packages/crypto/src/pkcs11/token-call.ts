@@ -2,7 +2,7 @@
  * The messages between a thread that needs a key, the relay thread, and the process that has loaded the module.
  * @module
  */
-import type { PlainError } from '@bcos-ts/common'
+import type { PlainError } from '@bcos-ts/common/internal'
 import { sharedInteger } from '@bcos-ts/common/threads'
 
 export interface TokenCall {

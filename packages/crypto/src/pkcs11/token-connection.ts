@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs'
-import { type Clock, equalBytes, fromUtf8, messageOf, monotonicClock } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  equalBytes,
+  fromUtf8,
+  messageOf,
+  monotonicClock,
+  textOfSettings,
+} from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,

@@ -1,6 +1,5 @@
 import { isAbsolute } from 'node:path'
-import { concatBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, concatBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import { InvalidKeyUriError, KeyModuleError } from '../errors.ts'
 import { digestArgument, publicKeyArgument } from '../key-arguments.ts'

@@ -2,7 +2,7 @@
  * The program of the process that loads a PKCS#11 module. A module that hangs or crashes then takes nothing else with it.
  * @module
  */
-import { plainErrorOf } from '@bcos-ts/common'
+import { plainErrorOf } from '@bcos-ts/common/internal'
 import type { TokenAnswer, TokenCall } from './token-call.ts'
 import { runTokenCall } from './token-connection.ts'
 

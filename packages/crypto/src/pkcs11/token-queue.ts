@@ -2,7 +2,7 @@
  * Decides when a call to a PKCS#11 module has failed, when its process is replaced, and when a key works again.
  * @module
  */
-import { messageOf, plainErrorOf, type Timers } from '@bcos-ts/common'
+import { messageOf, plainErrorOf, type Timers } from '@bcos-ts/common/internal'
 import { KeyModuleError } from '../errors.ts'
 import type { RelayRequest, TokenAnswer, TokenCall } from './token-call.ts'
 

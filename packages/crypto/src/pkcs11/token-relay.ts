@@ -6,7 +6,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { serialize } from 'node:v8'
 import { systemTimers } from '@bcos-ts/common'
-import { serveThread } from '@bcos-ts/common/threads'
+import { serveThread } from '@bcos-ts/common/internal/threads'
 import { openChannel, relayState, type RelayRequest, type TokenAnswer } from './token-call.ts'
 import { type ModuleProcess, type ModuleEvents, TokenQueue } from './token-queue.ts'
 

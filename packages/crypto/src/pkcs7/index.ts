@@ -2,7 +2,7 @@
  * Signed and enveloped messages with SM2, SM3 and SM4: GB/T 35275-2017, and its models PKCS#7 and CMS (RFC 5652).
  * @module
  */
-export { messageToPem, type MessageOids } from './content-info.ts'
+export { messageToPem } from './content-info.ts'
 export type { Pkcs7Engines } from './engines.ts'
 export {
   openEnvelope,
@@ -10,11 +10,5 @@ export {
   sealEnvelope,
   type SealEnvelopeOptions,
 } from './envelope.ts'
-export type { CertifiedKeys } from './party.ts'
 export { signMessage, type SignMessageOptions } from './sign.ts'
-export {
-  type VerifiedMessage,
-  type VerifiedSigner,
-  verifyMessage,
-  type VerifyMessageOptions,
-} from './verify.ts'
+export { type VerifiedMessage, verifyMessage, type VerifyMessageOptions } from './verify.ts'

@@ -2,8 +2,16 @@
  * Writes SignedData (GB/T 35275-2017 §8, RFC 5652 §5).
  * @module
  */
-import { compareBytes, concatBytes, EMPTY_BYTES, systemClock, toHex } from '@bcos-ts/common'
-import { bytesArgument, integerArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  compareBytes,
+  concatBytes,
+  EMPTY_BYTES,
+  integerArgument,
+  InvalidArgumentError,
+  systemClock,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { assertChoice, assertKnownOptions } from '../arguments.ts'
 import type { Bytes } from '../bytes.ts'
 import type { Certificate } from '../certificate/certificate.ts'

@@ -2,7 +2,7 @@
  * Reads SignedData (GB/T 35275-2017 §8, RFC 5652 §5). Nothing here is verified, so no entry exports it.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { type Certificate, parseCertificate } from '../certificate/certificate.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'

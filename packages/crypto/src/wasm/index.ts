@@ -13,7 +13,6 @@
  */
 export { createWasmSuites } from './wasm-suites.ts'
 export { wasmKeccak256, wasmSm3 } from './hashes.ts'
-export { loadWasmEcdsa, type WasmEcdsa, wasmEcdsa } from './ecdsa.ts'
-export { loadWasmPointSums, wasmPointSums } from './point-sums.ts'
-export { loadWasmSm2, wasmSm2 } from './sm2.ts'
-export { type Sm4CbcDecryption, wasmSm4CbcDecryption, wasmSm4Gcm } from './sm4-gcm.ts'
+export { type WasmEcdsa, wasmEcdsa } from './ecdsa.ts'
+export { wasmSm2 } from './sm2.ts'
+export { wasmSm4Gcm } from './sm4-gcm.ts'

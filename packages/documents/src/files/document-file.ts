@@ -11,7 +11,7 @@ import {
   EMPTY_BYTES,
   fromHex,
   recordOf,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, HashText } from '@bcos-ts/protocol'
 import {
   decodeManifest,

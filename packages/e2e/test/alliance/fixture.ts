@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { Machine } from './machines.ts'
 

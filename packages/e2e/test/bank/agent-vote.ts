@@ -3,9 +3,9 @@
  * The bank has no agents, so the step runs the part of an agent that signs votes, and sends whatever that signs.
  * @module
  */
-import { EMPTY_BYTES, fromHex, recordOf, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { accountOfSuccessor, type SigningAccount } from '@bcos-ts/sdk'
 import { ClosedGroupVotes } from '../../../provision/src/alliance/inbox/closed-group-votes.ts'
 import { Violation } from './findings.ts'

@@ -10,7 +10,7 @@ import {
   earlierAuditorKeys,
   type HiddenAssetContract,
 } from '@bcos-ts/privacy'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { listOf } from './audit.ts'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'

@@ -10,17 +10,17 @@ import {
   fromHex,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { type Address, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { type Address, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import {
   Governance,
   type MinedTransaction,
   type ReceiptLog,
   type ReceiptSummary,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import type { Report } from './findings.ts'
 import { CALLS, type Group, type Message } from './group.ts'
 import {

@@ -2,8 +2,13 @@
  * The bridge between both groups: the shipping relay, and the proofs that any relay can bring.
  * @module
  */
-import { silentLogger, sleep } from '@bcos-ts/common'
-import { compiledContract, connectChains, type ConnectedChain, Relay } from '@bcos-ts/relay'
+import { silentLogger, sleep } from '@bcos-ts/common/internal'
+import {
+  compiledContract,
+  connectChains,
+  type ConnectedChain,
+  Relay,
+} from '@bcos-ts/relay/internal'
 import { ChainPort } from '../../../relay/src/chain-port.ts'
 import { encodeContents } from '../../../relay/src/encode.ts'
 import { followUpTo } from '../../../relay/src/follow.ts'

@@ -2,7 +2,7 @@
  * The programs of the accounts. They pay through the SDK as its guides say, or with a wallet of Ethereum.
  * @module
  */
-import { isBcosError, sleep, to0x, utf8 } from '@bcos-ts/common'
+import { isBcosError, sleep, to0x, utf8 } from '@bcos-ts/common/internal'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import {
   accountOfSuccessor,

@@ -2,13 +2,13 @@
  * Exports evidence, forges some of it, and verifies it with the anchors of both groups.
  * @module
  */
-import { isBcosError, messageOf, to0x } from '@bcos-ts/common'
+import { isBcosError, messageOf, to0x } from '@bcos-ts/common/internal'
 import {
   encodeHeader,
   encodeReceipt,
   SUPPORTED_VERSION_DEFAULT,
   versionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   createEvidence,
   type Evidence,

@@ -2,10 +2,10 @@
  * One group of the bank test: its addresses, and the bytes of the calls that a plan names.
  * @module
  */
-import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { type Client, NativeAddress } from '@bcos-ts/sdk'
 import { type Meaning, NOWHERE } from './model.ts'
 import type { Network } from './network.ts'

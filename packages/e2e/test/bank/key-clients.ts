@@ -2,7 +2,7 @@
  * Sends the transactions of the steps with keys, once each, and says what has become of them.
  * @module
  */
-import { bytesToText, isBcosError, sleep } from '@bcos-ts/common'
+import { bytesToText, isBcosError, sleep } from '@bcos-ts/common/internal'
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'

@@ -2,7 +2,7 @@
  * Moves the assets of a holder to the shop, by each route that its key, a thief or its successor can try.
  * @module
  */
-import { bareHex, EMPTY_BYTES } from '@bcos-ts/common'
+import { bareHex, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { accountOfSuccessor, NativeAddress } from '@bcos-ts/sdk'

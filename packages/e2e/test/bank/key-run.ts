@@ -2,7 +2,7 @@
  * The bank run of the holders. Successors claim all that retired accounts have, and the audit shows who has signed for whom.
  * @module
  */
-import { bareHex, bytesToBigInt } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt } from '@bcos-ts/common/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { listOf } from './audit.ts'
 import type { KeyParts } from './key-clients.ts'

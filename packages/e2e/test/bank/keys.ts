@@ -2,8 +2,13 @@
  * Takes the steps with stolen keys, freezing and access lists, and compares each outcome with the prediction of their model.
  * @module
  */
-import { bareHex, EMPTY_BYTES, isBcosError, recordOf } from '@bcos-ts/common'
-import { errorCodeOf, GROUP_MEMBERS_ADDRESS, ResultCode, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, EMPTY_BYTES, isBcosError, recordOf } from '@bcos-ts/common/internal'
+import {
+  errorCodeOf,
+  GROUP_MEMBERS_ADDRESS,
+  ResultCode,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import { assertPayable, Governance, NativeAddress, ownershipOf, Tables } from '@bcos-ts/sdk'
 import type { Group, Message } from './group.ts'
 import { type KeyParts, type Outcome, sendBySdk, sendByWallet, sendVotes } from './key-clients.ts'

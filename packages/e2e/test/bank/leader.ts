@@ -3,11 +3,16 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { decodeBody, decodeEnvelope, PacketId } from '@bcos-ts/consensus/pbft'
+import { decodeBody, decodeEnvelope, PacketId } from '@bcos-ts/consensus/internal/pbft'
 import type { KeyPair } from '@bcos-ts/crypto'
 import type { EngineHost } from '@bcos-ts/node'
-import { type Block, signTransaction, type Transaction, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+import {
+  type Block,
+  signTransaction,
+  type Transaction,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
+import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
 import type { Cheat } from './plan.ts'
 
 /** A block with the votes that this sealer has seen for it. The group may have committed another one. */

@@ -13,7 +13,7 @@ import {
   restoreGroup,
   seriesOf,
   settleLaterBlocks,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import { noMetrics, silentLogger, type Startable, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { publishFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
@@ -24,12 +24,12 @@ import {
   type BcosNode,
   contractsOfParts,
   createNode,
+  documentPlaceOf,
   FileGroupRegistry,
   parseNodeConfig,
   type ReplaceableParts,
   type ServerServices,
-} from '@bcos-ts/node'
-import { documentPlaceOf } from '@bcos-ts/node/internal'
+} from '@bcos-ts/node/internal'
 import type { JsonRpc } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'

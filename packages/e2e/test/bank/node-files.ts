@@ -2,8 +2,8 @@
  * The files of the nodes. They are the shipping templates, with only the keys that a feature needs.
  * @module
  */
-import { genesisText, settingsText } from '@bcos-ts/node'
-import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
+import { genesisText, settingsText } from '@bcos-ts/node/internal'
+import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol/internal'
 import type { DatabaseServer } from '@bcos-ts/testing/servers'
 import { type AccountName, ACCOUNTS, type Features, type GroupId, MEMBERS } from './plan.ts'
 

@@ -14,7 +14,7 @@ import {
   reconcileChannel,
   type RelayChain,
   type TrustOptions,
-} from '@bcos-ts/relay'
+} from '@bcos-ts/relay/internal'
 import { Consensus, Contract } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { Prng } from '@bcos-ts/testing/simulator'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { SuiteName } from '@bcos-ts/crypto'
-import type { ConsensusType } from '@bcos-ts/protocol'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import type { ApprovalAction } from './approval-plan.ts'
 import type { DocumentAction } from './document-plan.ts'
 import type { KeyAction } from './key-plan.ts'

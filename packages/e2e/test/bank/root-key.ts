@@ -1,11 +1,11 @@
-import type { ActualRoles } from '@bcos-ts/alliance/agent'
+import type { ActualRoles } from '@bcos-ts/alliance/internal/agent'
 /**
  * Gives a member of a closed group a new root key, with the votes that the agents of an alliance choose. Its node stays.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { AgreedGroup } from '../../../alliance/src/log/agreed-group.ts'
 import { type Step, stepsOf } from '../../../alliance/src/log/steps.ts'
 import type { Group, Message } from './group.ts'

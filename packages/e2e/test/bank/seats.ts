@@ -4,8 +4,12 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS, type GroupMember } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import {
+  decodeClosedGroup,
+  GROUP_MEMBERS_ADDRESS,
+  type GroupMember,
+} from '@bcos-ts/protocol/internal'
 import { accountOf, type Client, isOutcomeUnknown, type SigningAccount } from '@bcos-ts/sdk'
 import { memberSteps } from '../../../alliance/src/log/member-steps.ts'
 import type { Group } from './group.ts'

@@ -2,7 +2,7 @@
  * A cheating client changes one argument of a call after its wallet has made the proof.
  * @module
  */
-import { bareHex, fromHex, isHex } from '@bcos-ts/common'
+import { bareHex, fromHex, isHex } from '@bcos-ts/common/internal'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import type { BankRunParts } from './bank-run.ts'
 import { type Group, type Message, programOf } from './group.ts'

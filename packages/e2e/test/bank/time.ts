@@ -3,7 +3,7 @@
  * @module
  */
 import { performance } from 'node:perf_hooks'
-import { type Clock, sleep, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import { type Clock, sleep, systemClock, systemTimers, type Timers } from '@bcos-ts/common/internal'
 import { Violation } from './findings.ts'
 
 export interface Time extends Clock, Timers {

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { deflateSync, inflateSync } from 'node:zlib'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { Client, type Transport } from '@bcos-ts/sdk'
 import type { Books, Entry } from './books.ts'
 import type { Report } from './findings.ts'

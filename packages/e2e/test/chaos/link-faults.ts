@@ -1,4 +1,4 @@
-import { Emitter } from '@bcos-ts/common'
+import { Emitter } from '@bcos-ts/common/internal'
 import { type Flow, LINK_FAULTS, type LinkFault } from './plan.ts'
 
 /** 10 Mbit/s for all that a node sends, and a round trip of 50 ms. */

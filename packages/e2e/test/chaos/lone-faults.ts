@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
-import { until } from '@bcos-ts/provision'
+import { until } from '@bcos-ts/provision/internal'
 import { generateAccount } from '@bcos-ts/sdk'
 import type { HeightMonitor } from './height-monitor.ts'
 import type { Load } from './load.ts'

@@ -12,8 +12,8 @@ import {
   type Transaction,
   versionRules,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+} from '@bcos-ts/protocol/internal'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import type { ChainKind, ToldBlock, ToldReceipt } from './reference-node.ts'
 

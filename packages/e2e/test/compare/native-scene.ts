@@ -1,6 +1,6 @@
 /** Random calls of all native contracts by several accounts, with arguments that mostly mean something. */
 import { keccak256, sm3 } from '@bcos-ts/crypto'
-import { builtInContracts, type NativeFunction } from '@bcos-ts/precompiled'
+import { builtInContracts, type NativeFunction } from '@bcos-ts/precompiled/internal'
 import type { Address, Receipt } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { Chance } from '../../../evm-adapter/test/programs/generator.ts'

@@ -6,7 +6,12 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemClock, to0x } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
-import { type ChainOptions, type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
+import {
+  type ChainOptions,
+  type NodeProcess,
+  prepareChain,
+  startNodes,
+} from '@bcos-ts/provision/internal'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 
 /** Every block has so many transactions: the node makes it as soon as they are there, and not before. */

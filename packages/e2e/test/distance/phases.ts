@@ -1,8 +1,8 @@
 /** The measurements on a chain with slow links. */
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { bench, type LoadPlan, type Workload, WORKLOADS } from '@bcos-ts/bench'
-import { until } from '@bcos-ts/provision'
+import { bench, type LoadPlan, type Workload, WORKLOADS } from '@bcos-ts/bench/internal'
+import { until } from '@bcos-ts/provision/internal'
 import { ask, LOAD } from '../others/load.ts'
 import type { DistantChain, Links, Traffic } from './distant-chain.ts'
 

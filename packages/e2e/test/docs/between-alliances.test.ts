@@ -2,7 +2,7 @@
 /** The guide on two alliances, one of which has national cryptography and TLS. Then a crash, encryption, and the loss of a machine. */
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { eventually, until } from '@bcos-ts/common/internal/testing'
-import { withKeys } from '@bcos-ts/protocol/ini'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'

@@ -4,9 +4,9 @@
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AllianceView } from '@bcos-ts/alliance'
+import type { AllianceView } from '@bcos-ts/alliance/internal'
 import { until } from '@bcos-ts/common/internal/testing'
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import type { Reader } from './reader.ts'
 import type { Job } from './shell.ts'

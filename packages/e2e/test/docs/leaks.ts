@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bigIntToBytes } from '@bcos-ts/common'
-import { FrameDecoder } from '@bcos-ts/network'
+import { FrameDecoder } from '@bcos-ts/network/internal'
 
 /** Bytes, by the place where they were. */
 export type Places = ReadonlyMap<string, Buffer>

@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from 'vitest'
 
 const PROGRAM = `
 import { createNodeSuites, createSignatureBatches, nodeSm2, osakaCurves } from '@bcos-ts/crypto/node'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri } from '@bcos-ts/crypto/internal/pkcs11'
 
 createNodeSuites().then(async ({ standard, guomi }) => {
   const [digest, answers] = [Buffer.alloc(32, 7), []]

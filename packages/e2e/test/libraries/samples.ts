@@ -2,9 +2,14 @@
  * Valid values that several tables need.
  * @module
  */
-import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { GENESIS_DEFAULTS, genesisHeader, signTransaction, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import {
+  GENESIS_DEFAULTS,
+  genesisHeader,
+  signTransaction,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 
 export const KEYS = suite.keyPair(new Uint8Array(32).fill(1))
 export const SEALERS = [toHex(KEYS.publicKey)]

@@ -1,8 +1,9 @@
 /** Arguments other than bytes, as a program without types may pass them. */
 import { Buffer } from 'node:buffer'
-import { bigIntToMinimalBytes, fromHex, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { bigIntToMinimalBytes, fromHex, systemRandom, toHex, utf8 } from '@bcos-ts/common/internal'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { encodeFrame } from '@bcos-ts/network'
+import { encodeFrame } from '@bcos-ts/network/internal'
+import { decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
 import {
   encodeInteger,
   encodeList,
@@ -11,10 +12,16 @@ import {
   merkleProof,
   signTransaction,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
-import { withTopic } from '@bcos-ts/protocol/channel'
-import { accountOf, addressOf, Client, formatAmount, parseAmount, Tables } from '@bcos-ts/sdk'
+} from '@bcos-ts/protocol/internal'
+import { withTopic } from '@bcos-ts/protocol/internal/channel'
+import {
+  accountOf,
+  addressOf,
+  Client,
+  formatAmount,
+  parseAmount,
+  Tables,
+} from '@bcos-ts/sdk/internal'
 import { linkCode } from '@bcos-ts/solidity'
 import { expect, it } from 'vitest'
 import { FIELDS, KEYS } from './samples.ts'

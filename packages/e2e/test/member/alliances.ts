@@ -4,7 +4,7 @@
  */
 import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { Violation } from '../bank/findings.ts'
 import { Machine, type MachineName, ROOT, SITE, type Trace } from './machine.ts'

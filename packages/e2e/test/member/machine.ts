@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { Client } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Operation } from '@bcos-ts/service/internal'
-import { WEB_ROLES, type WebRole } from '@bcos-ts/web'
+import { WEB_ROLES, type WebRole } from '@bcos-ts/web/internal'
 
 /** `erp` is a program with an API token. The dishonest employee of each role has the name of that role. */
 export const HONEST = {

@@ -3,7 +3,7 @@
  * once, each message and list is true, and honest staff can still pay.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type * as Api from '@bcos-ts/service/internal'
 import type { Report } from '../bank/findings.ts'

@@ -2,7 +2,7 @@
  * Runs one plan of the member test.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { Violation } from '../bank/findings.ts'
 import { describe } from '../bank/plan.ts'
 import type { Outcome } from '../bank/run-seeds.ts'

@@ -10,7 +10,7 @@ import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import v8 from 'node:v8'
 import threads, { type WorkerOptions } from 'node:worker_threads'
-import { monotonicClock, sleep, systemClock, systemTimers } from '@bcos-ts/common'
+import { monotonicClock, sleep, systemClock, systemTimers } from '@bcos-ts/common/internal'
 import { SimulatedTime } from '../bank/time.ts'
 
 const DAY_MS = 86_400_000

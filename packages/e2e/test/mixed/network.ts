@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { ConsensusType } from '@bcos-ts/protocol'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import {
   type LocalChain,
   parseHostList,
@@ -11,7 +11,7 @@ import {
   prepareChain,
   startNodes,
   until,
-} from '@bcos-ts/provision'
+} from '@bcos-ts/provision/internal'
 import type { Client } from '@bcos-ts/sdk'
 import { COMMAND, testPorts } from '../chain-kit.ts'
 import { connectByProxies, type FaultProxy } from '../chaos/fault-proxy.ts'

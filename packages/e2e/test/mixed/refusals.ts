@@ -1,6 +1,6 @@
 /** Transactions that bcos-ts sealers refuse, among the load of a mixed network. */
 import { kill } from 'node:process'
-import { EMPTY_BYTES, fromHex, messageOf, systemRandom, to0x } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex, messageOf, systemRandom, to0x } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
 import { signTransaction } from '@bcos-ts/protocol'
 import { generateAccount } from '@bcos-ts/sdk'

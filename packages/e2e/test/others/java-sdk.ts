@@ -3,7 +3,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
-import type { ChannelSenderInit, ReceiptSender } from '@bcos-ts/bench'
+import type { ChannelSenderInit, ReceiptSender } from '@bcos-ts/bench/internal'
 import type { BatchOutcome } from '../../../bench/src/rpc-sender.ts'
 import type { SignedCall } from '../../../bench/src/transaction-source.ts'
 

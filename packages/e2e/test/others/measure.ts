@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { bench, type LoadPlan, type Measurement, WORKLOADS } from '@bcos-ts/bench'
+import { bench, type LoadPlan, type Measurement, WORKLOADS } from '@bcos-ts/bench/internal'
 import { type BenchChain, ownChain, type OwnChainInit } from '../../../bench/src/target.ts'
 import { JavaSdkSender } from './java-sdk.ts'
 import { LOAD } from './load.ts'

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { request } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { concatBytes, utf8 } from '@bcos-ts/common'
-import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/channel'
+import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/internal/channel'
 import type { Sender } from './sender.ts'
 
 const [TEXT, BINARY] = [0x81, 0x82]

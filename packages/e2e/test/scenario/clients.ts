@@ -5,7 +5,7 @@ import { isDeepStrictEqual, promisify } from 'node:util'
 import { fromHex, isBcosError, systemRandom, to0x, toHex, utf8 } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
-import { ResultCode, TransactionStatus } from '@bcos-ts/protocol'
+import { ResultCode, TransactionStatus } from '@bcos-ts/protocol/internal'
 import {
   type Account,
   accountOf,

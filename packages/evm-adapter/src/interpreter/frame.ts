@@ -1,4 +1,4 @@
-import { assert, EMPTY_BYTES } from '@bcos-ts/common'
+import { assert, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type {
   Deadline,
   NestedResult,
@@ -7,7 +7,7 @@ import type {
   VmMessage,
   VmStatus,
   VmTurn,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { COUNTED_GAS_MAX, memoryGas, wordsOf } from './gas.ts'
 import { interpret } from './interpret.ts'
 import type { Environment, Frame, Program } from './machine.ts'

@@ -1,5 +1,5 @@
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import type {
   EthereumMachine,
   VirtualMachine,

@@ -1,4 +1,4 @@
-import { allocBytes, EMPTY_BYTES } from '@bcos-ts/common'
+import { allocBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { loadWord, storeWord, type Word } from './words.ts'
 
 const WORD = 32

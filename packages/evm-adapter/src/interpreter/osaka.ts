@@ -5,8 +5,8 @@
  * they are reached exactly when a machine that checks each instruction reaches them.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
-import type { EthereumHost } from '@bcos-ts/protocol/ports'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
+import type { EthereumHost } from '@bcos-ts/protocol/internal/ports'
 import { COPY_WORD, type GasSchedule, wordsOf } from './gas.ts'
 import type { Effect, Frame, Opcode } from './machine.ts'
 import { effect, pure1, read } from './opcode.ts'

@@ -5,7 +5,7 @@
 import { equalBytes } from '@bcos-ts/common'
 import type { CallTracer, FrameEnd, StopReason, World } from '@bcos-ts/executor/internal'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
+import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { VmMessage, VmStatus } from '@bcos-ts/protocol/ports'
 import type { Hardfork } from './arguments.ts'
 

@@ -1,3 +1,5 @@
+import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
+import { bn254Add, bn254Multiply, bn254Pairing } from '@bcos-ts/crypto/bn254'
 /**
  * The cryptography of an EVM without a node. It runs in browsers too.
  * @module
@@ -9,9 +11,7 @@ import {
   portableKeccak256,
   ripemd160,
   sha256,
-} from '@bcos-ts/crypto'
-import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
-import { bn254Add, bn254Multiply, bn254Pairing } from '@bcos-ts/crypto/bn254'
+} from '@bcos-ts/crypto/internal'
 import { wasmKeccak256 } from '@bcos-ts/crypto/wasm'
 import type { EthereumContracts } from '@bcos-ts/protocol/ports'
 import { MissingCurvesError } from '../errors.ts'

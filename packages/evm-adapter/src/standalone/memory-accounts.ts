@@ -3,9 +3,9 @@
  * Over a base they are kept, because they hide the values of that base.
  * @module
  */
-import { bytesToText, EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
+import { bytesToText, EMPTY_BYTES, textToBytes } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
-import type { EthereumAccountState, VmCode } from '@bcos-ts/protocol/ports'
+import type { EthereumAccountState, VmCode } from '@bcos-ts/protocol/internal/ports'
 
 export interface Account {
   nonce: bigint

@@ -1,6 +1,6 @@
 import type { Address } from '@bcos-ts/protocol'
 import type { StandaloneContract, StandaloneHost } from '@bcos-ts/protocol/internal/parts'
-import type { NativeSession } from '@bcos-ts/protocol/ports'
+import type { NativeSession } from '@bcos-ts/protocol/internal/ports'
 import { refuse } from './arguments.ts'
 
 const EXPECTED = 'a list such as [forEvm(counter)], with forEvm of @bcos-ts/precompiled'

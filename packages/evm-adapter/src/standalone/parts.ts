@@ -1,6 +1,6 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { standaloneWorld, type World } from '@bcos-ts/executor/internal'
-import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import { DEFAULT_RULES } from '@bcos-ts/protocol/internal'
 import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import type { OsakaCrypto } from '../ethereum-contract.ts'
 import { createInterpreter, type InterpreterInit } from '../interpreter/interpreter.ts'

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   executeTransaction,
   type ExecutableTransaction,

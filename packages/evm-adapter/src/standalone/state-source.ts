@@ -2,7 +2,7 @@
  * Accounts and slots that a program supplies on demand. Each is asked for once, and its answer is kept.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { StateNotFetchedError, StateSourceError } from '../errors.ts'
 import { assertNames, refuse, toBytes, toUnsigned } from './arguments.ts'

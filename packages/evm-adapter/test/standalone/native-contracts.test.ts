@@ -11,8 +11,8 @@ import {
   interfacesOf,
   refuse,
 } from '@bcos-ts/precompiled'
-import { ZERO_HASH } from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'

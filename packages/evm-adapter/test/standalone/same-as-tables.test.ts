@@ -1,7 +1,7 @@
 import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { executeTransaction } from '@bcos-ts/executor/internal'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createEvm, tableAccountState } from '../../src/index.ts'

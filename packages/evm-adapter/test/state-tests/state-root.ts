@@ -1,6 +1,6 @@
-import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 
 const hash = (bytes: Uint8Array): Uint8Array => standardSuite.hash(bytes)
 

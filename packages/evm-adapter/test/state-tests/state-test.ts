@@ -3,7 +3,7 @@
  */
 import { fromHex, toHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { encodeBytes, encodeList, type LogEntry } from '@bcos-ts/protocol'
+import { encodeBytes, encodeList, type LogEntry } from '@bcos-ts/protocol/internal'
 import type { EthereumContracts, VirtualMachine } from '@bcos-ts/protocol/ports'
 import { emptyTables, World, type WorldResult } from '../world.ts'
 import { type PlainAccount, stateRoot } from './state-root.ts'

@@ -2,7 +2,7 @@
  * Delegations, by which an account runs the code of another account (EIP-7702).
  * @module
  */
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import {
   type Address,
   type CryptoSuite,
@@ -10,8 +10,8 @@ import {
   encodeInteger,
   encodeList,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { type Authorization, delegateIn, delegationCode } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { type Authorization, delegateIn, delegationCode } from '@bcos-ts/protocol/internal/ethereum'
 import type { Extension, World } from '../world.ts'
 import type { TransactionState } from './transaction-state.ts'
 

@@ -3,10 +3,10 @@
  * §4).
  * @module
  */
-import { fromHex, isHex, toHex } from '@bcos-ts/common'
-import { type Address, type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { fromHex, isHex, toHex } from '@bcos-ts/common/internal'
+import { type Address, type CryptoSuite, SystemTableName } from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type { ExecutableTransaction } from '../executable.ts'
 import { committee } from '../gas-charging.ts'
 import type { World } from '../world.ts'

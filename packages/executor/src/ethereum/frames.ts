@@ -3,10 +3,14 @@
  * (protocol/ethereum-execution §3, §6).
  * @module
  */
-import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import { type Address, SystemTableName, TransactionStatus as Status } from '@bcos-ts/protocol'
-import { delegateIn } from '@bcos-ts/protocol/ethereum'
+import { assert, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import {
+  type Address,
+  SystemTableName,
+  TransactionStatus as Status,
+} from '@bcos-ts/protocol/internal'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
+import { delegateIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
 import { runPrecompiled } from '../ownership.ts'

@@ -3,14 +3,14 @@
  * @module
  */
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import { delegateIn, NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
+import { delegateIn, NATIVE_CODE } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   Deadline,
   EthereumHost,
   NativeSession,
   VmCode,
   VmTransactionContext,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'
 import { TransactionState } from './transaction-state.ts'

@@ -2,14 +2,18 @@
  * The settings and parts of the extension `ethereum` for one block.
  * @module
  */
-import { EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { DIRECT_CALLS_KEY, ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import {
+  DIRECT_CALLS_KEY,
+  ETHEREUM_CHAIN_ID_KEY,
+  GAS_PRICE_KEY,
+} from '@bcos-ts/protocol/internal/ethereum'
 import type {
   BlockStore,
   EthereumMachine,
   NativeSession,
   VirtualMachine,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { committedConfig } from '../committed-config.ts'
 import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
 import { type EthereumParameters, sealerOf, type World } from '../world.ts'

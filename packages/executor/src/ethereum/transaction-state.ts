@@ -3,11 +3,11 @@
  * failed frame leaves nothing in the tables, and the state root has only the net changes.
  * @module
  */
-import { assert, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'
-import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import { assert, bytesToText, EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
-import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/ports'
+import type { AccessListEntry } from '@bcos-ts/protocol/internal/ethereum'
+import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/internal/ports'
 import type { World } from '../world.ts'
 
 const NO_CODE: VmCode = { bytes: EMPTY_BYTES }

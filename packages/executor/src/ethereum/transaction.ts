@@ -3,7 +3,7 @@
  * (protocol/ethereum-execution §2).
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   GROUP_MEMBERS_ADDRESS,
   type LogEntry,
@@ -11,9 +11,9 @@ import {
   TransactionStatus as Status,
   ZERO_ADDRESS,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
+import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
 import { logOfSuccessor, successorCallOf } from '../ownership.ts'
 import { TOO_MUCH_WORK } from '../work-receipts.ts'

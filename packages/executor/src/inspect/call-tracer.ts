@@ -4,9 +4,9 @@
  */
 import { bytesToBigInt, equalBytes } from '@bcos-ts/common'
 import { type CryptoSuite, TransactionStatus as Status } from '@bcos-ts/protocol'
-import { decodeErrorText, selectorOf } from '@bcos-ts/protocol/abi'
-import type { JsonObject } from '@bcos-ts/protocol/json'
-import type { TracerChoice } from '@bcos-ts/protocol/ports'
+import { decodeErrorText, selectorOf } from '@bcos-ts/protocol/internal/abi'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
+import type { TracerChoice } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutableTransaction } from '../executable.ts'
 import { executeTransaction } from '../execute-transaction.ts'
 import type { World } from '../world.ts'

@@ -2,7 +2,7 @@
  * Records the call tree of a transaction, for the traces of a node and of the standalone EVM.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { type Address, type LogEntry, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'

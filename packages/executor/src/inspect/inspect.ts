@@ -3,14 +3,14 @@
  * @module
  */
 import { type Address, decodeBlock } from '@bcos-ts/protocol'
-import { NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import { NATIVE_CODE } from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 import type {
   BlockSimulation,
   Simulation,
   StateInspector,
   TracerChoice,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { ExecutableTransaction } from '../executable.ts'
 import { executableOf } from '../execute-block.ts'
 import { executeTransaction } from '../execute-transaction.ts'

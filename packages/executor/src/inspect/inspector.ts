@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { BlockStore, Simulation, StateInspector } from '@bcos-ts/protocol/ports'
+import type { BlockStore, Simulation, StateInspector } from '@bcos-ts/protocol/internal/ports'
 import { NoHistoryError } from '../errors.ts'
 import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
 import type { InspectionSource } from './source.ts'

@@ -2,11 +2,11 @@
  * The accounts and slots that a transaction uses, in the form of geth's `prestateTracer`.
  * @module
  */
-import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import { type Address, SystemTableName } from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject } from '@bcos-ts/protocol/json'
-import type { TracerChoice } from '@bcos-ts/protocol/ports'
+import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
+import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
+import type { TracerChoice } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutableTransaction } from '../executable.ts'
 import { executeTransaction } from '../execute-transaction.ts'
 import type { CallTracer, World } from '../world.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
-import { isUserTable } from '@bcos-ts/protocol'
-import type { TracedRow, TrackedTables } from '@bcos-ts/protocol/ports'
+import { isUserTable } from '@bcos-ts/protocol/internal'
+import type { TracedRow, TrackedTables } from '@bcos-ts/protocol/internal/ports'
 import type { TraceBudget } from './trace-text.ts'
 
 type Fields = ReadonlyMap<string, ByteText>

@@ -9,8 +9,13 @@ import {
   type Address,
   type LogEntry,
   TransactionStatus as Status,
-} from '@bcos-ts/protocol'
-import type { BlockSimulation, SimulatedCall, Simulation, VmMessage } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import type {
+  BlockSimulation,
+  SimulatedCall,
+  Simulation,
+  VmMessage,
+} from '@bcos-ts/protocol/internal/ports'
 import { executeNext } from '../serial.ts'
 import { type CallTracer, errorOutput, type FrameEnd, type SeenHeader } from '../world.ts'
 import {

@@ -2,16 +2,16 @@
  * Unsigned transactions whose effects are discarded: calls, estimates of gas, and access lists.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
-import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
+import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol/internal'
+import type { AccessListEntry } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountOverride,
   AccountState,
   BlockOverride,
   Simulation,
   SimulationResult,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { WorkLimitError } from '../errors.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
 import { executeNext } from '../serial.ts'

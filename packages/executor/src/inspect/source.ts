@@ -1,5 +1,5 @@
 import { assert, type ByteText, fromHex } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { Deadline, StoredRow, TableStorage, TrackedTables } from '@bcos-ts/protocol/ports'
 import { openWorld, type WorldComponents } from '../open-world.ts'
 import type { SeenHeader, World } from '../world.ts'

@@ -2,10 +2,10 @@
  * The instructions of a transaction, in the form of the opcode logger of execution-apis.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { TracerChoice, VmStep } from '@bcos-ts/protocol/ports'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { TracerChoice, VmStep } from '@bcos-ts/protocol/internal/ports'
 import { OlderPartError } from '../errors.ts'
 import type { ExecutableTransaction } from '../executable.ts'
 import { executeTransaction } from '../execute-transaction.ts'

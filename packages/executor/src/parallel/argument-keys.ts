@@ -6,7 +6,7 @@
  * time.
  * @module
  */
-import { LruMap, rangeToHex } from '@bcos-ts/common'
+import { LruMap, rangeToHex } from '@bcos-ts/common/internal'
 import type { ExecutableTransaction } from '../executable.ts'
 
 const KINDS_MAX = 4096

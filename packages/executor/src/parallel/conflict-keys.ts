@@ -4,7 +4,7 @@
  * costs only time.
  * @module
  */
-import { rangeToHex } from '@bcos-ts/common'
+import { rangeToHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import type { ExecutableTransaction } from '../executable.ts'

@@ -1,4 +1,4 @@
-import { ZERO_HASH } from '@bcos-ts/protocol'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { packJob, unpackJob } from './lane-job.ts'

@@ -3,8 +3,8 @@
  * transfer between threads.
  * @module
  */
-import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
-import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
+import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
+import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { UnrootedReceipt } from '../executable.ts'
 

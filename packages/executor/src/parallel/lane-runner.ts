@@ -3,8 +3,8 @@
  * worker threads and in the thread that executes the block.
  * @module
  */
-import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common'
-import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/ports'
+import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common/internal'
+import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/internal/ports'
 import type { UnrootedReceipt } from '../executable.ts'
 import { openWorld, type WorldComponents, worldOfBlock } from '../open-world.ts'
 import { executeNext } from '../serial.ts'

@@ -6,7 +6,7 @@
  * time.
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 
 const KINDS_MAX = 4096
 /**

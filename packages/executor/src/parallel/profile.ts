@@ -2,7 +2,7 @@
  * Measured costs and conflicts of calls in past blocks. Only used to plan later blocks. Results do not depend on it.
  * @module
  */
-import { LruMap, toHex } from '@bcos-ts/common'
+import { LruMap, toHex } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import type { ExecutableTransaction } from '../executable.ts'
 

@@ -6,7 +6,7 @@
  * temporary objects, such as opened tables, the earlier ones create.
  * @module
  */
-import { logBloom } from '@bcos-ts/protocol'
+import { logBloom } from '@bcos-ts/protocol/internal'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
 import { payTip } from '../ethereum/transaction-state.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'

@@ -2,14 +2,14 @@
  * A condition on an argument of an event. What it means depends on the type, which can differ between contracts.
  * @module
  */
-import { bareHex, bigIntToBytes, fromHex, isHex, to0x, utf8 } from '@bcos-ts/common'
+import { bareHex, bigIntToBytes, fromHex, isHex, to0x, utf8 } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import {
   type AbiItem,
   type AbiParameter,
   type DecodedAbiValue,
   parseAbiType,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { InvalidFilterError } from '../errors.ts'
 import { addressOf, Filter, integerOf, UINT_MAX } from '../filter.ts'
 import { between, exactly, type KeyCondition, keyOf, type KeyRange } from '../store/search-keys.ts'

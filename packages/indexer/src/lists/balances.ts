@@ -3,11 +3,18 @@
  * `token | holder | standard (1) | id`, with the id in decimal digits. Hidden assets have only totals.
  * @module
  */
-import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import {
+  bytesToText,
+  fromHex,
+  rangeToHex,
+  textToBytes,
+  toHex,
+  writeHex,
+} from '@bcos-ts/common/internal'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedToken, TokenBalance, TokenStandard } from '@bcos-ts/protocol/ports'
+import type { IndexedToken, TokenBalance, TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'

@@ -2,8 +2,8 @@
  * Writes the JSON of a `ChangedRow` straight from the bytes of a cell.
  * @module
  */
-import { bytesToText, compareText, fromUtf8, textToUtf8, utf8 } from '@bcos-ts/common'
-import { isUserTable } from '@bcos-ts/protocol'
+import { bytesToText, compareText, fromUtf8, textToUtf8, utf8 } from '@bcos-ts/common/internal'
+import { isUserTable } from '@bcos-ts/protocol/internal'
 import { CellCursor, type CellTable, type PackedCells } from '@bcos-ts/protocol/internal/cells'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import { keyOfText, keyOfUtf8 } from '../store/search-keys.ts'

@@ -2,7 +2,7 @@
  * The functions and events of contracts, from their registered ABIs, the token standards and the native contracts.
  * @module
  */
-import { bareHex, isBcosError, LruMap, toHex, utf8, utf8ToText } from '@bcos-ts/common'
+import { bareHex, isBcosError, LruMap, toHex, utf8, utf8ToText } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import {
   type AbiItem,
@@ -12,7 +12,7 @@ import {
   nativeAbiAddresses,
   signatureOf,
   TOKEN_ABIS,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidFilterError } from '../errors.ts'
 import type { Addresses } from '../filter.ts'

@@ -4,7 +4,7 @@
  * standard has a record in the form of one, so that all payments are in one order and have the same keys.
  * @module
  */
-import { writeHex } from '@bcos-ts/common'
+import { writeHex } from '@bcos-ts/common/internal'
 import type { LogEntry } from '@bcos-ts/protocol'
 import type { KeysOf } from '../store/record-list.ts'
 import { ANY_KEY, exactly, keyOf, type KeyRange } from '../store/search-keys.ts'

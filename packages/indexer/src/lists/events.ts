@@ -5,7 +5,7 @@
 import { fromHex, isBcosError, to0x, toHex } from '@bcos-ts/common'
 import type { CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import type { AbiItem, DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import type { ArgumentValue, IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { ArgumentValue, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import { InvalidFilterError } from '../errors.ts'
 import { accepts, type Addresses, anyAddress, Filter, PERIOD } from '../filter.ts'
 import type { RecordList } from '../store/record-list.ts'

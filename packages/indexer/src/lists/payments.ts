@@ -12,12 +12,17 @@ import {
   fromUtf8,
   rangeToHex,
   utf8,
-} from '@bcos-ts/common'
-import { type Address, type CryptoSuite, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/common/internal'
+import {
+  type Address,
+  type CryptoSuite,
+  type LogEntry,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { jsonOf } from '../store/entries.ts'
 import { WORD_BYTES } from './position.ts'
 import type { Proxies } from './proxies.ts'

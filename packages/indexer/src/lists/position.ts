@@ -2,9 +2,9 @@
  * The start of the records of transactions and events: `index in the block (4) | hash (32) | sender (20) | contract (20)`.
  * @module
  */
-import { rangeToHex } from '@bcos-ts/common'
+import { rangeToHex } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
-import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import type { BlockTime, KeysOf } from '../store/record-list.ts'
 import { keyOf } from '../store/search-keys.ts'
 

@@ -4,7 +4,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { equalBytes, LruMap, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
+import { equalBytes, LruMap, rangeToHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import type { BlockSource } from '../block-source.ts'
 import type { Entries } from '../store/entries.ts'

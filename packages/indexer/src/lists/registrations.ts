@@ -2,8 +2,8 @@
  * Who has created each contract, and the names and ABIs that transactions have published.
  * @module
  */
-import { bareHex, equalBytes, isBcosError, utf8 } from '@bcos-ts/common'
-import { type Address, type CryptoSuite, outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, equalBytes, isBcosError, utf8 } from '@bcos-ts/common/internal'
+import { type Address, type CryptoSuite, outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   type AbiItem,
   type ContractDescription,
@@ -12,9 +12,9 @@ import {
   describedBy,
   selectorOf,
   signatureOf,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
-import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/ports'
+import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/internal/ports'
 import type { SourceBlock } from '../block-source.ts'
 import { Filter, PERIOD } from '../filter.ts'
 import { type Entries, jsonOf } from '../store/entries.ts'

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import type { PackedChanges } from '@bcos-ts/protocol/internal/cells'
-import type { IndexedRowChange, ChangedRow } from '@bcos-ts/protocol/ports'
+import type { IndexedRowChange, ChangedRow } from '@bcos-ts/protocol/internal/ports'
 import { Filter, PERIOD } from '../filter.ts'
 import { type Entries, jsonOf } from '../store/entries.ts'
 import { type BlockTime, type KeysOf, RecordList } from '../store/record-list.ts'

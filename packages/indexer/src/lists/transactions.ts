@@ -2,9 +2,15 @@
  * All transactions: `position | outcome (1) | kind (1) | selector (4) | status (4) | has undone writes (1) | value`.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, fromHex, rangeToHex, writeHex } from '@bcos-ts/common'
-import { type Address, type Outcome, outcomeOf, Transaction } from '@bcos-ts/protocol'
-import type { IndexedTransaction, IndexGap } from '@bcos-ts/protocol/ports'
+import {
+  bigIntToBytes,
+  bytesToBigInt,
+  fromHex,
+  rangeToHex,
+  writeHex,
+} from '@bcos-ts/common/internal'
+import { type Address, type Outcome, outcomeOf, Transaction } from '@bcos-ts/protocol/internal'
+import type { IndexedTransaction, IndexGap } from '@bcos-ts/protocol/internal/ports'
 import type { SourceBlock } from '../block-source.ts'
 import { accepts, anyAddress, Filter, PERIOD } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'

@@ -3,12 +3,12 @@
  * Other payments have records in the form of ERC-20.
  * @module
  */
-import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-ts/common'
+import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import { InvalidFilterError } from '../errors.ts'
 import {
   accepts,

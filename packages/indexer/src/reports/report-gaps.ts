@@ -2,7 +2,7 @@
  * Keeps in the tables what they lack, and finds out when they must be written again.
  * @module
  */
-import type { ChainIndex, IndexGap, ReportDatabase } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexGap, ReportDatabase } from '@bcos-ts/protocol/internal/ports'
 import { COVERAGE, GAPS, STATE } from './tables.ts'
 
 /** Tables of an earlier format lack kinds of payments. */

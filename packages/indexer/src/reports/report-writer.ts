@@ -2,7 +2,13 @@
  * Copies an index into plain tables. Every write can be repeated, and the state is written last, so a crash loses nothing.
  * @module
  */
-import { type Logger, messageOf, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
+import {
+  type Logger,
+  messageOf,
+  type Startable,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import type {
   ChainIndex,
   IndexGap,
@@ -11,7 +17,7 @@ import type {
   ReportDatabase,
   ReportValue,
   TransactionFilter,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { IndexUnavailableError } from '../errors.ts'
 import { isOfCalls, isOfDeposits, ReportGaps } from './report-gaps.ts'
 import {

@@ -2,7 +2,7 @@
  * The tables for reporting tools, and the row of each item of the index.
  * @module
  */
-import { type AbiItem, argumentsOf } from '@bcos-ts/protocol/abi'
+import { type AbiItem, argumentsOf } from '@bcos-ts/protocol/internal/abi'
 import type {
   ChainPosition,
   ContractRegistration,
@@ -13,7 +13,7 @@ import type {
   IndexGap,
   ReportTable,
   ReportValue,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 /** A longer text is NULL. */
 const TEXT_MAX = 131_072

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import { type Clock, monotonicClock, toHex, whenLoaded } from '@bcos-ts/common'
+import { type Clock, monotonicClock, toHex, whenLoaded } from '@bcos-ts/common/internal'
 import {
   accountTable,
   type Block,
@@ -12,9 +12,9 @@ import {
   type Transaction,
   type VersionRules,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, type EthereumGenesis } from '@bcos-ts/protocol/ethereum'
-import type { BlockCommitted, BlockStore, ChangedRow } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_KEY, type EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
+import type { BlockCommitted, BlockStore, ChangedRow } from '@bcos-ts/protocol/internal/ports'
 import type { StorageWithHistory } from '@bcos-ts/storage-crud/history'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'

@@ -5,7 +5,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { equalBytes, type Logger, messageOf, silentLogger } from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,

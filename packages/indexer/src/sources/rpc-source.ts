@@ -1,5 +1,5 @@
-import { bareHex, isBcosError } from '@bcos-ts/common'
-import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
+import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'

@@ -2,16 +2,21 @@
  * What a block shows of its notes, when its execution has left none, and what is then unknown.
  * @module
  */
-import { equalBytes, rangeToHex, utf8 } from '@bcos-ts/common'
-import { type CryptoSuite, type LogEntry, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { equalBytes, rangeToHex, utf8 } from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import {
+  type CryptoSuite,
+  type LogEntry,
+  type Receipt,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import {
   type ExecutionNote,
   hiddenNoteOf,
   settlementNoteOf,
   SUCCESSORS_ADDRESS,
 } from '@bcos-ts/protocol/internal/contracts'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { SourceBlock } from '../block-source.ts'
 

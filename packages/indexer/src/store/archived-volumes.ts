@@ -13,9 +13,9 @@ import {
   LruMap,
   messageOf,
   textToBytes,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
-import { packPiece, unpackPiece } from '@bcos-ts/storage-crud/backup'
+import { packPiece, unpackPiece } from '@bcos-ts/storage-crud/internal/backup'
 import { IndexUnavailableError } from '../errors.ts'
 
 const HEAD_BYTES = 8

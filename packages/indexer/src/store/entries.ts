@@ -1,4 +1,4 @@
-import { type ByteText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common'
+import { type ByteText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common/internal'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { ArchivedVolumes, type IndexArchive } from './archived-volumes.ts'
 

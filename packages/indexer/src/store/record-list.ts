@@ -3,7 +3,7 @@
  * Nothing depends on when it was flushed, so the same blocks always give the same bytes.
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import type { VolumeFile } from './archived-volumes.ts'
 import type { Entries } from './entries.ts'
 import { OpenVolume, pageKeysOf, storedVolume, type Volume, VOLUME_RECORDS } from './volume.ts'

@@ -3,7 +3,7 @@
  * integers below 2^128 have their order. Different values can share a key, so every record that is found is checked.
  * @module
  */
-import { bigIntToBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { bigIntToBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 
 const ORDERED_BYTES = 16
 const WORD_BYTES = 32

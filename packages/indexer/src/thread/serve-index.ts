@@ -1,5 +1,5 @@
-import { createLogger, Emitter, type LogRecord, type WorkerChannel } from '@bcos-ts/common'
-import type { Served } from '@bcos-ts/common/threads'
+import { createLogger, Emitter, type LogRecord, type WorkerChannel } from '@bcos-ts/common/internal'
+import type { Served } from '@bcos-ts/common/internal/threads'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import type { SourceGenesis } from '../block-source.ts'
 import type { IndexerInit } from '../follower.ts'

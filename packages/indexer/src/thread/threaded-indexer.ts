@@ -1,5 +1,5 @@
-import { isBcosError, messageOf, silentLogger, systemTimers } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import { isBcosError, messageOf, silentLogger, systemTimers } from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import { IndexUnavailableError } from '../errors.ts'
 import type { IndexerInit } from '../follower.ts'
 import type { Indexer } from '../indexer.ts'

@@ -3,17 +3,23 @@
  * position in the block.
  * @module
  */
-import { allocBytes, bytesToText, type ByteText, compareText, toHex } from '@bcos-ts/common'
+import {
+  allocBytes,
+  bytesToText,
+  type ByteText,
+  compareText,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type CryptoSuite,
   type DecodedBlock,
   SystemTableName as Name,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { isSkipped, settledTransactions } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import type { BlockWrite } from '@bcos-ts/protocol/internal/cells'
 import { hashesOf, ReceiptList, writeBlock } from '@bcos-ts/protocol/internal/codecs'
+import { isSkipped, settledTransactions } from '@bcos-ts/protocol/internal/ethereum'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 

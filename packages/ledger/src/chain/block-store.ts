@@ -9,7 +9,7 @@ import {
   messageOf,
   textToBytes,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   accountTable,
   type Address,
@@ -27,9 +27,9 @@ import {
   type HashText,
   SystemTableName as Name,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import { packedBatch, packedOf } from '@bcos-ts/protocol/internal/cells'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountTotals,
   BlockCommitted,
@@ -45,7 +45,7 @@ import type {
   TableStorage,
   TransactionCount,
   WriteBatch,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { addBlockRows } from './block-rows.ts'
 import { BlockPendingError, CorruptChainError, NotNextBlockError } from './errors.ts'
 import { readMembership } from './membership.ts'

@@ -1,4 +1,4 @@
-import { equalBytes, isBcosError, messageOf, textToBytes, toHex } from '@bcos-ts/common'
+import { equalBytes, isBcosError, messageOf, textToBytes, toHex } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   decodeBlock,
@@ -6,7 +6,7 @@ import {
   type NodeId,
   SystemTableName as Name,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { assertContent } from './block-content.ts'
 import { CorruptChainError } from './errors.ts'

@@ -3,12 +3,12 @@
  * @module
  */
 import { bytesToText, fromHex } from '@bcos-ts/common'
-import { accountTable, type CryptoSuite, type VersionRules } from '@bcos-ts/protocol'
+import { accountTable, type CryptoSuite, type VersionRules } from '@bcos-ts/protocol/internal'
 import {
   ETHEREUM_ACCOUNTS,
   type EthereumGenesis,
   type GenesisAccount,
-} from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal/ethereum'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 

@@ -12,8 +12,8 @@ import {
   sortNodeIds,
   SystemTableName as Name,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { enableEthereum } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { enableEthereum } from '@bcos-ts/protocol/internal/ethereum'
 import { EXTENSIONS, plainExtensionsOf, rowsOfTerms } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { writeAccounts } from './genesis-accounts.ts'

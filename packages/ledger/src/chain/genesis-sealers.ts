@@ -4,7 +4,7 @@ import {
   type GenesisParameters,
   type NodeId,
   sortNodeIds,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 
 /**
  * The sealers that vote in the first epoch of an rPBFT chain. These are all sealers if

@@ -1,11 +1,11 @@
-import { isHex } from '@bcos-ts/common'
+import { isHex } from '@bcos-ts/common/internal'
 import {
   DEFAULT_RULES,
   type NodeId,
   sortNodeIds,
   SystemTableName,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { Membership, TableStorage } from '@bcos-ts/protocol/ports'
 import { workersInTurn } from './turns.ts'
 

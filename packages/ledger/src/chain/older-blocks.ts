@@ -3,7 +3,7 @@
  * blocks later, from the latest to the first.
  * @module
  */
-import { bytesToText, type ByteText, isBcosError, messageOf, toHex } from '@bcos-ts/common'
+import { bytesToText, type ByteText, isBcosError, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   decodeBlock,
@@ -13,9 +13,9 @@ import {
   SYSTEM_TABLES,
   SystemTableName as Name,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { settledTransactions } from '@bcos-ts/protocol/ethereum'
-import type { OlderBlock, RowsOfKey } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import { settledTransactions } from '@bcos-ts/protocol/internal/ethereum'
+import type { OlderBlock, RowsOfKey } from '@bcos-ts/protocol/internal/ports'
 import { assertContent } from './block-content.ts'
 import { CorruptChainError } from './errors.ts'
 

@@ -2,7 +2,7 @@
  * rPBFT before 2.6: sealers work in turn, according to the block height (protocol/rpbft §1).
  * @module
  */
-import { type NodeId, SystemTableName } from '@bcos-ts/protocol'
+import { type NodeId, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { Membership, TableStorage } from '@bcos-ts/protocol/ports'
 
 /**

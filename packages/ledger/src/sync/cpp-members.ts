@@ -1,7 +1,7 @@
-import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol/internal'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
+import type { BlockStore, CppSealers, P2pNetwork } from '@bcos-ts/protocol/internal/ports'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
-import type { BlockStore, CppSealers, P2pNetwork } from '@bcos-ts/protocol/ports'
 import type { GroupView } from './group-view.ts'
 
 export interface CppMembersParts {

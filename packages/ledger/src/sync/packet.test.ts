@@ -8,7 +8,7 @@ import {
   encodeTransactionList,
   versionRules,
   splitTransactionList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { suite } from '../../test/chain-kit.ts'

@@ -5,7 +5,7 @@
  * to C++ nodes.
  * @module
  */
-import { concatBytes, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   countTransactionList,
   decodeSequence,
@@ -18,8 +18,8 @@ import {
   type RlpList,
   RlpWriter,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import type { Hazard } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import type { Hazard } from '@bcos-ts/protocol/internal/ports'
 import { decodeListedRow, encodeListedRow, type ListedRow } from './difference/row-list.ts'
 import { InvalidSyncPacketError } from './errors.ts'
 

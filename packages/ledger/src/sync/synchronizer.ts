@@ -9,14 +9,14 @@ import {
   systemRandom,
   toHex,
   unreachable,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   DEFAULT_RULES,
   type HashText,
   type NodeId,
   TransactionStatus,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { hasOnlyBcosTs } from '@bcos-ts/protocol/internal/groups'
 import {
   type CppSealers,
@@ -27,7 +27,7 @@ import {
   protocolIdOf,
   type Synchronizer,
   type SyncStatus,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { BlockRange } from './blocks/block-ranges.ts'
 import { BlockSyncDriver, type BlockSyncHost } from './blocks/driver.ts'
 import { HeadProof } from './blocks/head-proof.ts'

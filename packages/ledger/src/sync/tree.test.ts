@@ -1,4 +1,4 @@
-import { type NodeId, placeInTree } from '@bcos-ts/protocol'
+import { type NodeId, placeInTree } from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type DerivedVectors, factOf, readVectors } from '../../test/vectors.ts'

@@ -12,7 +12,7 @@ import {
   type Tree,
   TREE_WIDTH,
   wholeTree,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 
 /**
  * The first receivers of a packet that starts at this node. `startIndex` is this node's index among the consensus

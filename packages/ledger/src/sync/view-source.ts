@@ -1,4 +1,4 @@
-import { type NodeId, sortNodeIds } from '@bcos-ts/protocol'
+import { type NodeId, sortNodeIds } from '@bcos-ts/protocol/internal'
 import type { BlockStore, P2pNetwork } from '@bcos-ts/protocol/ports'
 import type { GroupView } from './group-view.ts'
 

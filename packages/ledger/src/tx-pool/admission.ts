@@ -3,8 +3,13 @@
  * peers skip this check.
  * @module
  */
-import { type Transaction, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import type { BlockStore, ImportResult, NodeRole, Synchronizer } from '@bcos-ts/protocol/ports'
+import { type Transaction, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
+import type {
+  BlockStore,
+  ImportResult,
+  NodeRole,
+  Synchronizer,
+} from '@bcos-ts/protocol/internal/ports'
 import { PoolResult } from './results.ts'
 
 /**

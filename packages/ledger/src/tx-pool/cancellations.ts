@@ -5,14 +5,14 @@
  * committed.
  * @module
  */
-import { EMPTY_BYTES, equalBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { EMPTY_BYTES, equalBytes, fromHex, toHex, utf8 } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   type HashText,
   signTransaction,
   type Transaction,
 } from '@bcos-ts/protocol'
-import type { CppSealers, ImportResult } from '@bcos-ts/protocol/ports'
+import type { CppSealers, ImportResult } from '@bcos-ts/protocol/internal/ports'
 import { NO_SLOT } from '../slots/slot-list.ts'
 import type { NonceWindow } from './nonce-window.ts'
 import type { Validity } from './validity.ts'

@@ -5,9 +5,9 @@
  * finds the hazard.
  * @module
  */
-import { type Clock, LruMap } from '@bcos-ts/common'
+import { type Clock, LruMap } from '@bcos-ts/common/internal'
 import type { HashText, Transaction } from '@bcos-ts/protocol'
-import type { Hazard } from '@bcos-ts/protocol/ports'
+import type { Hazard } from '@bcos-ts/protocol/internal/ports'
 
 /** How long a sealer's report of C++ members stays valid. The sealer repeats the report several times within this time. */
 const CPP_REPORT_LIFETIME_MS = 15_000

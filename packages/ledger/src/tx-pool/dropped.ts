@@ -2,7 +2,7 @@
  * Remembers why the pool removed a transaction, to refuse it if it arrives again (protocol/shares §5).
  * @module
  */
-import { type Clock, LruMap } from '@bcos-ts/common'
+import { type Clock, LruMap } from '@bcos-ts/common/internal'
 import type { HashText } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import { isSealerRefusal } from './results.ts'

@@ -14,13 +14,13 @@ import {
   type Transaction,
   TransactionStatus as Status,
   TX_GAS_LIMIT_DEFAULT,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   ETHEREUM_CHAIN_ID_KEY,
   type EthereumFields,
   GAS_PRICE_KEY,
-} from '@bcos-ts/protocol/ethereum'
-import type { AccountTotals, BlockStore, ImportResult } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ethereum'
+import type { AccountTotals, BlockStore, ImportResult } from '@bcos-ts/protocol/internal/ports'
 import type { Queued, SenderQueues } from './sender-queues.ts'
 
 /** The highest account nonce, which no transaction may have (EIP-2681). */

@@ -3,7 +3,7 @@
  * @module
  */
 import { TransactionStatus } from '@bcos-ts/protocol'
-import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
+import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { Slot } from '../slots/slot-list.ts'
 import type { TxPoolComponents } from './init.ts'

@@ -3,7 +3,7 @@
  * an explanation, instead of waiting behind the gap (protocol/shares §5).
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import { type Address, type HashText, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { Queued } from './sender-queues.ts'

@@ -1,6 +1,6 @@
 import type { Clock, Logger, Metrics, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, HashText, Transaction } from '@bcos-ts/protocol'
-import type { BlockStore, CppSealers, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
+import type { BlockStore, CppSealers, ImportResult, TxPool } from '@bcos-ts/protocol/internal/ports'
 import type { EthereumChain, LeastGas } from './ethereum-rules.ts'
 import type { SenderRules } from './sender-rules.ts'
 import type { ShareOptions } from './shares/options.ts'

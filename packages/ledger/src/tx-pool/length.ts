@@ -1,4 +1,4 @@
-import { type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol'
+import { type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import { PADDED, PoolResult } from './results.ts'
 

@@ -1,5 +1,5 @@
-import { type RandomSource, systemRandom, writeHex } from '@bcos-ts/common'
-import { BLOCK_LIMIT_WINDOW, type Transaction } from '@bcos-ts/protocol'
+import { type RandomSource, systemRandom, writeHex } from '@bcos-ts/common/internal'
+import { BLOCK_LIMIT_WINDOW, type Transaction } from '@bcos-ts/protocol/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { type Fingerprint, type NonceSegment, OpenSegment } from './nonce-segment.ts'
 

@@ -1,5 +1,5 @@
-import { TRANSACTION_BYTES_MAX, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { Hazard, ImportResult } from '@bcos-ts/protocol/ports'
+import { TRANSACTION_BYTES_MAX, TransactionStatus as Status } from '@bcos-ts/protocol/internal'
+import type { Hazard, ImportResult } from '@bcos-ts/protocol/internal/ports'
 
 /** What became of a transaction that was offered to the pool. All but `imported` are refusals. */
 export type PoolResultName =

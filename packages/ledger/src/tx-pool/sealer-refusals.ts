@@ -3,10 +3,10 @@
  * work, the executor's measure of execution time (protocol/shares §5 and §8).
  * @module
  */
-import { type Clock, Emitter, type Logger } from '@bcos-ts/common'
+import { type Clock, Emitter, type Logger } from '@bcos-ts/common/internal'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
-import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
-import type { Hazard, ImportResult } from '@bcos-ts/protocol/ports'
+import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
+import type { Hazard, ImportResult } from '@bcos-ts/protocol/internal/ports'
 import { Cancellations, type CancellationsParts } from './cancellations.ts'
 import { Disputes } from './disputes.ts'
 import type { Dropped } from './dropped.ts'

@@ -5,7 +5,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import type { Address, Transaction } from '@bcos-ts/protocol'
-import type { BlockExecutor, ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, ImportResult, SenderStanding } from '@bcos-ts/protocol/internal/ports'
 import { TOO_SHORT } from './results.ts'
 
 const SELECTOR_BYTES = 4

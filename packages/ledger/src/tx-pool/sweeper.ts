@@ -4,7 +4,7 @@
  */
 import type { Logger } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
-import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
+import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import { NO_SLOT } from '../slots/slot-list.ts'
 import { type ExpiryTerms, KEPT, whyStale, whyUnable } from './expiry.ts'

@@ -5,9 +5,9 @@ import {
   encodeBytes,
   encodeList,
   Transaction,
-} from '@bcos-ts/protocol'
-import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
-import { mirrored } from '@bcos-ts/testing/arbitraries'
+} from '@bcos-ts/protocol/internal'
+import type { SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
+import { mirrored } from '@bcos-ts/testing/internal/arbitraries'
 import { beforeEach, describe, expect, it } from 'vitest'
 import {
   CHAIN_ID,

@@ -6,7 +6,7 @@ import {
   silentLogger,
   SteadyClock,
   type Startable,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   type Address,
   type Block,
@@ -15,8 +15,8 @@ import {
   type Transaction,
   TransactionStatus,
 } from '@bcos-ts/protocol'
-import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
-import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
+import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/internal/ethereum'
+import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/internal/ports'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
 import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'

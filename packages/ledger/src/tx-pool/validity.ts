@@ -8,8 +8,8 @@ import {
   BLOCK_LIMIT_WINDOW,
   PROPOSED_BYTES_MAX,
   type Transaction,
-} from '@bcos-ts/protocol'
-import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import { SlotIndex } from '../slots/slot-index.ts'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'

@@ -1,6 +1,6 @@
-import { ByteSlab, type Logger, messageOf } from '@bcos-ts/common'
+import { ByteSlab, type Logger, messageOf } from '@bcos-ts/common/internal'
 import type { HashText, Transaction } from '@bcos-ts/protocol'
-import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/internal/ports'
 import { hashWordOf, SlotIndex } from '../slots/slot-index.ts'
 import { NO_SLOT, type Slot, SlotLinks, SlotList, SlotSupply } from '../slots/slot-list.ts'
 import type { Fingerprint } from './nonce-segment.ts'

@@ -16,7 +16,7 @@ import {
   type AcceptLimits,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { PeerIdentity, Transport } from '../transport.ts'
 import { MemoryHub } from './hub.ts'
 import { MemoryTransport } from './transport.ts'

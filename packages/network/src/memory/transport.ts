@@ -1,4 +1,4 @@
-import { AcceptGate, type AcceptLimits } from '@bcos-ts/common'
+import { AcceptGate, type AcceptLimits } from '@bcos-ts/common/internal'
 import { parseEndpoint } from '../endpoint.ts'
 import { DialFailedError, ListenFailedError } from '../errors.ts'
 import type { Connection, PeerIdentity, Transport } from '../transport.ts'

@@ -7,7 +7,7 @@ import {
   issueChainCa,
   issueLeaf,
   type IssueOptions,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import {
   type Curve,
   generateNodeKey,

@@ -1,6 +1,6 @@
-import { isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
+import { isBcosError, messageOf, systemTimers } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { LinkFailedError } from '@bcos-ts/secure-link'
+import type { LinkFailedError } from '@bcos-ts/secure-link/internal'
 import { ConnectionRefusedError, DialFailedError, type NetworkError } from '../errors.ts'
 import { tlsTransport } from '../tls/index.ts'
 import type { Connection, ConnectionHandler, Transport } from '../transport.ts'

@@ -6,7 +6,7 @@ import {
   certificatesFromPem,
   nameText,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { type EcKeyPair, type EcPublicKey, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { allVerifiers } from '@bcos-ts/crypto/node'
 import { InvalidCertificateError } from '../errors.ts'

@@ -5,7 +5,7 @@ import {
   certificatesToPem,
   ecSigner,
   issueLeaf,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { describe, expect, it, onTestFinished } from 'vitest'

@@ -1,8 +1,11 @@
 import {
+  bytesArgument,
   type Clock,
   Emitter,
   EMPTY_BYTES,
   fromHex,
+  integerArgument,
+  InvalidArgumentError,
   isBcosError,
   LruMap,
   messageOf,
@@ -13,16 +16,11 @@ import {
   systemClock,
   systemRandom,
   systemTimers,
+  textArgument,
   toHex,
   TokenBucket,
-} from '@bcos-ts/common'
-import {
-  bytesArgument,
-  integerArgument,
-  InvalidArgumentError,
-  textArgument,
 } from '@bcos-ts/common/internal'
-import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
+import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol/internal'
 import {
   DialFailedError,
   ListenFailedError,

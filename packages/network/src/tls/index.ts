@@ -10,11 +10,10 @@
  * ```
  * @module
  */
-import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits } from '@bcos-ts/common'
-import type { Credentials } from '@bcos-ts/secure-link'
+import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits } from '@bcos-ts/common/internal'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import { type RenewableTransport, TlsTransport } from './transport.ts'
 
-export { identifyPeer } from './identity.ts'
 export type { RenewableTransport } from './transport.ts'
 
 const HANDSHAKE_MS = 10_000

@@ -1,11 +1,11 @@
-import { AcceptGate, type AcceptLimits, isBcosError, messageOf } from '@bcos-ts/common'
-import type { BytePipe, SecureLink } from '@bcos-ts/protocol/ports'
+import { AcceptGate, type AcceptLimits, isBcosError, messageOf } from '@bcos-ts/common/internal'
+import type { BytePipe, SecureLink } from '@bcos-ts/protocol/internal/ports'
 import {
   type Credentials,
   type LinkFailedError,
   type RenewableLinks,
   secureLinks,
-} from '@bcos-ts/secure-link'
+} from '@bcos-ts/secure-link/internal'
 import { formatEndpoint, parseEndpoint } from '../endpoint.ts'
 import { DialFailedError, InvalidCertificateError, ListenFailedError } from '../errors.ts'
 import type { Connection, ConnectionHandler, PeerIdentity, Transport } from '../transport.ts'

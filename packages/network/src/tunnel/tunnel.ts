@@ -1,4 +1,4 @@
-import { ByteQueue, EMPTY_BYTES } from '@bcos-ts/common'
+import { ByteQueue, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { BytePipe, ConnectionHandler } from '@bcos-ts/protocol/ports'
 import type { Session } from '../session.ts'

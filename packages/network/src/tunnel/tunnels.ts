@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, isBcosError, type Logger } from '@bcos-ts/common'
+import { EMPTY_BYTES, isBcosError, type Logger } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pFrame } from '../frame.ts'
 import type { Session } from '../session.ts'

@@ -1,5 +1,5 @@
-import { configuredPath } from '@bcos-ts/chain-data'
-import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import { configuredPath } from '@bcos-ts/chain-data/internal'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/internal/ini'
 import {
   type AccessRules,
   GROUPS_FORM,

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
-import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/ini'
+import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { settingsText } from '@bcos-ts/protocol/internal/templates'
 import { describe, expect, it } from 'vitest'
 import { parseGroupConfig } from './group-config.ts'

@@ -1,5 +1,5 @@
-import { GROUP_ID_MAX, type NodeId } from '@bcos-ts/protocol'
-import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import { GROUP_ID_MAX, type NodeId } from '@bcos-ts/protocol/internal'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/internal/ini'
 import type { ForwardingRoutes } from '@bcos-ts/rpc/internal'
 
 /** Reads `[forwarding]` of `config.ini`, which the agent of an alliance writes. Throws `CONFIG_INVALID_VALUE`. */

@@ -1,5 +1,5 @@
 import type { GenesisParameters } from '@bcos-ts/protocol'
-import type { EventLimits } from '@bcos-ts/rpc/channel'
+import type { EventLimits } from '@bcos-ts/rpc/internal/channel'
 import type { GroupConfig } from './group-config.ts'
 
 /** Settings of a group before it opens. */

@@ -4,7 +4,12 @@
  * @module
  */
 import { editDistance } from '@bcos-ts/common/internal'
-import { ConfigSyntaxError, type IniEntry, type IniFile, nameOf } from '@bcos-ts/protocol/ini'
+import {
+  ConfigSyntaxError,
+  type IniEntry,
+  type IniFile,
+  nameOf,
+} from '@bcos-ts/protocol/internal/ini'
 import { RULE_KEYS } from './access-config.ts'
 
 const PROXY = 'trusted_proxy.0'

@@ -1,5 +1,5 @@
-import type { TxPoolInit } from '@bcos-ts/ledger'
-import type { IniFile } from '@bcos-ts/protocol/ini'
+import type { TxPoolInit } from '@bcos-ts/ledger/internal'
+import type { IniFile } from '@bcos-ts/protocol/internal/ini'
 import type { StorageConfig } from './storage-config.ts'
 
 const MEGABYTE = 1024 * 1024

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
-import { configuredPath } from '@bcos-ts/chain-data'
-import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import { configuredPath } from '@bcos-ts/chain-data/internal'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/internal/ini'
 import { HISTORY_BLOCKS_DEFAULT } from '@bcos-ts/storage-crud/internal/maintenance'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 

@@ -2,10 +2,10 @@
  * What a thread of a node gets at its start.
  * @module
  */
-import type { DataJob } from '@bcos-ts/chain-data'
+import type { DataJob } from '@bcos-ts/chain-data/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import type { VersionRules } from '@bcos-ts/protocol'
-import type { GroupThreadData, LaneThreadData } from '@bcos-ts/workers'
+import type { GroupThreadData, LaneThreadData } from '@bcos-ts/workers/internal'
 import type { GroupSettings } from './group-settings.ts'
 import type { NodeConfig } from './node-config.ts'
 import type { DatabaseConfig } from './storage-config.ts'

@@ -1,4 +1,4 @@
-import { type IniEntry, type IniFile, nameOf } from '@bcos-ts/protocol/ini'
+import { type IniEntry, type IniFile, nameOf } from '@bcos-ts/protocol/internal/ini'
 
 /**
  * A key without effect in this implementation, and the reason: threads or databases of C++ nodes, or later releases.

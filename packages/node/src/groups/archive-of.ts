@@ -1,9 +1,9 @@
 import { dirname, resolve } from 'node:path'
-import { isBucketAddress, openArchive } from '@bcos-ts/chain-data'
+import { isBucketAddress, openArchive } from '@bcos-ts/chain-data/internal'
 import type { Metrics } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
+import type { BlockArchive } from '@bcos-ts/storage-crud/internal/archive'
 import type { GroupSettings } from '../config/group-settings.ts'
 
 /** The archive of a group. A relative folder in `group.N.ini` starts at the folder of that file. With `suite`, it checks each block. */

@@ -1,6 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { Group } from '@bcos-ts/ledger'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import type { Group } from '@bcos-ts/ledger/internal'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type { GroupRegistry } from './group-registry.ts'
 
 /** Another group with the Ethereum chain id of this one. A group that does not run has the id of its genesis. */

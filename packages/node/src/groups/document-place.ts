@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
-import type { DocumentPlace } from '@bcos-ts/documents'
+import type { DocumentPlace } from '@bcos-ts/documents/internal'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupComponents } from './group-components.ts'
 

@@ -2,10 +2,14 @@
  * Creates the consensus engine of a group, and decides from which block it may vote.
  * @module
  */
-import { heightBeforeVoting, startsAt, votesFolder } from '@bcos-ts/chain-data'
-import { claimAbandonment } from '@bcos-ts/chain-data/internal'
-import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
-import { engineOf, type GroupInit, type PeerClock } from '@bcos-ts/ledger'
+import {
+  claimAbandonment,
+  heightBeforeVoting,
+  startsAt,
+  votesFolder,
+} from '@bcos-ts/chain-data/internal'
+import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus/internal'
+import { engineOf, type GroupInit, type PeerClock } from '@bcos-ts/ledger/internal'
 import type { BlockExecutor, BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
 import { InvalidPartsError } from '../errors.ts'
 import type { EngineHost } from '../parts/define-parts.ts'

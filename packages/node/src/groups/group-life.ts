@@ -3,8 +3,8 @@
  * operations.
  * @module
  */
-import { GroupCode } from '@bcos-ts/protocol'
-import type { ManagementResult } from '@bcos-ts/protocol/ports'
+import { GroupCode } from '@bcos-ts/protocol/internal'
+import type { ManagementResult } from '@bcos-ts/protocol/internal/ports'
 
 /** The text in `.group_status`. */
 export type GroupStatus = 'RUNNING' | 'STOPPING' | 'STOPPED' | 'DELETED'

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
-import { databaseOf } from '@bcos-ts/chain-data'
+import { databaseOf } from '@bcos-ts/chain-data/internal'
 import {
+  asError,
   assert,
   type Clock,
   Emitter,
@@ -11,16 +12,15 @@ import {
   type Startable,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
-import { asError } from '@bcos-ts/common/internal'
-import type { Group } from '@bcos-ts/ledger'
-import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import type { Group } from '@bcos-ts/ledger/internal'
+import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol/internal'
 import type {
   GroupChange,
   GroupManagement,
   ManagementResult,
   NewGroup,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { groupWithSameChainId } from './chain-ids.ts'
 import {

@@ -1,4 +1,4 @@
-import type { NewGroup } from '@bcos-ts/protocol/ports'
+import type { NewGroup } from '@bcos-ts/protocol/internal/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupStatus } from './group-life.ts'
 

@@ -2,10 +2,14 @@
  * Creates the clock, the pool, the synchronisation and the documents of a group from its settings.
  * @module
  */
-import { differenceKeeper, openSnapshots, votesFolder } from '@bcos-ts/chain-data'
-import { SoleSealerFiles } from '@bcos-ts/chain-data/internal'
-import { monotonicClock } from '@bcos-ts/common'
-import { createSyncedBlocks } from '@bcos-ts/consensus'
+import {
+  differenceKeeper,
+  openSnapshots,
+  SoleSealerFiles,
+  votesFolder,
+} from '@bcos-ts/chain-data/internal'
+import { monotonicClock } from '@bcos-ts/common/internal'
+import { createSyncedBlocks } from '@bcos-ts/consensus/internal'
 import { assertDocumentKey, DocumentFolder, GroupDocuments } from '@bcos-ts/documents'
 import { leastGas } from '@bcos-ts/executor'
 import {
@@ -19,8 +23,8 @@ import {
   type RunningTxPool,
   type SynchronizerComponents,
   type TxPoolComponents,
-} from '@bcos-ts/ledger'
-import { DEFAULT_RULES } from '@bcos-ts/protocol'
+} from '@bcos-ts/ledger/internal'
+import { DEFAULT_RULES } from '@bcos-ts/protocol/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { BlockStore, Synchronizer, TableStorage } from '@bcos-ts/protocol/ports'
 import { stateHashOf } from '../chain-crypto.ts'

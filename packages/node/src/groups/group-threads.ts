@@ -4,12 +4,16 @@ import {
   databaseOf,
   GroupBackups,
   type ThreadProgram,
-} from '@bcos-ts/chain-data'
+} from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
 import type { LanePool } from '@bcos-ts/executor'
 import type { BlockStore, TableStorage, TxPool } from '@bcos-ts/protocol/ports'
-import { type CallsParts, createThreadLanes, openCalls } from '@bcos-ts/workers'
-import { createProofThread } from '@bcos-ts/workers/internal'
+import {
+  type CallsParts,
+  createProofThread,
+  createThreadLanes,
+  openCalls,
+} from '@bcos-ts/workers/internal'
 import { threadEntry } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupData, Stage, ThreadData } from '../config/thread-data.ts'

@@ -1,10 +1,13 @@
 import { performance } from 'node:perf_hooks'
-import { warnOfOpenPermissions } from '@bcos-ts/chain-data'
-import { assertNoCppNode, continueCppNode } from '@bcos-ts/chain-data/internal'
+import {
+  assertNoCppNode,
+  continueCppNode,
+  warnOfOpenPermissions,
+} from '@bcos-ts/chain-data/internal'
 import { warningOfSharedTables } from '@bcos-ts/precompiled/internal'
 import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
 import { TransactionTimes } from '@bcos-ts/telemetry'
-import { laneClocks } from '@bcos-ts/workers'
+import { laneClocks } from '@bcos-ts/workers/internal'
 import { type Chain, openChain } from '../execution.ts'
 import type { GroupContext } from './group-components.ts'
 import type { StartedStorage } from './start-storage.ts'

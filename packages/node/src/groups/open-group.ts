@@ -4,8 +4,8 @@
  * @module
  */
 import { type Startable, stopAll } from '@bcos-ts/common'
-import { intrinsicGas } from '@bcos-ts/executor'
-import { createGroup, type Group } from '@bcos-ts/ledger'
+import { intrinsicGas } from '@bcos-ts/executor/internal'
+import { createGroup, type Group } from '@bcos-ts/ledger/internal'
 import { recordBlocks } from '@bcos-ts/telemetry'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'

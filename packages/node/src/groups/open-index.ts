@@ -1,5 +1,4 @@
-import { indexOf } from '@bcos-ts/chain-data'
-import { indexFilesIn } from '@bcos-ts/chain-data/internal'
+import { indexFilesIn, indexOf } from '@bcos-ts/chain-data/internal'
 import {
   chainSource,
   type ChainSourceInit,
@@ -8,7 +7,7 @@ import {
   type Indexer,
   indexFolder,
   type IndexerInit,
-} from '@bcos-ts/indexer'
+} from '@bcos-ts/indexer/internal'
 import type { BlockStore, StoreCipher } from '@bcos-ts/protocol/ports'
 import type { StorageWithHistory } from '@bcos-ts/storage-crud/history'
 import type { GroupSettings } from '../config/group-settings.ts'

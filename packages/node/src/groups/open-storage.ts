@@ -8,22 +8,22 @@ import {
   databaseOf,
   groupVotes,
   historyOf,
+  isEmbedded,
   lockData,
   OtherPartsError,
   recordedParts,
   recordParts,
   rowsOf,
   withBinaryLog,
-} from '@bcos-ts/chain-data'
-import { isEmbedded } from '@bcos-ts/chain-data/internal'
+} from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
-import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol'
+import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol/internal'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
 import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
-import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
-import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
+import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud/internal'
+import { archivedStorage } from '@bcos-ts/storage-crud/internal/archive'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'

@@ -1,6 +1,6 @@
 import { importCppNode } from '@bcos-ts/chain-data/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
-import { type AboutNode, WorkerGroup } from '@bcos-ts/workers'
+import { type AboutNode, WorkerGroup } from '@bcos-ts/workers/internal'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import type { OwnThreadData } from '../config/thread-data.ts'

@@ -2,10 +2,10 @@
  * Temporary reasons why the data of a group cannot be written: a full disk, or a database server that does not answer.
  * @module
  */
-import { whyNoRoom } from '@bcos-ts/chain-data'
+import { whyNoRoom } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
-import type { GroupInit } from '@bcos-ts/ledger'
-import { diskRefusalOf } from '@bcos-ts/storage-crud/level'
+import type { GroupInit } from '@bcos-ts/ledger/internal'
+import { diskRefusalOf } from '@bcos-ts/storage-crud/internal/level'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { inspectDatabase } from '../parts/database-storage.ts'
 import type { GroupContext } from './group-components.ts'

@@ -5,10 +5,10 @@ import {
   createRpbftEngine,
   type VrfProver,
   type PbftOptions,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { vrfProve, vrfPublicKey } from '@bcos-ts/crypto/vrf'
-import type { ConsensusType } from '@bcos-ts/protocol'
+import type { ConsensusType } from '@bcos-ts/protocol/internal'
 import type { GroupConfig } from '../config/group-config.ts'
 import { FeatureNotOfferedError } from '../errors.ts'
 import type { EnginePart } from './define-parts.ts'

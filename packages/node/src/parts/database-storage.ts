@@ -3,16 +3,16 @@
  * @module
  */
 import type { NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { ReportDatabase, StorageEngine } from '@bcos-ts/protocol/ports'
+import type { ReportDatabase, StorageEngine } from '@bcos-ts/protocol/internal/ports'
 import { serverEngine, type ServerKind } from '@bcos-ts/storage-crud/server'
-import { inspectMongoDatabase, mongoKind, mongoReports } from '@bcos-ts/storage-mongodb'
+import { inspectMongoDatabase, mongoKind, mongoReports } from '@bcos-ts/storage-mongodb/internal'
 import {
   type DatabaseAddress,
   type DatabaseState,
   inspectDatabase as inspect,
   sqlKind,
   sqlReports,
-} from '@bcos-ts/storage-sql'
+} from '@bcos-ts/storage-sql/internal'
 import { threadEntry } from '../chain-crypto.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 

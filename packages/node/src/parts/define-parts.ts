@@ -15,7 +15,7 @@ import type { PbftHost } from '@bcos-ts/consensus'
 import type { InterpreterInit } from '@bcos-ts/evm-adapter'
 import type { NativeContract } from '@bcos-ts/precompiled'
 import type { ConsensusEngine, StorageEngine, VirtualMachine } from '@bcos-ts/protocol/ports'
-import type { OwnMethods } from '@bcos-ts/rpc'
+import type { OwnMethods } from '@bcos-ts/rpc/internal'
 import type { GroupSettings } from '../config/group-settings.ts'
 
 /** What an engine needs from the node. */

@@ -1,5 +1,13 @@
-import { type Logger, messageOf, type Metrics, type Timers } from '@bcos-ts/common'
-import { asError, catchRejection, guardedLogger, guardedMetrics } from '@bcos-ts/common/internal'
+import {
+  asError,
+  catchRejection,
+  guardedLogger,
+  guardedMetrics,
+  type Logger,
+  messageOf,
+  type Metrics,
+  type Timers,
+} from '@bcos-ts/common/internal'
 
 interface Parts {
   readonly timers: Timers

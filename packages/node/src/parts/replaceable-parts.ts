@@ -2,7 +2,7 @@
  * Parts of a group as functions. Functions cannot enter another thread: see `defineParts` for parts that can.
  * @module
  */
-import type { DataEncryption } from '@bcos-ts/chain-data'
+import type { DataEncryption } from '@bcos-ts/chain-data/internal'
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
 import type { InterpreterInit } from '@bcos-ts/evm-adapter'

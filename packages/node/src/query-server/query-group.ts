@@ -2,7 +2,6 @@ import { assert, type Logger, type Startable, systemTimers } from '@bcos-ts/comm
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { syncWithoutPeers } from '@bcos-ts/protocol/internal/parts'
-import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 import type {
   CallRequest,
   CallResult,
@@ -11,10 +10,11 @@ import type {
   GroupService,
   Synchronizer,
   TxPool,
-} from '@bcos-ts/protocol/ports'
-import { readOnlyStorage } from '@bcos-ts/storage-crud'
-import { archivedStorage, type BlockArchive } from '@bcos-ts/storage-crud/archive'
-import { createServerView, type ServerView } from '@bcos-ts/storage-crud/server'
+} from '@bcos-ts/protocol/internal/ports'
+import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
+import { readOnlyStorage } from '@bcos-ts/storage-crud/internal'
+import { archivedStorage, type BlockArchive } from '@bcos-ts/storage-crud/internal/archive'
+import { createServerView, type ServerView } from '@bcos-ts/storage-crud/internal/server'
 import { openCalls } from '@bcos-ts/workers'
 import type { ChainContracts } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'

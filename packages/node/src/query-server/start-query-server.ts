@@ -3,7 +3,7 @@
  * machines too. They need no keys of the chain, and protect their port as the node does.
  * @module
  */
-import { createDataEncryption, requestDataKey } from '@bcos-ts/chain-data'
+import { createDataEncryption, requestDataKey } from '@bcos-ts/chain-data/internal'
 import {
   every,
   type Logger,
@@ -12,13 +12,13 @@ import {
   startAll,
   stopAll,
   systemTimers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
 import { healthProbes } from '@bcos-ts/telemetry/internal'
 import { PrometheusMetrics, scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
-import { serviceOfGroups } from '@bcos-ts/workers'
+import { serviceOfGroups } from '@bcos-ts/workers/internal'
 import { contractsOfParts } from '../chain-crypto.ts'
 import { versionOf } from '../create-node.ts'
 import { NothingToServeError } from '../errors.ts'

@@ -1,8 +1,13 @@
 import { hostname } from 'node:os'
-import { createDataEncryption } from '@bcos-ts/chain-data'
-import { systemClock, systemRandom, systemTimers, type WorkerChannel } from '@bcos-ts/common'
-import { plannedCores } from '@bcos-ts/common/threads'
-import { type BatchSuite, inlineSignatureBatches } from '@bcos-ts/crypto'
+import { createDataEncryption } from '@bcos-ts/chain-data/internal'
+import {
+  systemClock,
+  systemRandom,
+  systemTimers,
+  type WorkerChannel,
+} from '@bcos-ts/common/internal'
+import { plannedCores } from '@bcos-ts/common/internal/threads'
+import { type BatchSuite, inlineSignatureBatches } from '@bcos-ts/crypto/internal'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { TraceExporter } from '@bcos-ts/telemetry'
@@ -14,7 +19,7 @@ import {
   type OpenedGroup,
   serveGroup,
   serviceOfGroups,
-} from '@bcos-ts/workers'
+} from '@bcos-ts/workers/internal'
 import type { OwnThreadData } from '../config/thread-data.ts'
 import type { GroupComponents } from '../groups/group-components.ts'
 import { openGroup } from '../groups/open-group.ts'

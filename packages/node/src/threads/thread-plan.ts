@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { plannedCores } from '@bcos-ts/common/threads'
+import { plannedCores } from '@bcos-ts/common/internal/threads'
 
 /** With fewer cores, the messages between threads cost more than a group gains. */
 const PIPELINE_CORES = 4

@@ -1,7 +1,11 @@
 /** Code that an account calls, pays or delegates to cannot use its permissions to administer the group. */
-import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
-import { type Address, GROUP_MEMBERS_ADDRESS, TransactionStatus as Status } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
+import {
+  type Address,
+  GROUP_MEMBERS_ADDRESS,
+  TransactionStatus as Status,
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { describe, expect, it } from 'vitest'
 import { assembled } from '../memory-chain.ts'
 import { always, at, callData, forwarder } from './code.ts'

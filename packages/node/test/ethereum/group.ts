@@ -1,9 +1,9 @@
 /** A group with the extension, mined by hand. Every block runs serially, in lanes and on ethereumjs, which must agree. */
 import { deepStrictEqual, equal } from 'node:assert/strict'
-import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
 import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
-import { createBlockExecutor, type LaneComponents } from '@bcos-ts/executor'
+import { createBlockExecutor, type LaneComponents } from '@bcos-ts/executor/internal'
 import { chainContracts } from '@bcos-ts/node'
 import {
   type Address,
@@ -15,10 +15,15 @@ import {
   signTransaction,
   type Transaction,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import { decodeErrorText } from '@bcos-ts/protocol/abi'
-import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
-import type { BlockExecutor, BlockStore, VirtualMachine, WorkWatch } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
+import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
+import type {
+  BlockExecutor,
+  BlockStore,
+  VirtualMachine,
+  WorkWatch,
+} from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { ClosedChain, type ClosedChainInit, type Party, partyOf, suites } from '../closed-chain.ts'
 import { inlineLanes } from '../inline-lanes.ts'

@@ -9,8 +9,8 @@ import {
   publicViewingKey,
   TransferProofs,
 } from '@bcos-ts/privacy'
-import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import type { Party } from '../closed-chain.ts'
 import { callData, forwarder } from './code.ts'

@@ -1,6 +1,6 @@
 /** The group compares each block, its notes and its work with serial execution. */
 import type { Address } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { partyOf } from '../closed-chain.ts'

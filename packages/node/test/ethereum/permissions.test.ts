@@ -1,6 +1,7 @@
 /** Permissions, freezing, closed groups, tables and money, for both kinds of transactions. */
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { leastGas } from '@bcos-ts/executor'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   GROUP_MEMBERS_ADDRESS,
@@ -8,9 +9,8 @@ import {
   type Transaction,
   TransactionStatus as Status,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { decodeAbi } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { describe, expect, it } from 'vitest'
 import type { Party } from '../closed-chain.ts'
 import { assembled, deployer, suite } from '../memory-chain.ts'

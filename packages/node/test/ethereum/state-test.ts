@@ -16,14 +16,14 @@ import {
   type LogEntry,
   SystemTableName,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   enableEthereum,
   ETHEREUM_ACCOUNTS,
   EthereumTransaction,
   GAS_PRICE_KEY,
   isSkipped,
-} from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal/ethereum'
 import type {
   NativeContracts,
   StateTables,

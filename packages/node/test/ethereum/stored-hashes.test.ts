@@ -1,6 +1,6 @@
 /** Stored chains contain these results, so no release may change them. */
 import { toHex } from '@bcos-ts/common'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { expect, it } from 'vitest'
 import { deployer } from '../memory-chain.ts'
 import { at, callData, FACTORY, forwarder, RETURN_TOP } from './code.ts'

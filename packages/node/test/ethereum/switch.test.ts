@@ -6,7 +6,7 @@ import {
   encodeExtensionProposal,
   extensionDigest,
   GROUP_MEMBERS_ADDRESS,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import { assembled, deployer, suite } from '../memory-chain.ts'
 import { at, callData, FACTORY, forwarder, RETURN_TOP } from './code.ts'

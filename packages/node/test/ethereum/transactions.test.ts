@@ -1,8 +1,8 @@
 /** Where transactions of a group with the extension differ from those of Ethereum, which the state tests cover. */
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { leastGas } from '@bcos-ts/executor'
-import { TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { describe, expect, it } from 'vitest'
 import { assembled, deployer } from '../memory-chain.ts'
 import { at, callData, FACTORY, forwarder, RETURN_TOP, withLabels } from './code.ts'

@@ -1,8 +1,8 @@
 /** With the extension `work_receipts`, a transaction above the limit of work fails, and its account goes on. */
 import { fromHex } from '@bcos-ts/common'
-import { completeProposal } from '@bcos-ts/consensus/wire'
+import { completeProposal } from '@bcos-ts/consensus/internal/wire'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { describe, expect, it } from 'vitest'
 import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
 import { effectivePrice } from '../../../rpc/src/ethereum/listed-block.ts'

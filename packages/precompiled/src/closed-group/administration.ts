@@ -2,7 +2,7 @@
  * The administrative functions of 2.x in a closed group, where a call is a vote (protocol/closed-groups §4).
  * @module
  */
-import { type Address, type ClosedGroup, rightsKey } from '@bcos-ts/protocol'
+import { type Address, type ClosedGroup, rightsKey } from '@bcos-ts/protocol/internal'
 import {
   CodeWord,
   type NativeContract,

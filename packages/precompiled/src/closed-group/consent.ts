@@ -5,7 +5,12 @@
  * only from its signer, whose transaction is recent and names the group, or by vote.
  * @module
  */
-import { type Address, EXTENSION_KEYS, type GroupMember, ResultCode } from '@bcos-ts/protocol'
+import {
+  type Address,
+  EXTENSION_KEYS,
+  type GroupMember,
+  ResultCode,
+} from '@bcos-ts/protocol/internal'
 import {
   consentedKeyOf,
   decodeMandate,

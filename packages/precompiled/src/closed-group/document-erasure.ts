@@ -9,7 +9,7 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import {
   awaitedRegulators,
   DocumentKey as Key,

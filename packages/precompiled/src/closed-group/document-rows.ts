@@ -3,8 +3,8 @@
  * @module
  */
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
-import { type Address, ResultCode } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import {
   currentRecord,
   decodeDocumentRecord,

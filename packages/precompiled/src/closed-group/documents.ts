@@ -3,7 +3,7 @@
  * @module
  */
 import { type ByteText, toHex } from '@bcos-ts/common'
-import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import {
   decodeDocumentLimits,

@@ -3,6 +3,7 @@
  * @module
  */
 import { equalBytes, fromHex } from '@bcos-ts/common'
+import { selectorOf } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   CLOSED_GROUP_KEY,
@@ -14,13 +15,12 @@ import {
   GROUP_MEMBERS_ADDRESS,
   refusalOfSender,
   rightsKey,
-} from '@bcos-ts/protocol'
-import { selectorOf } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal/documents'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { retirementOf } from '@bcos-ts/protocol/internal/groups'
-import type { GroupGate, NativeContext, SuccessorCall } from '@bcos-ts/protocol/ports'
+import type { GroupGate, NativeContext, SuccessorCall } from '@bcos-ts/protocol/internal/ports'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
 import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'

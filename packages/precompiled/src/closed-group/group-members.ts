@@ -12,7 +12,7 @@ import {
   type GroupMember,
   ResultCode,
   rightsKey,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { hasVersion2, mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'

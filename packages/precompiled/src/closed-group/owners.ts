@@ -10,7 +10,7 @@
  * - A successor is not retired when it is named, so no line of successors is a circle.
  * @module
  */
-import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   encodeOwnership,
   mayWrite,

@@ -11,7 +11,7 @@ import {
   decodeClosedGroup,
   encodeClosedGroup,
   SystemTableName,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { NODE_KEY, NodeType } from '../contracts/consensus.ts'
 import { fieldOf, newRow, systemTable, where } from '../contracts/rows.ts'

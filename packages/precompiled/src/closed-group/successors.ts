@@ -4,8 +4,8 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { type Address, type CryptoSuite, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { type Address, type CryptoSuite, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { NativeNumber, SUCCESSOR_CALL } from '@bcos-ts/protocol/internal/contracts'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import {
@@ -16,7 +16,7 @@ import {
   REPLACED_MEMBERS_KEY,
   retirementOf,
 } from '@bcos-ts/protocol/internal/groups'
-import type { SuccessorCall } from '@bcos-ts/protocol/ports'
+import type { SuccessorCall } from '@bcos-ts/protocol/internal/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import type { NativeContract } from '../framework/declaration.ts'
 import { readArgument } from '../framework/decode-arguments.ts'

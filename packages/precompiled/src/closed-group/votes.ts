@@ -3,7 +3,7 @@
  * @module
  */
 import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
-import { type Address, type ClosedGroup, ResultCode, rightsKey } from '@bcos-ts/protocol'
+import { type Address, type ClosedGroup, ResultCode, rightsKey } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { hasOwnership } from '../ownership.ts'

@@ -4,8 +4,8 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, SystemTableName } from '@bcos-ts/protocol'
-import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
+import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
+import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { fieldOf, newRow, systemTable, where } from './rows.ts'
 

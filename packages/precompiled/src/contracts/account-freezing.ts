@@ -3,7 +3,7 @@
  * only after it has deployed a contract or received gas. With the extension `ethereum` or `ownership`, every address without a contract is an account.
  * @module
  */
-import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { hasOwnership } from '../ownership.ts'
 import { isCommitteeMember, isOfCommittee, prefixed } from './access-rows.ts'

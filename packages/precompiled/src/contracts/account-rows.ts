@@ -3,9 +3,15 @@
  * the caller's permission has already been checked.
  * @module
  */
-import { bytesToText, type ByteText, EMPTY_BYTES, textToBytes, toHex } from '@bcos-ts/common'
-import { accountTable, type Address } from '@bcos-ts/protocol'
-import { delegateIn } from '@bcos-ts/protocol/ethereum'
+import {
+  bytesToText,
+  type ByteText,
+  EMPTY_BYTES,
+  textToBytes,
+  toHex,
+} from '@bcos-ts/common/internal'
+import { accountTable, type Address } from '@bcos-ts/protocol/internal'
+import { delegateIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { fieldOf, firstRow, newRow, ownTable, putRow, where } from './rows.ts'

@@ -3,17 +3,17 @@
  * @module
  */
 import { assert, utf8 } from '@bcos-ts/common'
-import { type Address, CLOSED_GROUP_KEY, SystemTableName } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { type Address, CLOSED_GROUP_KEY, SystemTableName } from '@bcos-ts/protocol/internal'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import {
   BALANCES_ADDRESS,
   ETHEREUM_ACCOUNTS,
   formerGasPriceKey,
   GAS_PRICE_KEY,
   TOTAL_SUPPLY_KEY,
-} from '@bcos-ts/protocol/ethereum'
-import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import type { NativeBalances, TableDefinition } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ethereum'
+import type { NativeBalances, TableDefinition } from '@bcos-ts/protocol/internal/ports'
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

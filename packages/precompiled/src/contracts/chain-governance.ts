@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { Entry, StateTables } from '@bcos-ts/protocol/ports'

@@ -3,10 +3,10 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { accountTable, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { accountTable, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import type { Entry, NativeContext } from '@bcos-ts/protocol/internal/ports'
 import { compactJson } from '@bcos-ts/protocol/json'
-import type { Entry, NativeContext } from '@bcos-ts/protocol/ports'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { accessTable, isCommitteeMember, prefixed } from './access-rows.ts'

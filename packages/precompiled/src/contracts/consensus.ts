@@ -2,8 +2,8 @@
  * Consensus 0x1003 (protocol/system-contracts §4): sealers and observers of the group.
  * @module
  */
-import { type ByteText, isHex } from '@bcos-ts/common'
-import { type NodeId, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { type ByteText, isHex } from '@bcos-ts/common/internal'
+import { type NodeId, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
 import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'

@@ -2,7 +2,7 @@
  * ContractLifeCycle 0x1007 (protocol/system-contracts §8): freezes and unfreezes contracts, and manages their managers.
  * @module
  */
-import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Table } from '@bcos-ts/protocol/ports'
 import { builtIn, MANAGES_CONTRACT } from '../framework/built-in-function.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { ResultCode, SystemTableName, userTable } from '@bcos-ts/protocol'
+import { ResultCode, SystemTableName, userTable } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Condition, Entry, Table } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'

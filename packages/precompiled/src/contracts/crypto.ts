@@ -3,7 +3,7 @@
  * @module
  */
 import { bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn } from '../framework/built-in-function.ts'
 import type { NativeContract, NativeFrame } from '../framework/declaration.ts'

@@ -3,9 +3,9 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { ResultCode, userTable } from '@bcos-ts/protocol'
+import { ResultCode, userTable } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { NOT_AUTHORIZED, type Table, type TableDefinition } from '@bcos-ts/protocol/ports'
+import { NOT_AUTHORIZED, type Table, type TableDefinition } from '@bcos-ts/protocol/internal/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

@@ -2,7 +2,7 @@
  * GasChargeManage 0x1009 (protocol/system-contracts §10): chargers, appointed by the committee, give gas to accounts.
  * @module
  */
-import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { builtIn, BY_APPOINTEE, BY_VOTE } from '../framework/built-in-function.ts'

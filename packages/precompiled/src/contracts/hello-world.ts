@@ -3,7 +3,7 @@
  * it.
  * @module
  */
-import { ResultCode, userTable } from '@bcos-ts/protocol'
+import { ResultCode, userTable } from '@bcos-ts/protocol/internal'
 import type { Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { capacityOf, fieldOf, newRow, ownTable } from './rows.ts'

@@ -2,9 +2,9 @@
  * KVTableFactory 0x1010 (protocol/system-contracts §11): creates and opens tables with one row per key.
  * @module
  */
-import { ResultCode, userTable } from '@bcos-ts/protocol'
+import { ResultCode, userTable } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { NOT_AUTHORIZED } from '@bcos-ts/protocol/ports'
+import { NOT_AUTHORIZED } from '@bcos-ts/protocol/internal/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

@@ -2,8 +2,8 @@
  * KVTable (protocol/tables §2): an open table with one row per key.
  * @module
  */
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { NOT_AUTHORIZED, type Table } from '@bcos-ts/protocol/ports'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { NOT_AUTHORIZED, type Table } from '@bcos-ts/protocol/internal/ports'
 import { functionsOf, type NativeObject } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { entryObject } from './entry.ts'

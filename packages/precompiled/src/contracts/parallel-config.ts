@@ -3,7 +3,12 @@
  * @module
  */
 import { type ByteText, textToBytes } from '@bcos-ts/common'
-import { type Address, parallelTable, ResultCode, type VersionRules } from '@bcos-ts/protocol'
+import {
+  type Address,
+  parallelTable,
+  ResultCode,
+  type VersionRules,
+} from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'

@@ -2,7 +2,7 @@
  * Conflict keys of Solidity contracts, from their declarations in ParallelConfig (protocol/parallel-execution §1).
  * @module
  */
-import { type Address, parallelTable, type VersionRules } from '@bcos-ts/protocol'
+import { type Address, parallelTable, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES, selectorNumber } from '../framework/dispatch.ts'

@@ -10,10 +10,10 @@ import {
   SystemTableName,
   userTable,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import { compactJson } from '@bcos-ts/protocol/json'
-import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
 import { builtIn, BY_VOTE, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { lowerCase, parseAddress } from '../text.ts'

@@ -2,7 +2,7 @@
  * Paillier 0x5003, GroupSig 0x5004 and RingSig 0x5005 (protocol/privacy): pure functions without access rules.
  * @module
  */
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn } from '../framework/built-in-function.ts'
 import { CodeWord, type NativeContract } from '../framework/declaration.ts'

@@ -10,7 +10,7 @@ import type {
   Table,
   TableDefinition,
   Writer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuseAsStorage } from '../framework/refusal.ts'
 

@@ -3,10 +3,10 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { ResultCode, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import { ResultCode, SystemTableName, type VersionRules } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import type { StateTables, Writer } from '@bcos-ts/protocol/ports'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
+import type { StateTables, Writer } from '@bcos-ts/protocol/internal/ports'
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { parseSigned } from '../numbers.ts'

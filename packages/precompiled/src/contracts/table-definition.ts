@@ -4,7 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { userTable, type VersionRules } from '@bcos-ts/protocol'
+import { userTable, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { trim } from '../text.ts'
 import { FIELD_NAME_BYTES_MAX, FIELD_NAMES_BYTES_MAX } from './limits.ts'

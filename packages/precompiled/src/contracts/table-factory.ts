@@ -2,9 +2,9 @@
  * TableFactory 0x1001 (protocol/system-contracts §2): creates and opens application tables.
  * @module
  */
-import { ResultCode, userTable, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ResultCode, userTable, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { TABLE_EXISTS } from '@bcos-ts/protocol/ports'
+import { TABLE_EXISTS } from '@bcos-ts/protocol/internal/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract } from '../framework/declaration.ts'
 import { refuseAsStorage } from '../framework/refusal.ts'

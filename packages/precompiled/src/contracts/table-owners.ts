@@ -2,8 +2,8 @@
  * The extension `table_owners` (protocol/table-owners): a table belongs to the account or contract that has created it.
  * @module
  */
-import { EXTENSION_KEYS, userTable } from '@bcos-ts/protocol'
-import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
+import { EXTENSION_KEYS, userTable } from '@bcos-ts/protocol/internal'
+import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import { readValue, writeValue } from '../closed-group/stored.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import { fromHex, toHex } from '@bcos-ts/common'
-import { accountTable, type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { accountTable, type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { Administration, NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'

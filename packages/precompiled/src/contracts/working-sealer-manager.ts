@@ -2,8 +2,8 @@
  * WorkingSealerManager 0x1011 (protocol/system-contracts §12): replaces working sealers of an rPBFT chain by random selection.
  * @module
  */
-import { type ByteText, bytesToBigInt, fromHex, isHex, toHex, utf8 } from '@bcos-ts/common'
-import { type NodeId, sortNodeIds, SystemTableName } from '@bcos-ts/protocol'
+import { type ByteText, bytesToBigInt, fromHex, isHex, toHex, utf8 } from '@bcos-ts/common/internal'
+import { type NodeId, sortNodeIds, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Table } from '@bcos-ts/protocol/ports'
 import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'

@@ -1,4 +1,4 @@
-import { accountTable } from '@bcos-ts/protocol'
+import { accountTable } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 

@@ -2,9 +2,9 @@
  * Checks the values that a custom contract hands to the node. Each check throws a {@link Mistake}.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import { NOT_AUTHORIZED } from '@bcos-ts/protocol/ports'
+import { NOT_AUTHORIZED } from '@bcos-ts/protocol/internal/ports'
 import { CodeWord } from '../framework/declaration.ts'
 import type { ElementaryType, OutputParameter } from '../framework/signature.ts'
 import { Mistake } from './mistake.ts'

@@ -1,18 +1,18 @@
 import { Buffer } from 'node:buffer'
 import { textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { Entry } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { newRow } from '../contracts/rows.ts'
+import type { NativeFrame } from '../framework/declaration.ts'
 import {
   CodeWord,
   createNativeContracts,
   native,
   nativeAddress,
-  type NativeFrame,
-  newRow,
   ownTable,
   refuse,
 } from '../index.ts'

@@ -1,7 +1,7 @@
 import { createLogger, type LogRecord } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { expect, it } from 'vitest'
 import { createNativeContracts, helloWorld, nativeAddress } from '../index.ts'

@@ -5,7 +5,7 @@
  */
 /// <reference types="node" />
 import type { AsyncHook } from 'node:async_hooks'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 
 export function warnOfLateFailure(place: string, error: unknown): void {
   process.emitWarning(`native contract ${place} failed after its call: ${messageOf(error)}`)

@@ -1,11 +1,11 @@
-import { isUserTable } from '@bcos-ts/protocol'
+import { isUserTable } from '@bcos-ts/protocol/internal'
 import {
   type Entry,
   type NativeContext,
   type NativeOutcome,
   NOT_AUTHORIZED,
   type StateTables,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { NOTE_OWN_TABLE } from '../contracts/rows.ts'
 import { isFatal } from '../framework/refusal.ts'
 import { Mistake } from './mistake.ts'

@@ -11,7 +11,7 @@ import {
   type DecodedAbiValue,
   encodeAbi,
   parseAbiType,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 
 /** A value or some data do not have the declared type. */
 class Mismatch extends Error {}

@@ -13,7 +13,7 @@ import {
   encodeAbi,
   parseAbiType,
   signatureOf,
-} from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import { Codec, fieldsOf, toAbi } from './codec.ts'
 
 const WORD = 32

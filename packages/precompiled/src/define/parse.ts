@@ -3,8 +3,8 @@
  * at compile time.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
-import { type AbiItem, type AbiParameter, parseAbiType } from '@bcos-ts/protocol/abi'
+import { messageOf } from '@bcos-ts/common/internal'
+import { type AbiItem, type AbiParameter, parseAbiType } from '@bcos-ts/protocol/internal/abi'
 import { InvalidDeclarationError } from '../errors.ts'
 import type { Mutability } from '../framework/signature.ts'
 

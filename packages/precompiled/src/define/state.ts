@@ -4,7 +4,7 @@
  * @module
  */
 import { fromHex, toHex } from '@bcos-ts/common'
-import { ResultCode } from '@bcos-ts/protocol'
+import { ResultCode } from '@bcos-ts/protocol/internal'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { newRow, ownTable, putRow } from '../contracts/rows.ts'
 import { Mistake } from '../custom/mistake.ts'

@@ -6,7 +6,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { Address, ExtensionName, VersionRules } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/ports'
+import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/internal/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
   type ArgumentsOf,

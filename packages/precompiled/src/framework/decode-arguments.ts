@@ -3,8 +3,8 @@
  * values, and the call continues. Offsets and lengths are truncated to 64 bits, and their sums overflow.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import { recentTextAt } from './recent-texts.ts'
 import type { ArgumentValue, ElementaryType, InputParameter } from './signature.ts'

@@ -1,5 +1,5 @@
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import type { NativeContext } from '@bcos-ts/protocol/ports'
+import type { NativeContext } from '@bcos-ts/protocol/internal/ports'
 import { InvalidDeclarationError } from '../errors.ts'
 import type { FunctionTable, NativeFunction } from './declaration.ts'
 

@@ -1,4 +1,10 @@
-import { allocBytes, bigIntToBytes, EMPTY_BYTES, textToBytes, writeHex } from '@bcos-ts/common'
+import {
+  allocBytes,
+  bigIntToBytes,
+  EMPTY_BYTES,
+  textToBytes,
+  writeHex,
+} from '@bcos-ts/common/internal'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { lastDigitsOf, nativeAddress } from './address.ts'
 import { CodeWord, type NativeFunction, type NativeResult } from './declaration.ts'

@@ -1,5 +1,9 @@
-import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol'
-import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
+import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol/internal'
+import type {
+  NativeContext,
+  NativeContracts,
+  NativeSession,
+} from '@bcos-ts/protocol/internal/ports'
 import { isAdministrative } from '../closed-group/administration.ts'
 import { Gate } from '../closed-group/gate.ts'
 import { ethereumBalances } from '../contracts/balances.ts'

@@ -1,4 +1,4 @@
-import { type ByteText, InvariantViolation, isBcosError } from '@bcos-ts/common'
+import { type ByteText, InvariantViolation, isBcosError } from '@bcos-ts/common/internal'
 import type { VersionRules } from '@bcos-ts/protocol'
 
 /** Message of all failures without their own (protocol/native-contracts §6). */

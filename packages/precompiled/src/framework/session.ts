@@ -1,20 +1,19 @@
-import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { assert, bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
   type ExtensionName,
   GROUP_MEMBERS_ADDRESS,
   hasExtension,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   NativeCall,
   NativeContext,
   NativeOutcome,
   NativeSession,
   SuccessorCall,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { runByVote } from '../closed-group/administration.ts'
 import { documents } from '../closed-group/documents.ts'
 import type { Gate } from '../closed-group/gate.ts'

@@ -12,8 +12,8 @@ import {
   fromHex,
   textToBytes,
   toHex,
-} from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   AMOUNTS_BYTES,
   AT,

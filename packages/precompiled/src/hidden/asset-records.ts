@@ -4,8 +4,8 @@
  * @module
  */
 import { type ByteText, fromHex, textToBytes, toHex, utf8 } from '@bcos-ts/common'
-import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Entry, TableDefinition } from '@bcos-ts/protocol/ports'
 import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'

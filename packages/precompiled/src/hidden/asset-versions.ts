@@ -4,7 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { fieldOf, newRow, ownTable, putRow, systemTable } from '../contracts/rows.ts'
 import type { NativeFrame } from '../framework/declaration.ts'

@@ -3,7 +3,7 @@
  * prediction only costs time, because the contract builds its own claim from the state in which it runs.
  * @module
  */
-import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
+import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { AMOUNTS_BYTES } from '@bcos-ts/protocol/internal/hidden'

@@ -4,7 +4,7 @@
  * @module
  */
 import { type ByteText, fromHex, textToBytes, toHex } from '@bcos-ts/common'
-import { type Address, CLOSED_GROUP_KEY, ResultCode, rightsKey } from '@bcos-ts/protocol'
+import { type Address, CLOSED_GROUP_KEY, ResultCode, rightsKey } from '@bcos-ts/protocol/internal'
 import { giverOf, REQUIRED_AUDITORS_KEY } from '@bcos-ts/protocol/internal/groups'
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'

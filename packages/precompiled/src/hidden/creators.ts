@@ -3,7 +3,7 @@
  * @module
  */
 import { type ByteText, fromHex, textToBytes, toHex } from '@bcos-ts/common'
-import { accountTable, type Address, EXTENSION_KEYS } from '@bcos-ts/protocol'
+import { accountTable, type Address, EXTENSION_KEYS } from '@bcos-ts/protocol/internal'
 import { actingAccount } from '@bcos-ts/protocol/internal/groups'
 import { fieldOf } from '../contracts/rows.ts'
 import { committedConfig } from '../contracts/system-config.ts'

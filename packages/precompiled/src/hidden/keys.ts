@@ -23,7 +23,7 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
-import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
 import { systemTable } from '../contracts/rows.ts'

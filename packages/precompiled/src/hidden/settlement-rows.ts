@@ -2,8 +2,13 @@
  * Rows of the extension `hidden_settlement` (protocol/hidden-settlement §7). Without it, nothing here opens a table.
  * @module
  */
-import { type ByteText, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
-import { type Address, EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type ByteText, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
+import {
+  type Address,
+  EXTENSION_KEYS,
+  SystemTableName,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import type { StateTables, TableDefinition } from '@bcos-ts/protocol/ports'
 import { fieldOf, newRow, ownTable, putRow } from '../contracts/rows.ts'
 import { committedConfig } from '../contracts/system-config.ts'

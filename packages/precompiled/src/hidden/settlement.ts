@@ -2,9 +2,9 @@
  * The functions that the extension `hidden_settlement` adds to HiddenAsset 0x4002 (protocol/hidden-settlement).
  * @module
  */
-import { concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { removeAllManagers } from '../contracts/account-rows.ts'
 import { assertUnrestricted } from '../contracts/unmanaged-contracts.ts'
 import { builtIn, BY_OWN_VOTE } from '../framework/built-in-function.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type ParsedJson, readJson as readTolerantly } from '@bcos-ts/protocol/json-reader'
+import { type ParsedJson, readJson as readTolerantly } from '@bcos-ts/protocol/internal/json-reader'
 import { refuse } from '../framework/refusal.ts'
 
 /** The first value of a text, or `undefined` for invalid text. Fails for more than 1000 levels. */

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { quoteJson } from '@bcos-ts/protocol/json'
+import { quoteJson } from '@bcos-ts/protocol/internal/json'
 
 /** Rows in the styled form, which is faster than `styledJson` of objects. */
 export function styledRows(

@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
-import { ZERO_HASH } from '@bcos-ts/protocol'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import type { StandaloneContract } from '@bcos-ts/protocol/internal/parts'
 import type { NativeContracts } from '@bcos-ts/protocol/ports'
 import { exceptionText } from '../custom/mistake.ts'

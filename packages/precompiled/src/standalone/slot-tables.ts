@@ -14,7 +14,7 @@ import {
   type StateTables,
   type Table,
   TABLE_EXISTS,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 const WORD_DIGITS = 64
 const EXISTS_SLOT = 0n

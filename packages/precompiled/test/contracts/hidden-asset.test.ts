@@ -9,8 +9,8 @@ import {
   readHiddenPayment,
   signLinkable,
   TransferProofs,
-} from '@bcos-ts/privacy'
-import { withHiddenTransfers } from '@bcos-ts/protocol'
+} from '@bcos-ts/privacy/internal'
+import { withHiddenTransfers } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { hiddenTransferContracts, nativeAddress, solidityOf } from '../../src/index.ts'
 import { Calls } from '../calls.ts'

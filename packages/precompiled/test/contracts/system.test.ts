@@ -1,11 +1,11 @@
-import { accountTable, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
+import { accountTable, ResultCode, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { cns } from '../../src/contracts/cns.ts'
 import { consensus } from '../../src/contracts/consensus.ts'
 import { permission } from '../../src/contracts/permission.ts'
 import { systemConfig } from '../../src/contracts/system-config.ts'
-import { type NativeContract, ResultCode } from '../../src/index.ts'
+import type { NativeContract } from '../../src/index.ts'
 import { ALICE, BOB, Calls } from '../calls.ts'
 import { World } from '../world.ts'
 

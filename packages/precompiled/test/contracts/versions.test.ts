@@ -1,6 +1,6 @@
 /** What native contracts of older chains do otherwise; recorded chains of each version are replayed in `node`. */
-import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
-import { accountTable, ResultCode, SystemTableName, versionRules } from '@bcos-ts/protocol'
+import { EMPTY_BYTES, toHex } from '@bcos-ts/common/internal'
+import { accountTable, ResultCode, SystemTableName, versionRules } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { chainGovernance } from '../../src/contracts/chain-governance.ts'
 import { conditionObject } from '../../src/contracts/condition.ts'

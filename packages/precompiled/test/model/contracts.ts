@@ -3,7 +3,14 @@
  * call answers, and what it costs.
  * @module
  */
-import { compareText, concatBytes, EMPTY_BYTES, fromHex, textToBytes, toHex } from '@bcos-ts/common'
+import {
+  compareText,
+  concatBytes,
+  EMPTY_BYTES,
+  fromHex,
+  textToBytes,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { type Comparison, ModelCondition } from './condition.ts'
 import {

@@ -3,7 +3,7 @@
  * holds in lists, undoing follows notes, and a commit copies everything.
  * @module
  */
-import { compareText } from '@bcos-ts/common'
+import { compareText } from '@bcos-ts/common/internal'
 import { sortLikeReference } from '../../../storage-crud/src/tables/reference-sort.ts'
 import { ModelCondition } from './condition.ts'
 

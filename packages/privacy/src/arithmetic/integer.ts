@@ -3,7 +3,7 @@ import {
   bytesToBigInt,
   concatBytes,
   type RandomSource,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { powerProduct } from './power.ts'
 import { Residues } from './residues.ts'

@@ -1,4 +1,4 @@
-import { assert, concatBytes, EMPTY_BYTES, systemRandom, toHex } from '@bcos-ts/common'
+import { assert, concatBytes, EMPTY_BYTES, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { HiddenSignature, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 /**
  * Computes the encrypted balance after each payment of a chain before any proof, so that all proofs can be made at once.

@@ -1,6 +1,6 @@
+import { wasmKeccak256, wasmPointSums } from '@bcos-ts/crypto/internal/wasm'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { type PointSums, portablePointSums } from '@bcos-ts/crypto/point-sums'
-import { wasmKeccak256, wasmPointSums } from '@bcos-ts/crypto/wasm'
 import { x64PointSums } from '#native-points'
 
 let engine: PointSums | undefined

@@ -1,4 +1,4 @@
-import { bytesToBigInt, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common/internal'
 import { fastKeccak256 } from './engine.ts'
 import { ORDER } from './points.ts'
 

@@ -1,5 +1,5 @@
-import { type ByteText, LruMap } from '@bcos-ts/common'
-import { readJsonMembers } from '@bcos-ts/protocol/json-reader'
+import { type ByteText, LruMap } from '@bcos-ts/common/internal'
+import { readJsonMembers } from '@bcos-ts/protocol/internal/json-reader'
 import { type PairingParameters, readParameters } from '../pairing/parameters.ts'
 import { pairingOfTypeA } from '../pairing/type-a.ts'
 import { pairingOfTypeE } from '../pairing/type-e.ts'

@@ -1,5 +1,13 @@
-import { bytesToBigInt, concatBytes, equalBytes, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
-import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  bytesToBigInt,
+  concatBytes,
+  equalBytes,
+  fromHex,
+  fromUtf8,
+  InvalidArgumentError,
+  to0x,
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { AMOUNTS_BYTES, creditFor, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'

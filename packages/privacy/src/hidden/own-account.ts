@@ -6,12 +6,12 @@ import {
   bigIntToBytes,
   bytesToBigInt,
   concatBytes,
+  copyOfArgument,
   EMPTY_BYTES,
   equalBytes,
   fromHex,
   utf8,
-} from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidden'

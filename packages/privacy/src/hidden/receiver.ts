@@ -9,7 +9,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
   refusalOfSender,
   rightsKey,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { refuse } from '../settlement/settlement-account.ts'

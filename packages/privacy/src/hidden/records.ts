@@ -4,8 +4,8 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { POINT_BYTES } from '../curve/points.ts'
 import { type KeyRing, readKeyRing } from '../settlement/key-ring.ts'
 import { type HiddenPayment, type PaymentReader, readAmount } from './audit.ts'

@@ -13,7 +13,7 @@ import {
   systemRandom,
   textToBytes,
 } from '@bcos-ts/common'
-import { POINT_SLOTS, type PointSums } from '@bcos-ts/crypto/point-sums'
+import { POINT_SLOTS, type PointSums } from '@bcos-ts/crypto/internal/point-sums'
 import { INFINITY, modulo, POINT_BYTES } from '../curve/points.ts'
 import { SLOT, sumOf } from './generators.ts'
 import { noFactors } from './range-challenges.ts'

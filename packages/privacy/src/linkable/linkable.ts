@@ -5,7 +5,7 @@
  */
 import { concatBytes, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { POINT_SLOTS } from '@bcos-ts/crypto/point-sums'
+import { POINT_SLOTS } from '@bcos-ts/crypto/internal/point-sums'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { ownPointSums } from '../curve/engine.ts'
 import {

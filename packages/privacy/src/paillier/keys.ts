@@ -12,7 +12,7 @@ import {
   nothing,
   OID,
   sequence,
-} from '@bcos-ts/crypto/der'
+} from '@bcos-ts/crypto/internal/der'
 import { bitLength } from '../arithmetic/integer.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 

@@ -2,9 +2,8 @@
  * Replaces the key of an auditor (protocol/hidden-settlement §5).
  * @module
  */
-import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { concatBytes, copyOfArgument, EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { POINT_BYTES, SCALAR_BYTES } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import {

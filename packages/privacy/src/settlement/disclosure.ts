@@ -4,8 +4,8 @@
  */
 import { concatBytes, equalBytes, isBcosError, to0x, utf8 } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { creditFor } from '@bcos-ts/protocol/internal/hidden'
 import { pointBytes, times, ZERO } from '../curve/points.ts'
 import { wholeOf } from '../hidden/amounts.ts'

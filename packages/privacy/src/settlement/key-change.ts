@@ -9,8 +9,8 @@ import {
   EMPTY_BYTES,
   equalBytes,
   systemRandom,
-} from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import {
   BASE,

@@ -13,7 +13,7 @@ import {
 } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { BASE, modulo, pointBytes, readPoint, scalarBytes, times, ZERO } from '../curve/points.ts'
 import { bytesOf, type HiddenAssetReader, readAuditor } from '../hidden/contract.ts'
 import { publicViewingKey, secretOf } from '../hidden/keys.ts'

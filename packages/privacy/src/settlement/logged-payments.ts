@@ -6,7 +6,7 @@
 import { bytesToBigInt, to0x } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { AMOUNTS_BYTES, AT, creditFor, pointsOf } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { bytesAt, exactText } from '../hidden/audit.ts'
 import {
   bareAddress,

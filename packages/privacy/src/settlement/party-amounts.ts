@@ -3,7 +3,7 @@
  * @module
  */
 import { AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { readAmount } from '../hidden/audit.ts'
 import { type HiddenAssetReader, type LoggedTransaction, readAccount } from '../hidden/contract.ts'
 import { type KeyRing, readKeyRing } from './key-ring.ts'

@@ -1,4 +1,4 @@
-import { isHex } from '@bcos-ts/common'
+import { isHex } from '@bcos-ts/common/internal'
 import { AT, pointsOf, recordedAmountsOf } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { type PaymentReader, readAmount } from '../hidden/audit.ts'

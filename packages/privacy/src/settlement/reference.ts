@@ -14,8 +14,8 @@ import {
   systemRandom,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { Sm2Point } from '@bcos-ts/crypto/sm2'
+} from '@bcos-ts/common/internal'
+import { Sm2Point } from '@bcos-ts/crypto/internal/sm2'
 import { AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { fastKeccak256, ownPointSums } from '../curve/engine.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { to0x } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { HiddenAssetReader } from '../hidden/contract.ts'
 import {
   auditHiddenAsset,

@@ -1,4 +1,4 @@
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HiddenRefusalError } from '../errors.ts'
 import { bytesOf, type HiddenAssetReader, readIfKnown } from '../hidden/contract.ts'
 

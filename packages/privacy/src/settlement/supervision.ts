@@ -4,7 +4,7 @@
  */
 import { concatBytes, equalBytes, to0x } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { POINT_BYTES, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import {

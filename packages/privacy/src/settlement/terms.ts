@@ -11,7 +11,7 @@ import {
   isBcosError,
   to0x,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { type AbiValue, decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { exactText } from '../hidden/audit.ts'

@@ -2,8 +2,14 @@
  * Hidden assets that a token or the coin backs (protocol/hidden-settlement §2).
  * @module
  */
-import { concatBytes, EMPTY_BYTES, isBcosError, textToBytes } from '@bcos-ts/common'
-import { copyOfArgument, hasReason } from '@bcos-ts/common/internal'
+import {
+  concatBytes,
+  copyOfArgument,
+  EMPTY_BYTES,
+  hasReason,
+  isBcosError,
+  textToBytes,
+} from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidPrivacyInputError } from '../errors.ts'

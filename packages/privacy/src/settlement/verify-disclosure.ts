@@ -2,7 +2,7 @@
  * Verifies the disclosure of a payment without a node (protocol/hidden-settlement §6).
  * @module
  */
-import { equalBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common'
+import { equalBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { AT, pointsOf } from '@bcos-ts/protocol/internal/hidden'

@@ -11,7 +11,7 @@ import {
   bn254Multiply,
   bn254Pairing,
   bn254Scalar,
-} from '@bcos-ts/crypto/bn254'
+} from '@bcos-ts/crypto/internal/bn254'
 import { type PrimeField, withScratch } from '../arithmetic/field.ts'
 import { writePoint } from '../group/elements.ts'
 import type { CurvePoint } from '../pairing/curve.ts'

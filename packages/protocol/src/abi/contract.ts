@@ -1,6 +1,12 @@
-import { concatBytes, equalBytes, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  equalBytes,
+  parseJsonText,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
 import { decodeAbi, type DecodedAbiValue } from './decode.ts'

@@ -1,5 +1,4 @@
-import { bytesToBigInt, fromUtf8, to0x } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, bytesToBigInt, fromUtf8, to0x } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiParameter, type AbiType, headBytes, isDynamic, parseAbiType } from './type.ts'
 

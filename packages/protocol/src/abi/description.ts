@@ -3,8 +3,14 @@
  * describes the contract that the transaction creates, or the one that it registers with `CNS.insert`.
  * @module
  */
-import { concatBytes, equalBytes, fromUtf8, recordOf, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  equalBytes,
+  fromUtf8,
+  recordOf,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiItem, parseAbi } from './contract.ts'
 

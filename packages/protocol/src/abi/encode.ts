@@ -1,5 +1,13 @@
-import { bigIntToBytes, concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
-import { bytesArgument, integerOf, typeNameOf } from '@bcos-ts/common/internal'
+import {
+  bigIntToBytes,
+  bytesArgument,
+  concatBytes,
+  fromHex,
+  integerOf,
+  isHex,
+  typeNameOf,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiParameter, type AbiType, headBytes, isDynamic, parseAbiType } from './type.ts'
 

@@ -4,25 +4,16 @@
  */
 export {
   type AbiItem,
-  decodeErrorText,
   decodeEvent,
   type DecodedEvent,
   decodeResult,
   encodeCall,
-  encodeErrorText,
   parseAbi,
   selectorOf,
   signatureOf,
 } from './contract.ts'
 export { decodeAbi, type DecodedAbiValue } from './decode.ts'
 export { type AbiValue, encodeAbi } from './encode.ts'
-export { type AbiParameter, type AbiType, parseAbiType } from './type.ts'
-export {
-  type ContractDescription,
-  decodeDescription,
-  describedBy,
-  encodeDescription,
-} from './description.ts'
-export { TOKEN_ABIS } from './tokens.ts'
-export { argumentsOf } from './event-arguments.ts'
-export { nativeAbi, nativeAbiAddresses, NativeAddress, type NativeContractName } from './native.ts'
+export type { AbiParameter } from './type.ts'
+export type { ContractDescription } from './description.ts'
+export { NativeAddress, type NativeContractName } from './native.ts'

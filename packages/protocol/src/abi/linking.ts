@@ -1,4 +1,4 @@
-import { bareHex, fromHex, isHex } from '@bcos-ts/common'
+import { bareHex, fromHex, isHex } from '@bcos-ts/common/internal'
 import type { Address } from '../primitives.ts'
 
 /** Positions of the addresses of libraries in bytes, by source and name. */

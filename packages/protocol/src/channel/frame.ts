@@ -2,12 +2,17 @@
  * Frames between SDKs and nodes: a header of 42 bytes, then data (protocol/channel).
  * @module
  */
-import { allocBytes, ByteQueue, bytesToText, type ByteText, fromUtf8, utf8 } from '@bcos-ts/common'
 import {
+  allocBytes,
+  ByteQueue,
   bytesArgument,
+  bytesToText,
+  type ByteText,
   copyOfArgument,
+  fromUtf8,
   integerArgument,
   textArgument,
+  utf8,
 } from '@bcos-ts/common/internal'
 import { InvalidChannelFrameError } from '../errors.ts'
 import { FRAME_BYTES_MAX } from '../limits.ts'

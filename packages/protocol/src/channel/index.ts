@@ -12,19 +12,10 @@
  * @module
  */
 export {
-  AmopResult,
-  blockTopicOf,
-  CHANNEL_HEADER_BYTES,
   type ChannelFrame,
   ChannelFrameDecoder,
   ChannelType,
   decodeChannelFrame,
   encodeChannelFrame,
-  EventCode,
-  isTopic,
-  PrivateTopic,
-  PUSH_SEQ,
   splitTopic,
-  withTopic,
-  writeChannelHeader,
 } from './frame.ts'

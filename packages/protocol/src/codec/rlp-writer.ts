@@ -1,5 +1,12 @@
-import { allocBytes, bigIntToMinimalBytes, fromHex, writeHex } from '@bcos-ts/common'
-import { bytesArgument, textArgument, unsignedArgument } from '@bcos-ts/common/internal'
+import {
+  allocBytes,
+  bigIntToMinimalBytes,
+  bytesArgument,
+  fromHex,
+  textArgument,
+  unsignedArgument,
+  writeHex,
+} from '@bcos-ts/common/internal'
 import { LIST_OFFSET, SHORT_MAX, STRING_OFFSET } from './rlp-cursor.ts'
 
 const START_BYTES = 4096

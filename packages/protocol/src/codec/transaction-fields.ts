@@ -2,8 +2,13 @@
  * The canonical encoding of a 2.x transaction.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
-import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  bytesToBigInt,
+  EMPTY_BYTES,
+  fromHex,
+  integerArgument,
+} from '@bcos-ts/common/internal'
 import type { Address } from '../primitives.ts'
 import { RlpWriter } from './rlp-writer.ts'
 import { INTEGER_BYTES } from './transaction-items.ts'

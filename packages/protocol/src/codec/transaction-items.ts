@@ -1,9 +1,9 @@
+import type { SuiteName } from '@bcos-ts/common/crypto'
 /**
  * Checks the encoding of a 2.x transaction, and finds its items (protocol/transactions §1).
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
-import type { SuiteName } from '@bcos-ts/common/crypto'
+import { messageOf } from '@bcos-ts/common/internal'
 import { InvalidRlpError, InvalidTransactionError } from '../errors.ts'
 import {
   LIST_OFFSET,

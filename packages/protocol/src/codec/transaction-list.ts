@@ -1,11 +1,10 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * The encoding of raw transactions in blocks and packets (protocol/blocks §3): count and offsets in little-endian order, then
  * the transactions. An empty list is the empty string.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { InvalidBlockError } from '../errors.ts'
 import { TransactionBatch } from '../transaction-batch.ts'
 import type { Transaction } from '../transaction.ts'

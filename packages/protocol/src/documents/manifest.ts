@@ -1,3 +1,4 @@
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 /**
  * Piece 0 of a document, whose hash is on the chain. It lets a reader check each further piece (protocol/documents §1).
  * @module
@@ -9,8 +10,7 @@ import {
   equalBytes,
   fromUtf8,
   utf8,
-} from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/common/crypto'
+} from '@bcos-ts/common/internal'
 import { DOCUMENT_BYTES_MAX } from './records.ts'
 
 /** Of every piece of content but the last. */

@@ -2,7 +2,7 @@
  * The fields of Ethereum's transactions of types 0, 1, 2 and 4, and their strict decoding (protocol/ethereum §2).
  * @module
  */
-import { bytesToBigInt, messageOf, toHex } from '@bcos-ts/common'
+import { bytesToBigInt, messageOf, toHex } from '@bcos-ts/common/internal'
 import { decodeList, type RlpList } from '../codec/rlp.ts'
 import { InvalidTransactionError } from '../errors.ts'
 import type { Address } from '../primitives.ts'

@@ -1,6 +1,5 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   endOfItem,
   LIST_OFFSET,

@@ -4,15 +4,10 @@ import { extensionListsOf } from '../extensions/fields.ts'
 import { isPlainExtension } from '../extensions/genesis.ts'
 import { type ExtensionName, extensionNames, EXTENSIONS } from '../extensions/table.ts'
 import { DOCUMENT_DAYS_MAX, VIEWING_KEY } from '../extensions/terms.ts'
-import {
-  GENESIS_DEFAULTS,
-  type GenesisParameters,
-  GROUP_ID_MAX,
-  PART_NAME,
-  TX_COUNT_LIMIT_DEFAULT,
-  type VersionRules,
-  withHiddenTransfers,
-} from '../index.ts'
+import { PART_NAME } from '../genesis.ts'
+import { GENESIS_DEFAULTS, type GenesisParameters, type VersionRules } from '../index.ts'
+import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT } from '../limits.ts'
+import { withHiddenTransfers } from '../version.ts'
 import { EmptyGenesisError } from './errors.ts'
 import { type IniFile, parseIni } from './ini.ts'
 

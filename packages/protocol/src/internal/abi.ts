@@ -2,6 +2,7 @@
  * Calls of contracts by name, for the SDK and the EVM. For the other packages of bcos-ts; it can change in any release.
  * @module
  */
+export * from '../abi/index.ts'
 export {
   type Abi,
   type AbiArgument,
@@ -23,3 +24,9 @@ export { decodeEventAs, eventItemOf } from '../abi/contract.ts'
 export { fitsAnyContract, layoutOf } from '../abi/event-layout.ts'
 export { type ArtifactCode, codeTextOf, linkedCode, type LinkReferences } from '../abi/linking.ts'
 export { encodeArguments, nameStructs, toAbiValues, withNames } from '../abi/values.ts'
+export { decodeErrorText, encodeErrorText } from '../abi/contract.ts'
+export { type AbiType, parseAbiType } from '../abi/type.ts'
+export { decodeDescription, describedBy, encodeDescription } from '../abi/description.ts'
+export { TOKEN_ABIS } from '../abi/tokens.ts'
+export { argumentsOf } from '../abi/event-arguments.ts'
+export { nativeAbi, nativeAbiAddresses } from '../abi/native.ts'

@@ -3,19 +3,31 @@
  * @module
  */
 export type { CryptoSuite, KeyPair, SuiteName } from '@bcos-ts/common/crypto'
-export type * from './account-state.ts'
-export type * from './amop.ts'
-export type * from './block-store.ts'
+export type { AccountState, CreateAccountState } from './account-state.ts'
+export type { Amop } from './amop.ts'
+export type { BlockStore, Membership } from './block-store.ts'
 export type * from './byte-store.ts'
-export * from './chain-index.ts'
-export type * from './consensus-engine.ts'
-export type * from './consensus-progress.ts'
+export type {
+  ChainIndex,
+  ChangedRow,
+  ContractRegistration,
+  IndexGap,
+  IndexPage,
+  PageFilter,
+} from './chain-index.ts'
+export type {
+  ConsensusEngine,
+  ConsensusStatus,
+  SyncedBlockCheck,
+  SyncedBlockEvidence,
+  SyncedBlockVerdict,
+} from './consensus-engine.ts'
+export type { ConsensusProgress } from './consensus-progress.ts'
 export * from './deadline.ts'
-export type * from './execution-difference.ts'
-export type * from './executor.ts'
-export type * from './group-entrance.ts'
-export type * from './group-service.ts'
-export type * from './native-contracts.ts'
+export type { BlockExecutor, ExecutedBlock } from './executor.ts'
+export type { GroupEntrance } from './group-entrance.ts'
+export type { GroupService, NodeService, TransactionTimes } from './group-service.ts'
+export type { NativeContracts } from './native-contracts.ts'
 export {
   P2pModule,
   type P2pMessage,
@@ -23,33 +35,47 @@ export {
   type PeerInfo,
   protocolIdOf,
 } from './network.ts'
-export { NO_TABLES } from './no-tables.ts'
-export type * from './node-management.ts'
-export type * from './report-database.ts'
-export {
-  type Condition,
-  type Effects,
-  type Entry,
-  type HashedRow,
-  type HashedRows,
-  type HashedTable,
-  NOT_AUTHORIZED,
-  type RowChange,
-  type StateTables,
-  type TableMeter,
-  type Table,
-  TABLE_EXISTS,
-  type TableChange,
-  type TableDefinition,
-  type TouchedCell,
-  type TrackedTables,
-  type Writer,
+export type { GroupManagement, NodeManagement } from './node-management.ts'
+export type {
+  Condition,
+  Entry,
+  StateTables,
+  Table,
+  TableDefinition,
+  TrackedTables,
 } from './state-tables.ts'
-export type * from './secure-links.ts'
-export type * from './state-inspector.ts'
-export type * from './storage-engine.ts'
-export type * from './synchronizer.ts'
-export type * from './table-storage.ts'
+export type { StateInspector } from './state-inspector.ts'
+export type {
+  EngineStorage,
+  StorageAbility,
+  StorageEngine,
+  StoragePlace,
+  StorageReader,
+  StoreCipher,
+} from './storage-engine.ts'
+export type { Synchronizer } from './synchronizer.ts'
+export type {
+  KeyWrite,
+  RowsOfKey,
+  StorageSnapshot,
+  StoredRow,
+  TableChanges,
+  TableKey,
+  TableStorage,
+  WriteBatch,
+} from './table-storage.ts'
 export type * from './transport.ts'
-export type * from './tx-pool.ts'
-export type * from './virtual-machine.ts'
+export type { ImportResult, TxPool } from './tx-pool.ts'
+export type {
+  CallKind,
+  EthereumContracts,
+  EthereumMachine,
+  NestedResult,
+  VirtualMachine,
+  VmCode,
+  VmFrame,
+  VmHost,
+  VmMessage,
+  VmResult,
+  VmStatus,
+} from './virtual-machine.ts'

@@ -1,4 +1,4 @@
-import { InvariantViolation } from '@bcos-ts/common'
+import { InvariantViolation } from '@bcos-ts/common/internal'
 import { ZERO_HASH } from '../primitives.ts'
 import type { StateTables } from './state-tables.ts'
 

@@ -6,11 +6,10 @@ import { systemRandom, type Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { parseIni } from '@bcos-ts/protocol/ini'
+import { parseIni } from '@bcos-ts/protocol/internal/ini'
 import { accountOf, Client, Consensus } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
-import { NodeNotAddedError, readText } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, NodeNotAddedError, readText } from '@bcos-ts/shell/internal'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
 const CONNECT_MS = 60_000

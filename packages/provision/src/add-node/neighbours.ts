@@ -3,8 +3,8 @@ import { readdir } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
-import { type NodeConfig, parseNodeConfig } from '@bcos-ts/node'
-import { readText, systemReasonOf, UnreadableFileError } from '@bcos-ts/shell'
+import { type NodeConfig, parseNodeConfig } from '@bcos-ts/node/internal'
+import { readText, systemReasonOf, UnreadableFileError } from '@bcos-ts/shell/internal'
 import type { Ports } from '../build-chain/host-list.ts'
 
 /** An existing node in a chain's folder. A new node copies its settings from one of them, the "model". */

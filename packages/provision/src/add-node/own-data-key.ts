@@ -1,4 +1,4 @@
-import { createDataEncryption, requestCipher, requestDataKey } from '@bcos-ts/chain-data'
+import { createDataEncryption, requestCipher, requestDataKey } from '@bcos-ts/chain-data/internal'
 import { isBcosError, systemRandom, toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'

@@ -8,7 +8,7 @@ import {
   type GuardsInLog,
   type GuardsVersion,
   type NamedOrganisation,
-} from '@bcos-ts/alliance'
+} from '@bcos-ts/alliance/internal'
 import { connectAgent } from './connect-agent.ts'
 import { savedGroups } from './known-groups.ts'
 

@@ -3,12 +3,15 @@
  * that node has its role, blocks and documents. So the command can be interrupted and repeated at any point.
  * @module
  */
-import { type AllianceView, type GroupView, RefusedError, stopText } from '@bcos-ts/alliance'
-import { type Clock, isBcosError, recordOf, type Timers } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
+import {
+  type AllianceView,
+  type GroupView,
+  RefusedError,
+  stopText,
+} from '@bcos-ts/alliance/internal'
+import { type Clock, isBcosError, recordOf, type Timers, until } from '@bcos-ts/common/internal'
 import { Client, type Transport } from '@bcos-ts/sdk'
-import { nodeTransport } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, nodeTransport } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
 import { followAgent } from './follow-agent.ts'
 import { groupNumber } from './group-names.ts'

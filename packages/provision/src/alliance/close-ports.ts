@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { editFile } from '@bcos-ts/common/internal/files'
-import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import { filesOf } from './settings.ts'
 
 /** Whether `host` is a wildcard address such as `0.0.0.0` or `::`, which listens on all network interfaces. */

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { agentClient, type AllianceControl, NoAgentError } from '@bcos-ts/alliance'
-import type { ControlAddress } from '@bcos-ts/alliance/agent'
+import { agentClient, type AllianceControl, NoAgentError } from '@bcos-ts/alliance/internal'
+import type { ControlAddress } from '@bcos-ts/alliance/internal/agent'
 import { filesOf, readJson } from './settings.ts'
 
 /** Returns a client for the control interface of the agent in `folder`. Throws `ALLIANCE_NO_AGENT`. */

@@ -2,7 +2,7 @@
  * Votes on extensions in the groups of an alliance, which have names and are closed.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { rootFileOf } from './keys/root-key.ts'
 import { resolveGroup } from './known-groups.ts'
 import { organisationAt } from './own-accounts.ts'

@@ -1,6 +1,5 @@
-import type { AllianceView } from '@bcos-ts/alliance'
-import { isBcosError, sleep, systemTimers, type Timers } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
+import type { AllianceView } from '@bcos-ts/alliance/internal'
+import { isBcosError, sleep, systemTimers, type Timers, until } from '@bcos-ts/common/internal'
 import { hasAgentProcess } from './agent-status.ts'
 import { connectAgent } from './connect-agent.ts'
 

@@ -1,4 +1,4 @@
-import { type AllianceView, RefusedError } from '@bcos-ts/alliance'
+import { type AllianceView, RefusedError } from '@bcos-ts/alliance/internal'
 
 /** Splits a list at commas and semicolons, including the Chinese forms, and drops empty items. */
 export function namesIn(list: string): readonly string[] {

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
 import { filesOf } from './settings.ts'
 

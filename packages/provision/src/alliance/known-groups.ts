@@ -5,8 +5,7 @@
  */
 import { existsSync } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
-import { UsageError } from '@bcos-ts/shell'
-import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
+import { memberPath, UsageError, writeMemberFile } from '@bcos-ts/shell/internal'
 import { connectAgent } from './connect-agent.ts'
 import { readJson } from './settings.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
-import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { bareHex, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { connectAgent } from './connect-agent.ts'
 import { localAddresses } from './own-address.ts'
 import { filesOf, isOrganisation, readSettings } from './settings.ts'

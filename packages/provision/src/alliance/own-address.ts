@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import type { LinkTarget } from '@bcos-ts/protocol/ports'
+import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
 
 /** All addresses of this machine. */
 export function localAddresses(): readonly string[] {

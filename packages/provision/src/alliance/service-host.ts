@@ -3,7 +3,7 @@
  * that only calls the service does not load it.
  * @module
  */
-import type { GuardsInLog, GuardsVersion, NamedOrganisation } from '@bcos-ts/alliance'
+import type { GuardsInLog, GuardsVersion, NamedOrganisation } from '@bcos-ts/alliance/internal'
 import type { OwnGroup, Registration } from './agent-answers.ts'
 import { isServiceRunByAgent } from './agent-status.ts'
 import type { KeyBackup } from './keys/key-backup.ts'

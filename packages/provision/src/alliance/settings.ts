@@ -1,9 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Approvals, Protection } from '@bcos-ts/alliance'
-import type { TrusteeChoice } from '@bcos-ts/alliance/internal'
-import { messageOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import type { Approvals, Protection, TrusteeChoice } from '@bcos-ts/alliance/internal'
+import { messageOf, textOfSettings } from '@bcos-ts/common/internal'
 import { memberPath, UnreadableFileError } from '@bcos-ts/shell/internal/client'
 import type { Ports } from '../build-chain/host-list.ts'
 

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { makeFolder, removeFile, replaceFile } from '@bcos-ts/common/internal/files'
-import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { ProbeFailedError, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 import { LAUNCHER, quote } from '../build-chain/scripts.ts'
 import { withForgottenCrash } from '../process-scripts.ts'
 import { type Machine, unitFolderOf, userOf } from './machine.ts'

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { LAUNCHER } from '../build-chain/scripts.ts'
 
 /** Who runs a unit: the service manager of the system, or that of one user. */

@@ -6,7 +6,13 @@
  */
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
-import { every, type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import {
+  every,
+  type Logger,
+  messageOf,
+  type Startable,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { runScript } from '../alliance/keys/next-node.ts'
 import { filesOf } from '../alliance/settings.ts'

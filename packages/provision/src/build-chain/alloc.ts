@@ -3,9 +3,16 @@
  * Besu, a state dump of anvil, or a plain object keyed by address.
  * @module
  */
-import { bareHex, fromHex, isHex, messageOf, parseJsonText, recordOf } from '@bcos-ts/common'
-import type { GenesisAccount } from '@bcos-ts/protocol/ethereum'
-import { UsageError } from '@bcos-ts/shell'
+import {
+  bareHex,
+  fromHex,
+  isHex,
+  messageOf,
+  parseJsonText,
+  recordOf,
+} from '@bcos-ts/common/internal'
+import type { GenesisAccount } from '@bcos-ts/protocol/internal/ethereum'
+import { UsageError } from '@bcos-ts/shell/internal'
 
 const refusal = (reason: string) => new UsageError('--alloc', reason)
 

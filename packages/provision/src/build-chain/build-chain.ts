@@ -2,7 +2,7 @@
  * Plans a complete chain: all files and their content. Does not access the disk.
  * @module
  */
-import { genesisText } from '@bcos-ts/node'
+import { genesisText } from '@bcos-ts/node/internal'
 import { versionRules } from '@bcos-ts/protocol'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { isBcosError } from '@bcos-ts/common'
-import { type Certificate, nameText, verifyChain } from '@bcos-ts/crypto/certificate'
+import { type Certificate, nameText, verifyChain } from '@bcos-ts/crypto/internal/certificate'
 import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
-import { sdkKeyOf } from '@bcos-ts/node'
-import { utcTime } from '@bcos-ts/shell'
+import { sdkKeyOf } from '@bcos-ts/node/internal'
+import { utcTime } from '@bcos-ts/shell/internal'
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   '1.2.840.10045.4.3.2': 'ecdsa-with-SHA256',

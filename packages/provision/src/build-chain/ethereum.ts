@@ -4,9 +4,14 @@
  */
 import { to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { GENESIS_DEFAULTS, genesisHash, obstacleToExtension, versionRules } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_MAX, type EthereumGenesis } from '@bcos-ts/protocol/ethereum'
-import { parseCount, UsageError } from '@bcos-ts/shell'
+import {
+  GENESIS_DEFAULTS,
+  genesisHash,
+  obstacleToExtension,
+  versionRules,
+} from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_MAX, type EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
+import { parseCount, UsageError } from '@bcos-ts/shell/internal'
 import { parseAlloc } from './alloc.ts'
 
 const DECIMALS = 18

@@ -1,7 +1,7 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { genesisMark, type GenesisParameters } from '@bcos-ts/protocol'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import { genesisMark, type GenesisParameters } from '@bcos-ts/protocol/internal'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { expect, it } from 'vitest'
 import { extensionsSection, settingsOfAllianceGroup } from './extensions.ts'
 

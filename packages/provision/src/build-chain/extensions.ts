@@ -2,15 +2,15 @@
  * The section `[extensions]` of a new genesis file, for `build-chain` and for the groups of an alliance.
  * @module
  */
-import { bareHex, isHex } from '@bcos-ts/common'
+import { bareHex, isHex } from '@bcos-ts/common/internal'
 import {
   type ConsensusType,
   type ExtensionName,
   type GenesisParameters,
   type OptionalExtension,
   versionRules,
-} from '@bcos-ts/protocol'
-import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import type { EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
 import {
   EXTENSIONS,
   extensionsOf,
@@ -20,7 +20,7 @@ import {
   type GroupTerms,
   keysOfTerms,
 } from '@bcos-ts/protocol/internal/groups'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 
 const ADDRESS_BYTES = 20

@@ -7,11 +7,11 @@ import {
   type CertificateSigner,
   ecSigner,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
+import { allVerifiers, authoritySigner } from '@bcos-ts/crypto/internal/node'
 import type { Curve } from '@bcos-ts/crypto/key-file'
-import { allVerifiers, authoritySigner } from '@bcos-ts/crypto/node'
 import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
-import { readBytes, readPemText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import { readBytes, readPemText, UnreadableFileError, UsageError } from '@bcos-ts/shell/internal'
 import type { GivenAuthority } from './options.ts'
 
 /**

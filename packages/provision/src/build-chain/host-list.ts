@@ -3,8 +3,8 @@
  * @module
  */
 import { isIPv6 } from 'node:net'
-import { GROUP_ID_MAX } from '@bcos-ts/protocol'
-import { parseCount, UsageError } from '@bcos-ts/shell'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol/internal'
+import { parseCount, UsageError } from '@bcos-ts/shell/internal'
 
 /** The three ports of a node. */
 export interface Ports {

@@ -1,5 +1,5 @@
 import { systemClock, systemRandom } from '@bcos-ts/common'
-import { generateRsaKey } from '@bcos-ts/crypto/node'
+import { generateRsaKey } from '@bcos-ts/crypto/internal/node'
 import { makeCredentials } from './authorities.ts'
 import { nodeIdOf, nodeKeyFiles, sdkFiles } from './node-files.ts'
 import type { IssueSettings } from './pki.ts'

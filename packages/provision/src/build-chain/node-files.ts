@@ -1,5 +1,5 @@
 import { certificatesToPem } from '@bcos-ts/crypto/certificate'
-import { settingsText, type StorageType } from '@bcos-ts/node'
+import { settingsText, type StorageType } from '@bcos-ts/node/internal'
 import { anchorFile, filePrefix, opensslFiles, serialText } from './authority-files.ts'
 import type { ChannelAuthority, ChannelIdentity, Identity, Pki } from './pki.ts'
 import type { NodePlace } from './places.ts'

@@ -1,17 +1,17 @@
 import { isIP } from 'node:net'
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
 import type { Authority, Certificate } from '@bcos-ts/crypto/certificate'
-import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/node'
-import type { StorageType } from '@bcos-ts/node'
+import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/internal/node'
+import type { StorageType } from '@bcos-ts/node/internal'
 import {
   type Address,
   type ConsensusType,
   type OptionalExtension,
   SUPPORTED_VERSION_DEFAULT,
   versionRules,
-} from '@bcos-ts/protocol'
-import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
-import { UsageError } from '@bcos-ts/shell'
+} from '@bcos-ts/protocol/internal'
+import type { EthereumGenesis } from '@bcos-ts/protocol/internal/ethereum'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { assertFitsEthereum } from './ethereum.ts'
 import { assertFitsExtensions } from './extensions.ts'
 import type { HostShare, Ports } from './host-list.ts'

@@ -10,7 +10,7 @@ import {
   issueLeaf,
   type IssueOptions,
   type LeafRole,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import {
   type Curve,
   type EcPublicKey,

@@ -1,4 +1,4 @@
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { HostShare, Ports } from './host-list.ts'
 import type { ChainSettings } from './options.ts'
 

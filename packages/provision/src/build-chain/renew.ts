@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { copyFile, readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { isHex } from '@bcos-ts/common'
+import { isHex } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import {
   type Certificate,
@@ -16,7 +16,7 @@ import {
   issueChannelLeaf,
   type LeafRole,
   nameText,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import {
   readPemText,
@@ -24,7 +24,7 @@ import {
   UnreadableFileError,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 import {
   hasPassword,
   parsed,

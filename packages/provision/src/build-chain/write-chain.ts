@@ -7,8 +7,7 @@ import {
   syncFileAsync,
   syncFolderAsync,
 } from '@bcos-ts/common/internal/files'
-import { OutputExistsError, systemCodeOf } from '@bcos-ts/shell'
-import { unwritable } from '@bcos-ts/shell/internal'
+import { OutputExistsError, systemCodeOf, unwritable } from '@bcos-ts/shell/internal'
 import type { ChainPlan } from './build-chain.ts'
 
 const SYNCS_AT_ONCE = 32

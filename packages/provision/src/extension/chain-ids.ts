@@ -6,10 +6,10 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { syncFolder } from '@bcos-ts/common/internal/files'
-import type { StoredGroup } from '@bcos-ts/node'
-import { decodeExtensionProposal, encodeExtensionProposal } from '@bcos-ts/protocol'
+import type { StoredGroup } from '@bcos-ts/node/internal'
+import { decodeExtensionProposal, encodeExtensionProposal } from '@bcos-ts/protocol/internal'
 import type { Client } from '@bcos-ts/sdk'
-import { ProbeFailedError } from '@bcos-ts/shell'
+import { ProbeFailedError } from '@bcos-ts/shell/internal'
 import { type GroupExtensions, readExtensions } from './group-extensions.ts'
 import type { SignedProposal } from './proposal-file.ts'
 

@@ -1,7 +1,7 @@
-import { assertNoFormerNode, hasDatabase, readData } from '@bcos-ts/chain-data'
-import { isBcosError, recordOf } from '@bcos-ts/common'
-import type { StoredGroup } from '@bcos-ts/node'
-import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/protocol'
+import { assertNoFormerNode, hasDatabase, readData } from '@bcos-ts/chain-data/internal'
+import { isBcosError, recordOf } from '@bcos-ts/common/internal'
+import type { StoredGroup } from '@bcos-ts/node/internal'
+import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/protocol/internal'
 import { extensionNames, extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { Client } from '@bcos-ts/sdk'
 

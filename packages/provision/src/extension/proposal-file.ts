@@ -2,13 +2,13 @@
  * The file in which members collect the signatures for an extension.
  * @module
  */
-import { isHex, parseJsonText, recordOf } from '@bcos-ts/common'
+import { isHex, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import {
   decodeExtensionProposal,
   encodeExtensionProposal,
   type ExtensionProposal,
-} from '@bcos-ts/protocol'
-import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+} from '@bcos-ts/protocol/internal'
+import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell/internal'
 
 const HASH_BYTES = 32
 

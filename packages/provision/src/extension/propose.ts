@@ -2,7 +2,7 @@
  * Writes the proposal of an extension, after a node has confirmed that its group can have it.
  * @module
  */
-import { bareHex, isBcosError, recordOf } from '@bcos-ts/common'
+import { bareHex, isBcosError, recordOf } from '@bcos-ts/common/internal'
 import {
   decodeExtensionProposal,
   encodeClosedGroup,
@@ -13,8 +13,8 @@ import {
   type GroupMember,
   isExtensionName,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
 import {
   extensionNames,
   EXTENSIONS,
@@ -23,8 +23,14 @@ import {
   proposalFieldsOf,
 } from '@bcos-ts/protocol/internal/groups'
 import { Client, httpTransport, type HttpTransportInit } from '@bcos-ts/sdk'
-import { ProbeFailedError, UsageError, wholeNumber, writeNew } from '@bcos-ts/shell'
-import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'
+import {
+  type AccessFiles,
+  ProbeFailedError,
+  readAccess,
+  UsageError,
+  wholeNumber,
+  writeNew,
+} from '@bcos-ts/shell/internal'
 import { assertOwnChainId, runningChainIds } from './chain-ids.ts'
 import { proposalJson, type SignedProposal } from './proposal-file.ts'
 

@@ -3,34 +3,37 @@
  * @module
  */
 import { join } from 'node:path'
-import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common'
-import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto'
-import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
-import { type NodeFolder, openNodeFolder } from '@bcos-ts/node'
+import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
+import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
+import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
+import { type NodeFolder, openNodeFolder } from '@bcos-ts/node/internal'
+import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
   extensionDigest,
   type ExtensionProposal,
   GROUP_MEMBERS_ADDRESS,
-} from '@bcos-ts/protocol'
-import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { accountOfSigner, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import {
+  type AccessFiles,
   existingPassword,
   keyOfFile,
+  localTokenOf,
   openAccountFile,
   openTokenKey,
   ProbeFailedError,
+  readAccess,
+  shownUrl,
   tableOf,
   type Terminal,
   UsageError,
   writeJson,
-} from '@bcos-ts/shell'
-import { type AccessFiles, localTokenOf, readAccess, shownUrl } from '@bcos-ts/shell/internal'
+} from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'

@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { until as poll } from '@bcos-ts/common/internal'
 import { Client } from '@bcos-ts/sdk'
-import { nodeTransport } from '@bcos-ts/shell'
+import { nodeTransport } from '@bcos-ts/shell/internal'
 import { nodeEnvironment } from '../process-options.ts'
 
 const START_TIMEOUT_MS = 60_000

@@ -7,9 +7,8 @@ import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { withKeys } from '@bcos-ts/protocol/ini'
-import { UsageError, writeNew } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import { MEMBER_FOLDER, memberPath, UsageError, writeNew } from '@bcos-ts/shell/internal'
 import { startScript } from '../add-node/join-groups.ts'
 import {
   hasTwin,

@@ -20,7 +20,7 @@ import {
   sleep,
   systemTimers,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { RunningNode, StartedNode } from '@bcos-ts/node'
 import {
   inspectDatabase,
@@ -30,7 +30,7 @@ import {
   sharedDatabases,
   waitForDatabases,
 } from '@bcos-ts/node/internal/standby'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { readTwinFile, waitingFileOf } from '../alliance/agent/twin-files.ts'
 
 const TICK_MS = 1000

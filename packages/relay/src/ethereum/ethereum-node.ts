@@ -8,9 +8,8 @@ import {
   type Timers,
   to0x,
   toHex,
-} from '@bcos-ts/common'
-import { type Signer, signWith, standardSuite } from '@bcos-ts/crypto'
-import { type Address, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { type Signer, signWith, standardSuite } from '@bcos-ts/crypto/internal'
 import {
   type AbiItem,
   type AbiValue,
@@ -18,6 +17,7 @@ import {
   encodeAbi,
   encodeCall,
 } from '@bcos-ts/protocol/abi'
+import { type Address, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import { type CompiledContract, InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
 import { pacedTransport } from '@bcos-ts/sdk/internal'
 import { EthereumTransactionError } from '../errors.ts'

@@ -1,4 +1,4 @@
-import { bareHex, recordOf, type Timers, to0x } from '@bcos-ts/common'
+import { bareHex, recordOf, type Timers, to0x } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'

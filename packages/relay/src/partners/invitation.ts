@@ -5,9 +5,9 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { recordOf, toHex, utf8 } from '@bcos-ts/common'
+import { recordOf, toHex, utf8 } from '@bcos-ts/common/internal'
 import { sha256 } from '@bcos-ts/crypto'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 
 const START = 'bcos-link-1-'
 const INVITATION_MAX = 32_768

@@ -3,10 +3,9 @@
  * Both take the same steps, and no account writes to both chains.
  * @module
  */
-import { bareHex, bytesToBigInt, equalBytes, messageOf } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, equalBytes, messageOf } from '@bcos-ts/common/internal'
 import { acceptOwner, Client, httpTransport, type TransactionReceipt } from '@bcos-ts/sdk'
-import { createAccountFile, UsageError } from '@bcos-ts/shell'
-import { memberPath } from '@bcos-ts/shell/internal'
+import { createAccountFile, memberPath, UsageError } from '@bcos-ts/shell/internal'
 import { compiledContract } from '../artifacts.ts'
 import type { RelayChain } from '../chain-port.ts'
 import { checkConsensus, checkSuites, messengerOf } from '../connect.ts'

@@ -5,10 +5,10 @@
  * member's account signed that transaction.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { type Client, Cns, generateAccount, type TransactionReceipt } from '@bcos-ts/sdk'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import type { DoneStep } from '../end-steps.ts'
 import { readChannels } from '../routes.ts'

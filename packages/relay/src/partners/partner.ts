@@ -5,10 +5,9 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common'
+import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common/internal'
 import { makeFolder } from '@bcos-ts/common/internal/files'
-import { UsageError } from '@bcos-ts/shell'
-import { memberPath, withLock } from '@bcos-ts/shell/internal'
+import { memberPath, UsageError, withLock } from '@bcos-ts/shell/internal'
 import type { RelayChain } from '../chain-port.ts'
 import type { DoneStep } from '../end-steps.ts'
 import { InvalidSettingsError } from '../errors.ts'

@@ -5,7 +5,7 @@
  */
 import { assertPayable } from '@bcos-ts/sdk'
 import { isUnregistered } from '@bcos-ts/sdk/internal'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { Partner } from './partner.ts'
 import { contractsOf } from './tokens.ts'
 

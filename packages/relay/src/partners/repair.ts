@@ -7,7 +7,7 @@
  * it therefore costs a day of waiting, but no tokens.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import { ChannelControl } from '../channel-control.ts'
 import type { TrustOptions } from '../end-steps.ts'

@@ -5,7 +5,7 @@
  * its receipt.
  * @module
  */
-import { EMPTY_BYTES, to0x } from '@bcos-ts/common'
+import { EMPTY_BYTES, to0x } from '@bcos-ts/common/internal'
 import { isNeverCommitted, type TransactionReceipt } from '@bcos-ts/sdk'
 import { type DoneStep, doneStepOf, type TakeStep } from '../end-steps.ts'
 import type { Partner } from './partner.ts'

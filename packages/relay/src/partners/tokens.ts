@@ -3,9 +3,9 @@
  * `BridgedToken` contract on its own chain.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { compiledContract } from '../artifacts.ts'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import { callOf, creationOf } from '../end-steps.ts'

@@ -4,8 +4,8 @@
  * @module
  */
 import { bytesToBigInt, isBcosError } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { UsageError } from '@bcos-ts/shell'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { compiledContract } from '../artifacts.ts'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import { callOf, type DoneStep } from '../end-steps.ts'

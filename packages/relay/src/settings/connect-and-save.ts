@@ -3,7 +3,7 @@
  * @module
  */
 import { dirname, relative } from 'node:path'
-import { openChainSettings } from '@bcos-ts/shell'
+import { openChainSettings } from '@bcos-ts/shell/internal'
 import { connectAccounts } from '../connect-accounts.ts'
 import { type ChainToConnect, connectChains, type ConnectedChain } from '../connect.ts'
 import type { TrustOptions } from '../end-steps.ts'

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import { syncFolder } from '@bcos-ts/common/internal/files'
-import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
+import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto/internal'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
   accountFromPem,
@@ -10,16 +10,16 @@ import {
   Client,
   httpTransport,
   type SigningAccount,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import {
   ACCOUNT_FOLDER_DEFAULT,
   createAccountFile,
+  readAuthority,
   readBytes,
   readChainSettings,
   readPemText,
   UsageError,
-} from '@bcos-ts/shell'
-import { readAuthority } from '@bcos-ts/shell/internal'
+} from '@bcos-ts/shell/internal'
 import type { RelayChain } from '../chain-port.ts'
 import { InvalidSettingsError, ReadOnlyChainError } from '../errors.ts'
 import type { EthereumAccess } from '../ethereum/ethereum-node.ts'

@@ -10,10 +10,10 @@ import {
   systemTimers,
   type Timers,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/channel'
-import { sendJson, serveHttp } from '@bcos-ts/secure-link/http'
+import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/internal/channel'
+import { sendJson, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'

@@ -1,13 +1,13 @@
 import type { IncomingMessage } from 'node:http'
 import {
   type Clock,
+  createThrottle,
   type Logger,
   messageOf,
   type Metrics,
   noMetrics,
   systemTimers,
-} from '@bcos-ts/common'
-import { createThrottle } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { shareOf, TrustedProxies } from '@bcos-ts/secure-link/internal'
 import {
   downloadRefusal,

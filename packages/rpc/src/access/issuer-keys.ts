@@ -6,7 +6,7 @@ import {
   type Recorder,
   recorderOf,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { JWK } from 'jose'
 import { isUrl, type KeySource, readIssuerKeys } from './key-source.ts'
 

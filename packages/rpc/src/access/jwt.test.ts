@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { createMetrics, silentLogger } from '@bcos-ts/common'
+import { createMetrics, silentLogger } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { exportJWK, exportSPKI, generateKeyPair, SignJWT } from 'jose'
 import { expect, it, onTestFinished } from 'vitest'

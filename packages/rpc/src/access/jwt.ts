@@ -1,4 +1,4 @@
-import { LruMap, messageOf, recordOf } from '@bcos-ts/common'
+import { LruMap, messageOf, recordOf } from '@bcos-ts/common/internal'
 import type { JWK, JWTPayload } from 'jose'
 import type { Holder } from './grant.ts'
 import { IssuerKeys, type IssuerParts } from './issuer-keys.ts'

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { createServer, type Server } from 'node:tls'
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf } from '@bcos-ts/common/internal'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkTlsPair, flawOfSuccessor, type TlsPair } from './tls-chain.ts'
 

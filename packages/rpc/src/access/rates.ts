@@ -1,4 +1,4 @@
-import { type Clock, LruMap } from '@bcos-ts/common'
+import { type Clock, LruMap } from '@bcos-ts/common/internal'
 
 /** A page asks for many things at once when it opens. */
 const BURST_SECONDS = 5

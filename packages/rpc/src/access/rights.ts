@@ -1,4 +1,4 @@
-import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol/internal'
 import { ethereumDeclarations } from '../ethereum/methods.ts'
 import type { Access, Declaration } from '../method.ts'
 import { methods as builtIn } from '../methods/index.ts'

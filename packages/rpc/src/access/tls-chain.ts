@@ -4,7 +4,7 @@
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { createSecureContext, rootCertificates } from 'node:tls'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { AccessFileError } from '../errors.ts'
 import { flawOfHandshake } from './tls-chain-handshake.ts'
 

@@ -1,4 +1,4 @@
-import { CHANNEL_HEADER_BYTES, type ChannelFrame } from '@bcos-ts/protocol/channel'
+import { CHANNEL_HEADER_BYTES, type ChannelFrame } from '@bcos-ts/protocol/internal/channel'
 import type { ClientBytes, ClientMemory } from '../clients/client-memory.ts'
 import type { ChannelSession } from './session.ts'
 

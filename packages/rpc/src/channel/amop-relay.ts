@@ -4,7 +4,7 @@ import {
   type RandomSource,
   type RateLimiter,
   utf8,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   AmopResult,
   type ChannelFrame,
@@ -14,9 +14,9 @@ import {
   PrivateTopic,
   PUSH_SEQ,
   splitTopic,
-} from '@bcos-ts/protocol/channel'
-import { compactJson, isJsonObject } from '@bcos-ts/protocol/json'
-import type { Amop, AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/channel'
+import { compactJson, isJsonObject } from '@bcos-ts/protocol/internal/json'
+import type { Amop, AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/internal/ports'
 import { parseJson } from '../parse-json.ts'
 import type { AmopPacer } from './amop-pacer.ts'
 import type { ChannelSession } from './session.ts'

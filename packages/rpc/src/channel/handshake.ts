@@ -2,7 +2,7 @@
  * Selects the version of the channel protocol (protocol/channel §14). Pure functions.
  * @module
  */
-import { isJsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+import { isJsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import { parseJson } from '../parse-json.ts'
 import type { ProtocolVersion } from './session.ts'
 

@@ -14,13 +14,5 @@
  * ```
  * @module
  */
-export { sdkKeyOf, sdkKeyOfModulus } from './certificate.ts'
-export type { EventLimits } from '../events/event-push.ts'
-export {
-  ChannelServer,
-  type ChannelServerComponents,
-  type ChannelServerInit,
-  type ClientListener,
-} from './server.ts'
-export type { ClientConnection, ClientHandler, ProtocolVersion } from './session.ts'
-export { TlsListener, type TlsListenerInit } from './tls.ts'
+export { ChannelServer } from './server.ts'
+export { TlsListener } from './tls.ts'

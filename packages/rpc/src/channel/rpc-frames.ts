@@ -1,4 +1,4 @@
-import { fromUtf8 } from '@bcos-ts/common'
+import { fromUtf8 } from '@bcos-ts/common/internal'
 import type { ChannelFrame } from '@bcos-ts/protocol/channel'
 import { styledJson } from '@bcos-ts/protocol/json'
 import { type RawRequest, readRawRequest } from '../dispatch/raw-requests.ts'

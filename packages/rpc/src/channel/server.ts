@@ -11,8 +11,8 @@ import {
   type Timers,
   unlimited,
   utf8,
-} from '@bcos-ts/common'
-import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { FRAME_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import {
   blockTopicOf,
   type ChannelFrame,
@@ -22,7 +22,7 @@ import {
   PUSH_SEQ,
   splitTopic,
   withTopic,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { answerMemory, ClientMemory, requestMemory } from '../clients/client-memory.ts'

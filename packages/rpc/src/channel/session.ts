@@ -14,7 +14,7 @@ import {
   ChannelType,
   decodeChannelFrame,
   writeChannelHeader,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import type { Visitor } from '../access/gate.ts'
 import type { Grant } from '../access/grant.ts'
 import type { ClientBytes, ClientMemory } from '../clients/client-memory.ts'

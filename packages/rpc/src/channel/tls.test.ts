@@ -7,7 +7,7 @@ import {
   ChannelType,
   encodeChannelFrame,
   PUSH_SEQ,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import { afterEach, describe, expect, it } from 'vitest'
 import { rpcOf } from '../../test/rpc.ts'
 import { TestService } from '../../test/service.ts'

@@ -4,9 +4,9 @@ import {
   isBcosError,
   type Logger,
   type Timers,
-} from '@bcos-ts/common'
-import type { SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
-import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
+} from '@bcos-ts/common/internal'
+import type { SecureLink, SecureLinks } from '@bcos-ts/protocol/internal/ports'
+import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link/internal'
 import { ConnectionShare, type ConnectionSlot } from '../clients/connection-share.ts'
 import { writePieces } from '../clients/write-pieces.ts'
 import { InvalidChannelCertificateError, RpcListenFailedError } from '../errors.ts'

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, SteadyClock } from '@bcos-ts/common'
+import { type Clock, type Logger, SteadyClock } from '@bcos-ts/common/internal'
 
 export interface ClientMemoryInit {
   /** Limit for all clients together. */

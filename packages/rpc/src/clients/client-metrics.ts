@@ -1,4 +1,4 @@
-import { type Metrics, noMetrics, recorderById } from '@bcos-ts/common'
+import { type Metrics, noMetrics, recorderById } from '@bcos-ts/common/internal'
 
 type GroupRecorder = (groupId: number, value: number) => void
 

@@ -2,9 +2,14 @@
  * The two forms of JSON-RPC on one port: that of 2.x (protocol/json-rpc), and that of Ethereum (protocol/ethereum-rpc).
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { compactJson, type JsonObject, type JsonValue, quoteJson } from '@bcos-ts/protocol/json'
-import type { ParsedRequest } from '@bcos-ts/protocol/ports'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
+import {
+  compactJson,
+  type JsonObject,
+  type JsonValue,
+  quoteJson,
+} from '@bcos-ts/protocol/internal/json'
+import type { ParsedRequest } from '@bcos-ts/protocol/internal/ports'
 import { OwnMethodError, RpcError } from '../errors.ts'
 
 export interface Dialect {

@@ -7,8 +7,8 @@
  * - Every request ends: by an answer, a deadline, a change of the connection, or the stop of the node.
  * @module
  */
-import { fromUtf8, recordOf, type Startable, type Timers, utf8 } from '@bcos-ts/common'
-import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
+import { fromUtf8, recordOf, type Startable, type Timers, utf8 } from '@bcos-ts/common/internal'
+import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol/internal'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { P2pModule, type P2pNetwork, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'

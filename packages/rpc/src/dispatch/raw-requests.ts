@@ -4,7 +4,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { allocBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { allocBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common/internal'
 
 export interface RawRequest {
   readonly id: number

@@ -3,7 +3,7 @@
  * method.
  * @module
  */
-import { readyOf } from '@bcos-ts/common'
+import { readyOf } from '@bcos-ts/common/internal'
 import type { Transaction } from '@bcos-ts/protocol'
 import type { Call, RpcCaller, SubmissionRequest } from '../method.ts'
 import type { Intake, IntakeListener } from '../methods/intake.ts'

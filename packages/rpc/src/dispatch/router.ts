@@ -1,5 +1,5 @@
-import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
-import type { ParsedRequest } from '@bcos-ts/protocol/ports'
+import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { ParsedRequest } from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { invalidParams } from '../ethereum/errors.ts'
 import { type EthereumMethods, isEthereumPath } from '../ethereum/methods.ts'

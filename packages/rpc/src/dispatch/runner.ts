@@ -1,6 +1,12 @@
-import { InvariantViolation, isBcosError, type Logger, messageOf, readyOf } from '@bcos-ts/common'
+import {
+  InvariantViolation,
+  isBcosError,
+  type Logger,
+  messageOf,
+  readyOf,
+} from '@bcos-ts/common/internal'
+import type { AnswerTerms, ParsedRequest } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { AnswerTerms, ParsedRequest } from '@bcos-ts/protocol/ports'
 import { isRepeatable } from '../access/rights.ts'
 import { RpcError } from '../errors.ts'
 import { SharedLimit } from '../shared-limit.ts'

@@ -1,4 +1,4 @@
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import { BLOOM_BYTES } from './listed-block.ts'
 
 const PAGE_BLOCKS = 256

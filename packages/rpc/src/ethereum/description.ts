@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { bigIntToBytes, concatBytes, to0x } from '@bcos-ts/common'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
 import type { Context, Methods } from './context.ts'

@@ -2,9 +2,9 @@
  * The errors of failed calls. Libraries match geth's texts.
  * @module
  */
-import { bytesToBigInt, fromUtf8, to0x, toHex } from '@bcos-ts/common'
+import { bytesToBigInt, fromUtf8, to0x, toHex } from '@bcos-ts/common/internal'
 import { statusMessage, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { SimulationResult } from '@bcos-ts/protocol/ports'
+import type { SimulationResult } from '@bcos-ts/protocol/internal/ports'
 import type { RpcError } from '../errors.ts'
 import { refused, reverted, withGroupHint } from './errors.ts'
 

@@ -2,7 +2,7 @@
  * Methods about prices. They agree with each other: the base fee is fixed, and a tip buys nothing.
  * @module
  */
-import { whenLoaded } from '@bcos-ts/common'
+import { whenLoaded } from '@bcos-ts/common/internal'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
 import type { Methods } from './context.ts'

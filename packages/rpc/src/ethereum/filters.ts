@@ -3,8 +3,8 @@
  * @module
  */
 import { randomBytes } from 'node:crypto'
-import { bytesToBigInt, type Clock, SteadyClock, to0x } from '@bcos-ts/common'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { bytesToBigInt, type Clock, SteadyClock, to0x } from '@bcos-ts/common/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Release } from '../clients/registrations.ts'
 import { quantity } from '../views/format.ts'

@@ -3,17 +3,5 @@
  * The readers throw error -32602, which names the parameter.
  * @module
  */
-export type { Params } from './context.ts'
-export { invalidParams, refused } from './errors.ts'
-export { failureOf } from './failures.ts'
-export {
-  optional,
-  readAddress,
-  readBytes,
-  readFlag,
-  readHash,
-  readObject,
-  readQuantity,
-  unexpected,
-} from './params.ts'
-export { readCall } from './simulation.ts'
+export { invalidParams } from './errors.ts'
+export { readAddress, readBytes, readHash, readQuantity } from './params.ts'

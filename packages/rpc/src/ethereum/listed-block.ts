@@ -13,8 +13,8 @@ import {
   recoverSenders,
   type Transaction,
   TransactionStatus,
-} from '@bcos-ts/protocol'
-import { isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { isHeartbeat, isSkipped } from '@bcos-ts/protocol/internal/ethereum'
 import type { Context } from './context.ts'
 import { baseFeeOf, hasExtension } from './settings.ts'
 

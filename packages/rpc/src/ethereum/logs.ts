@@ -2,10 +2,10 @@
  * Searches logs in ranges of blocks (protocol/ethereum-rpc §4).
  * @module
  */
-import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common'
+import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto'
 import type { LogEntry } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { VALUE_BYTES } from '../clients/registrations.ts'
 import { type Collect, SharedLimit } from '../shared-limit.ts'
 import { quantity } from '../views/format.ts'

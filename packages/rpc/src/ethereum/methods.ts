@@ -1,6 +1,6 @@
 import type { Clock } from '@bcos-ts/common'
+import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import type { Call, Declaration, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'

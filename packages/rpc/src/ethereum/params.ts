@@ -2,9 +2,9 @@
  * Reads parameters in Ethereum's forms. Errors name the parameter.
  * @module
  */
-import { fromHex, isHex } from '@bcos-ts/common'
+import { fromHex, isHex } from '@bcos-ts/common/internal'
 import type { Address, HashText } from '@bcos-ts/protocol'
-import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import type { RpcError } from '../errors.ts'
 import { invalidParams, refused } from './errors.ts'

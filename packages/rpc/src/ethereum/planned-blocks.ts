@@ -4,13 +4,13 @@
  */
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import { keccak256 } from '@bcos-ts/crypto'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   AccountOverride,
   BlockOverride,
   BlockStore,
   Simulation,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { refusedAs } from './errors.ts'
 import { listOf, optional, readFlag, readObject, readQuantity } from './params.ts'
 import { baseFeeOf } from './settings.ts'

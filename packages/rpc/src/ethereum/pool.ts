@@ -3,8 +3,8 @@
  * @module
  */
 import type { Transaction } from '@bcos-ts/protocol'
-import { isHeartbeat } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import { isHeartbeat } from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import { addressText, quantity } from '../views/format.ts'
 import type { Context, Methods } from './context.ts'

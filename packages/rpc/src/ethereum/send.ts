@@ -4,9 +4,9 @@
  */
 import { isBcosError, systemTimers } from '@bcos-ts/common'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
-import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
+import type { GroupService, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import {
   type Call,
   groupOf,

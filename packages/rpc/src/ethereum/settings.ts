@@ -3,8 +3,12 @@
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
-import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, formerGasPriceKey, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
+import {
+  ETHEREUM_CHAIN_ID_KEY,
+  formerGasPriceKey,
+  GAS_PRICE_KEY,
+} from '@bcos-ts/protocol/internal/ethereum'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 const DERIVED_ID_MIN = 2n ** 30n

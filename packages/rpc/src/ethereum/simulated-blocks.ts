@@ -4,9 +4,9 @@
  */
 import { to0x, utf8 } from '@bcos-ts/common'
 import { keccak256, standardSuite } from '@bcos-ts/crypto'
-import { logBloom, TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { SimulatedCall, StateInspector } from '@bcos-ts/protocol/ports'
+import { logBloom, TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { SimulatedCall, StateInspector } from '@bcos-ts/protocol/internal/ports'
 import { addressText, quantity } from '../views/format.ts'
 import type { Context, Params } from './context.ts'
 import { refusedAs } from './errors.ts'

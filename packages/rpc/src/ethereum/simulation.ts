@@ -2,16 +2,16 @@
  * Reads the call objects and overrides of requests.
  * @module
  */
-import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { AccessListEntry, Authorization } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { AccessListEntry, Authorization } from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   AccountOverride,
   BlockOverride,
   BlockStore,
   Simulation,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { invalidParams } from './errors.ts'
 import { listOf, optional, readAddress, readBytes, readObject, readQuantity } from './params.ts'
 import { gasLimitOf, hasExtension } from './settings.ts'

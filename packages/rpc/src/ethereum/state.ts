@@ -4,14 +4,14 @@
  */
 import { to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
-import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
-import type { JsonValue } from '@bcos-ts/protocol/json'
+import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   AccountTotals,
   Simulation,
   SimulationResult,
   StateInspector,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
+import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { RpcError } from '../errors.ts'
 import { quantity } from '../views/format.ts'
 import type { Context, Methods, Params } from './context.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import { setImmediate } from 'node:timers/promises'
-import { InvariantViolation, messageOf, whenLoaded } from '@bcos-ts/common'
+import { InvariantViolation, messageOf, whenLoaded } from '@bcos-ts/common/internal'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { Release } from '../clients/registrations.ts'
 import type { PushTarget } from '../method.ts'

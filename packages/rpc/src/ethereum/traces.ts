@@ -2,8 +2,8 @@
  * The methods `debug_trace…`.
  * @module
  */
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { TracerChoice } from '@bcos-ts/protocol/ports'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { TracerChoice } from '@bcos-ts/protocol/internal/ports'
 import { findMined } from './blocks.ts'
 import type { Context, Methods, Params } from './context.ts'
 import { refused } from './errors.ts'

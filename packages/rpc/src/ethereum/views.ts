@@ -10,9 +10,13 @@ import {
   type Transaction,
   ZERO_ADDRESS,
   ZERO_HASH,
-} from '@bcos-ts/protocol'
-import type { AccessListEntry, Authorization, EthereumFields } from '@bcos-ts/protocol/ethereum'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+} from '@bcos-ts/protocol/internal'
+import type {
+  AccessListEntry,
+  Authorization,
+  EthereumFields,
+} from '@bcos-ts/protocol/internal/ethereum'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { addressText, quantity } from '../views/format.ts'
 import type { Context } from './context.ts'
 import {

@@ -7,10 +7,10 @@ import {
   type Logger,
   to0x,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type { Block } from '@bcos-ts/protocol'
-import { EventCode } from '@bcos-ts/protocol/channel'
-import { compactJson, type JsonObject } from '@bcos-ts/protocol/json'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
+import { compactJson, type JsonObject } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore, NodeService } from '@bcos-ts/protocol/ports'
 import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
 import { logView, quantity } from '../views/format.ts'

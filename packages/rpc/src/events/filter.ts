@@ -3,8 +3,13 @@
  * @module
  */
 import { isBcosError, toHex } from '@bcos-ts/common'
-import { type Address, GROUP_ID_MAX, type HashText, type LogEntry } from '@bcos-ts/protocol'
-import { isJsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+import {
+  type Address,
+  GROUP_ID_MAX,
+  type HashText,
+  type LogEntry,
+} from '@bcos-ts/protocol/internal'
+import { isJsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import { RpcError } from '../errors.ts'
 import { parseAddress, parseBlockNumber, parseHash } from '../params.ts'
 import { parseJson } from '../parse-json.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import { to0x } from '@bcos-ts/common'
-import { type Block, sortNodeIds } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
+import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method } from '../method.ts'

@@ -2,7 +2,7 @@
  * The content of documents (protocol/documents §6). Only in this implementation.
  * @module
  */
-import { bareHex, InvariantViolation, messageOf, to0x } from '@bcos-ts/common'
+import { bareHex, InvariantViolation, messageOf, to0x } from '@bcos-ts/common/internal'
 import {
   DOCUMENT_PAGE,
   type DocumentService,

@@ -4,8 +4,8 @@
  */
 import { isBcosError, to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { CallRequest, CallResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { CallRequest, CallResult, SubmissionOutcome } from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method, type SubmissionKind } from '../method.ts'
 import { parseAddress, parseBytes, parseQuantity } from '../params.ts'

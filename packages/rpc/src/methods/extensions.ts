@@ -1,5 +1,10 @@
-import { fromUtf8 } from '@bcos-ts/common'
-import { DEFAULT_RULES, hasExtension, obstacleToExtension, settingsInMark } from '@bcos-ts/protocol'
+import { fromUtf8 } from '@bcos-ts/common/internal'
+import {
+  DEFAULT_RULES,
+  hasExtension,
+  obstacleToExtension,
+  settingsInMark,
+} from '@bcos-ts/protocol/internal'
 import { extensionNames } from '@bcos-ts/protocol/internal/groups'
 import { memberGroupOf, method, type Method } from '../method.ts'
 

@@ -2,15 +2,15 @@
  * Group management at run time (protocol/json-rpc §15).
  * @module
  */
-import { isHex } from '@bcos-ts/common'
-import { GROUP_ID_MAX, GroupCode } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { isHex } from '@bcos-ts/common/internal'
+import { GROUP_ID_MAX, GroupCode } from '@bcos-ts/protocol/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type {
   GroupManagement,
   ManagementResult,
   NewGroup,
   NodeManagement,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { assertSince22, type Call, type Method, method } from '../method.ts'
 import { quantity } from '../views/format.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
+import { type ChainIndex, INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import { type ChainIndex, INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method } from '../method.ts'
 

@@ -5,8 +5,13 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
-import { type HashText, hashTextsOf, recoverSenders, type Transaction } from '@bcos-ts/protocol'
-import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
+import {
+  type HashText,
+  hashTextsOf,
+  recoverSenders,
+  type Transaction,
+} from '@bcos-ts/protocol/internal'
+import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/internal/ports'
 import { rawOf, type RpcServices, type SubmissionRequest } from '../method.ts'
 
 /**

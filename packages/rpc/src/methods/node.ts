@@ -1,4 +1,4 @@
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 /**
  * Methods about the node and its network (protocol/json-rpc §7, §8).
  * @module

@@ -3,9 +3,9 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { GroupCode } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
-import type { ManagementResult } from '@bcos-ts/protocol/ports'
+import { GroupCode } from '@bcos-ts/protocol/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
+import type { ManagementResult } from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { type Call, freeMethod, type Method, type PeerLimits } from '../method.ts'
 import { managementOf, refusal, resultView } from './groups.ts'

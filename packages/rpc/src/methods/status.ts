@@ -3,7 +3,7 @@
  * @module
  */
 import { to0x, toHex } from '@bcos-ts/common'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import {
   type ConsensusStatus,
   type ExecutionDifference,
@@ -11,7 +11,7 @@ import {
   P2pModule,
   protocolIdOf,
   type SealerProgress,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import { type Call, activeGroupOf, method, type Method } from '../method.ts'
 import { quantity } from '../views/format.ts'

@@ -1,10 +1,19 @@
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 /**
  * The checks of one 2.x transaction of a client, its answer, and its pushed receipt (protocol/pushes §1).
  * @module
  */
-import { type CryptoSuite, Transaction, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type { ImportResult, MinedReceipt, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import {
+  type CryptoSuite,
+  Transaction,
+  TransactionStatus,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
+import type {
+  ImportResult,
+  MinedReceipt,
+  SubmissionOutcome,
+} from '@bcos-ts/protocol/internal/ports'
 import { RpcError } from '../errors.ts'
 import {
   type Call,

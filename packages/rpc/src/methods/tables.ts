@@ -3,8 +3,8 @@
  * @module
  */
 import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
-import { SystemTableName, userTable } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { memberGroupOf, method, type Method } from '../method.ts'
 

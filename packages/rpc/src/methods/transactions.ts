@@ -4,8 +4,8 @@
  */
 import { deflateSync } from 'node:zlib'
 import { to0x, utf8 } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { compactJson, type JsonObject, type JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { BlockStore, GroupService } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import {

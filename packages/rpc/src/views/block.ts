@@ -1,6 +1,6 @@
 import { to0x } from '@bcos-ts/common'
 import type { Block, BlockHeader, BlockSignature, CryptoSuite } from '@bcos-ts/protocol'
-import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import { quantity } from './format.ts'
 import { minedTransactionView } from './transaction.ts'
 

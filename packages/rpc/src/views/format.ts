@@ -4,7 +4,7 @@
  */
 import { to0x } from '@bcos-ts/common'
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
 
 /** `0x` and the minimum number of digits. */
 export function quantity(value: number | bigint): string {

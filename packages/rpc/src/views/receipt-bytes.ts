@@ -3,10 +3,10 @@
  * three times their size on the heap.
  * @module
  */
-import { EMPTY_BYTES, equalBytes, utf8 } from '@bcos-ts/common'
-import { type LogEntry, statusMessage, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { quoteJson } from '@bcos-ts/protocol/json'
-import type { MinedReceipt } from '@bcos-ts/protocol/ports'
+import { EMPTY_BYTES, equalBytes, utf8 } from '@bcos-ts/common/internal'
+import { type LogEntry, statusMessage, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { quoteJson } from '@bcos-ts/protocol/internal/json'
+import type { MinedReceipt } from '@bcos-ts/protocol/internal/ports'
 import { TextWriter } from './text-writer.ts'
 
 /** Everything but input, output and logs is shorter. */

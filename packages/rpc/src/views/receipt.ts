@@ -1,7 +1,7 @@
 import { to0x } from '@bcos-ts/common'
-import { statusMessage, ZERO_ADDRESS, ZERO_HASH } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
-import type { MinedReceipt } from '@bcos-ts/protocol/ports'
+import { statusMessage, ZERO_ADDRESS, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
+import type { MinedReceipt } from '@bcos-ts/protocol/internal/ports'
 import { addressText, logView, quantity } from './format.ts'
 
 /** A receipt in a batch (protocol/json-rpc §13). A single receipt has these members too. */

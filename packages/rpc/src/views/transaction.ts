@@ -1,7 +1,7 @@
 import { to0x } from '@bcos-ts/common'
-import { type CryptoSuite, type Transaction, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
-import type { MinedTransaction } from '@bcos-ts/protocol/ports'
+import { type CryptoSuite, type Transaction, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { JsonObject } from '@bcos-ts/protocol/internal/json'
+import type { MinedTransaction } from '@bcos-ts/protocol/internal/ports'
 import { addressText, quantity } from './format.ts'
 
 const STANDARD_SIGNATURE_BYTES = 65

@@ -1,4 +1,4 @@
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import type { Abi, AnyAbi } from '@bcos-ts/protocol/internal/abi'

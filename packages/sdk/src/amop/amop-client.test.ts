@@ -1,6 +1,6 @@
 import { fromHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { encodeUnsigned } from '@bcos-ts/protocol'
+import { encodeUnsigned } from '@bcos-ts/protocol/internal'
 import { expect, it } from 'vitest'
 import type { PushTransport, VerifyChallenge } from '../transport.ts'
 import { AmopClient } from './amop-client.ts'

@@ -1,7 +1,7 @@
 import { fromHex, type RandomSource, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
-import { PrivateTopic } from '@bcos-ts/protocol/channel'
+import { PrivateTopic } from '@bcos-ts/protocol/internal/channel'
 import type { PushTransport, TopicMessage } from '../transport.ts'
 import { isChallenge } from './challenge.ts'
 

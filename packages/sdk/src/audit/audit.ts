@@ -1,6 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
-import { argumentsOf } from '@bcos-ts/protocol/abi'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { argumentsOf } from '@bcos-ts/protocol/internal/abi'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type {
   ChainPosition,
@@ -11,7 +11,7 @@ import type {
   IndexedTransfer,
   TokenBalance,
   TransferFilter,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { Client } from '../client/client.ts'
 import { everyItem } from '../client/index-queries.ts'
 import { formatAmount } from '../contract/amounts.ts'

@@ -1,5 +1,5 @@
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import type { ChainIndex, IndexedTransfer, TransferFilter } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexedTransfer, TransferFilter } from '@bcos-ts/protocol/internal/ports'
 import { parseAmount } from '../contract/amounts.ts'
 
 /** Decrypts amounts, in their order, such as `auditedAmounts` of `@bcos-ts/privacy` with a viewing key. */

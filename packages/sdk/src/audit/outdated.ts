@@ -2,7 +2,7 @@
  * Whether the answers of a node can be out of date. An idle group makes no blocks, so the age of a block tells nothing.
  * @module
  */
-import { messageOf, sleep, type Timers } from '@bcos-ts/common'
+import { messageOf, sleep, type Timers } from '@bcos-ts/common/internal'
 import type { Client } from '../client/client.ts'
 
 /** A healthy node hears of a block shortly before it has it. */

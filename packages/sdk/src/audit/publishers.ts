@@ -1,4 +1,4 @@
-import { bareHex, isBcosError, isHex } from '@bcos-ts/common'
+import { bareHex, isBcosError, isHex } from '@bcos-ts/common/internal'
 import type { Client } from '../client/client.ts'
 import type { CnsEntry } from '../services/cns.ts'
 import { type Organisation, ownersIn } from './names.ts'

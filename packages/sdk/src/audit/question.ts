@@ -7,7 +7,7 @@ import type {
   PeriodFilter,
   TransactionFilter,
   TransferFilter,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { parseAmount } from '../contract/amounts.ts'
 import { InvalidQuestionError } from './errors.ts'
 

@@ -1,4 +1,4 @@
-import type { IndexedTransfer, IndexGap } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer, IndexGap } from '@bcos-ts/protocol/internal/ports'
 import { expect, it } from 'vitest'
 import { GapList } from './gaps.ts'
 import { withHiddenAmounts } from './hidden-amounts.ts'

@@ -1,6 +1,11 @@
-import { csvHead, csvLine } from '@bcos-ts/common'
-import { argumentsOf } from '@bcos-ts/protocol/abi'
-import type { EventFilter, IndexedEvent, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
+import { csvHead, csvLine } from '@bcos-ts/common/internal'
+import { argumentsOf } from '@bcos-ts/protocol/internal/abi'
+import type {
+  EventFilter,
+  IndexedEvent,
+  IndexPage,
+  PageFilter,
+} from '@bcos-ts/protocol/internal/ports'
 import type { Audit, ReportRow } from './audit.ts'
 import { IndexIncompleteError } from './errors.ts'
 import type { GapList } from './gaps.ts'

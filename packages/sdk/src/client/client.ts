@@ -2,6 +2,7 @@ import {
   bareHex,
   bytesToBigInt,
   type Clock,
+  copyOfArgument,
   fromHex,
   type RandomSource,
   systemClock,
@@ -10,8 +11,7 @@ import {
   type Timers,
   to0x,
   toHex,
-} from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type Address, Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { AnyAbi } from '@bcos-ts/protocol/internal/abi'

@@ -1,4 +1,5 @@
 import {
+  Backoff,
   type Clock,
   isBcosError,
   messageOf,
@@ -6,8 +7,7 @@ import {
   sleep,
   type Timers,
   to0x,
-} from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
 import type { SubmitMethod } from '../transport.ts'

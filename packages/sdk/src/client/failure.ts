@@ -1,4 +1,4 @@
-import { bareHex, bytesToBigInt, to0x } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, to0x } from '@bcos-ts/common/internal'
 import { type Address, type CryptoSuite, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
 import { type AnyAbi, decodeContractError } from '@bcos-ts/protocol/internal/abi'
 import type { FailureReason } from '../errors.ts'

@@ -4,7 +4,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/internal/ethereum'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
 import {
   type BlockHeaderView,

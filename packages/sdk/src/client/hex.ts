@@ -1,5 +1,4 @@
-import { bareHex } from '@bcos-ts/common'
-import { textArgument, unsignedArgument } from '@bcos-ts/common/internal'
+import { bareHex, textArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 
 /** `0x` and the minimum number of digits. */

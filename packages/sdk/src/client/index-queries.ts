@@ -1,10 +1,10 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import {
   type ChainIndex,
   INDEX_METHODS,
   type IndexPage,
   type PageFilter,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { InvalidAnswerError } from '../errors.ts'
 
 /** The index of a node. Its answers have no proof: they are what the node says. */

@@ -1,4 +1,4 @@
-import { concatBytes, fromUtf8, messageOf } from '@bcos-ts/common'
+import { concatBytes, fromUtf8, messageOf } from '@bcos-ts/common/internal'
 import { InvalidAnswerError } from '../errors.ts'
 
 interface ByteReader {

@@ -1,6 +1,6 @@
-import { bareHex } from '@bcos-ts/common'
-import { TransactionStatus as Status, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
+import { bareHex } from '@bcos-ts/common/internal'
+import { TransactionStatus as Status, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { newerInstructionIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { TransactionReceipt } from '../receipt.ts'
 
 /** The stack is checked before a run of instructions, so an unknown one can appear as a missing value. */

@@ -3,13 +3,13 @@
  * nothing, because the node that answers may be behind. The content of a block is the same on every node that has it.
  * @module
  */
-import { bareHex, equalBytes, isBcosError, LruMap } from '@bcos-ts/common'
+import { bareHex, equalBytes, isBcosError, LruMap } from '@bcos-ts/common/internal'
 import {
   BLOCK_LIMIT_WINDOW,
   type CryptoSuite,
   type Transaction,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { MinedTransaction } from '../json/transaction.ts'
 import type { GroupQueries } from './group-queries.ts'
 

@@ -1,5 +1,4 @@
-import { sleep, type Timers } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import { Backoff, sleep, type Timers } from '@bcos-ts/common/internal'
 import type { GroupQueries } from './group-queries.ts'
 import { hash0x } from './hex.ts'
 import type { Pace } from './paced-transport.ts'

@@ -2,8 +2,8 @@
  * Reasons why a pool refuses a transaction (protocol/transactions §5), and what other errors say about one.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { TRANSACTION_BYTES_MAX, TransactionStatus } from '@bcos-ts/protocol'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
+import { TRANSACTION_BYTES_MAX, TransactionStatus } from '@bcos-ts/protocol/internal'
 import {
   type NoConnectionError,
   type RequestTooLongError,

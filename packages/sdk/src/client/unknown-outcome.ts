@@ -3,7 +3,7 @@
  * programs test, and get the facts of the transaction in addition.
  * @module
  */
-import { BcosError, type ErrorDetails, isBcosError, messageOf } from '@bcos-ts/common'
+import { BcosError, type ErrorDetails, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { NoConnectionError } from '../errors.ts'
 
 /** An error of any code, after which a transaction may be committed. See {@link isOutcomeUnknown}. */

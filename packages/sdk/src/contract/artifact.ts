@@ -2,7 +2,7 @@
  * Compiled contracts in the files of `bcos-ts compile`, Hardhat, Foundry, Remix and Truffle.
  * @module
  */
-import { messageOf, parseJsonText } from '@bcos-ts/common'
+import { messageOf, parseJsonText } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import {

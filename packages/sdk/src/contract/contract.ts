@@ -1,7 +1,5 @@
-import { bareHex, concatBytes, fromHex, isBcosError } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bareHex, bytesArgument, concatBytes, fromHex, isBcosError } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import {
   type AbiItem,
   type DecodedAbiValue,
@@ -10,6 +8,7 @@ import {
   selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
+import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
   type AbiArgument,

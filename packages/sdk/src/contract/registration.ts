@@ -3,15 +3,15 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { resultCodeMessage } from '@bcos-ts/protocol'
+import { resultCodeMessage } from '@bcos-ts/protocol/internal'
 import {
+  type AnyAbi,
   type ContractDescription,
   decodeDescription,
   encodeAbi,
   encodeDescription,
   selectorOf,
-} from '@bcos-ts/protocol/abi'
-import type { AnyAbi } from '@bcos-ts/protocol/internal/abi'
+} from '@bcos-ts/protocol/internal/abi'
 import type { ContractRegistration } from '@bcos-ts/protocol/ports'
 import { addressOf } from '../address.ts'
 import { codeOf } from '../client/failure.ts'

@@ -2,9 +2,9 @@
  * What tokens say about themselves.
  * @module
  */
-import { fromUtf8, isBcosError } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { fromUtf8, isBcosError } from '@bcos-ts/common/internal'
 import { decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { addressOf } from '../address.ts'
 import type { Client } from '../client/client.ts'
 

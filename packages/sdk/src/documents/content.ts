@@ -2,8 +2,16 @@
  * Moves the content of a document between a program and its own node, a piece at a time.
  * @module
  */
-import { concatBytes, fromHex, sleep, systemRandom, to0x, utf8 } from '@bcos-ts/common'
-import { bytesArgument, hasReason } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  fromHex,
+  hasReason,
+  sleep,
+  systemRandom,
+  to0x,
+  utf8,
+} from '@bcos-ts/common/internal'
 import {
   decodeManifest,
   DOCUMENT_BYTES_MAX,

@@ -1,7 +1,6 @@
-import { bareHex, concatBytes, recordOf, toHex } from '@bcos-ts/common'
-import { hasReason } from '@bcos-ts/common/internal'
-import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, concatBytes, hasReason, recordOf, toHex } from '@bcos-ts/common/internal'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   decodeDocumentLimits,
   decodeDocumentRecord,

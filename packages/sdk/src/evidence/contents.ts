@@ -3,7 +3,8 @@
  * @module
  */
 import { equalBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
-import { isIncluded, signersOf, step } from '@bcos-ts/light-client'
+import { isIncluded, signersOf, step } from '@bcos-ts/light-client/internal'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import {
   type BlockHeader,
   type CryptoSuite,
@@ -16,8 +17,7 @@ import {
   type NodeId,
   outcomeOf,
   type Transaction,
-} from '@bcos-ts/protocol'
-import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidEvidenceError } from '../errors.ts'
 import {

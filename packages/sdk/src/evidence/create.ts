@@ -2,8 +2,8 @@
  * Collects evidence from a node. It needs only methods that every node of 2.x has.
  * @module
  */
-import { isBcosError, sleep, to0x } from '@bcos-ts/common'
-import { signersOf, trustedBlock } from '@bcos-ts/light-client'
+import { isBcosError, sleep, to0x } from '@bcos-ts/common/internal'
+import { signersOf, trustedBlock } from '@bcos-ts/light-client/internal'
 import {
   type BlockHeader,
   type CryptoSuite,
@@ -13,8 +13,8 @@ import {
   type MerkleLevel,
   type NodeId,
   versionRules,
-} from '@bcos-ts/protocol'
-import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
+import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'

@@ -2,9 +2,14 @@
  * Evidence as text for people.
  * @module
  */
-import { fromHex, isBcosError, recordOf } from '@bcos-ts/common'
-import { type AbiItem, decodeEvent, parseAbi, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
-import { nativeAbi } from '@bcos-ts/protocol/abi'
+import { fromHex, isBcosError, recordOf } from '@bcos-ts/common/internal'
+import {
+  type AbiItem,
+  decodeEvent,
+  nativeAbi,
+  parseAbi,
+  TOKEN_ABIS,
+} from '@bcos-ts/protocol/internal/abi'
 import { decodeInput } from '../contract/decode-input.ts'
 import type { EvidenceSummary } from './format.ts'
 import { successorCallOf } from './successor-call.ts'

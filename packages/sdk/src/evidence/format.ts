@@ -2,10 +2,10 @@
  * The file that proves a transaction. Transactions, receipts and headers are the bytes that the chain hashes, as `0x` text.
  * @module
  */
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
+import { isBcosError, parseJsonText } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
-import type { Outcome } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
+import type { Outcome } from '@bcos-ts/protocol/internal'
 import { InvalidEvidenceError } from '../errors.ts'
 
 export const EVIDENCE_FORMAT = 'bcos-ts-evidence-1'

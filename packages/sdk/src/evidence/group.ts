@@ -3,7 +3,7 @@
  * genesis block and transactions of 2.x name it, and every later block has their hashes.
  * @module
  */
-import { equalBytes, fromUtf8, toHex } from '@bcos-ts/common'
+import { equalBytes, fromUtf8, toHex } from '@bcos-ts/common/internal'
 import { type BlockHeader, type CryptoSuite, hashHeader, type Transaction } from '@bcos-ts/protocol'
 import { InvalidEvidenceError } from '../errors.ts'
 import { headerOf, inclusionOf, requireLinked, WORKING_SEALERS } from './contents.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { Client } from '../client/client.ts'

@@ -2,7 +2,7 @@
  * Verifies evidence without a node.
  * @module
  */
-import { bareHex, fromHex, isBcosError, to0x } from '@bcos-ts/common'
+import { bareHex, fromHex, isBcosError, to0x } from '@bcos-ts/common/internal'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { trustedBlock } from '@bcos-ts/light-client'
 import {

@@ -2,7 +2,7 @@
  * Decodes answers of nodes. Everything throws `SDK_INVALID_ANSWER` for unexpected data.
  * @module
  */
-import { fromHex, isHex, parseJsonText } from '@bcos-ts/common'
+import { fromHex, isHex, parseJsonText } from '@bcos-ts/common/internal'
 import { InvalidAnswerError } from '../errors.ts'
 
 /** Members of the JSON object that a method returned. */

@@ -1,5 +1,5 @@
-import { recordOf } from '@bcos-ts/common'
-import type { TracedRow } from '@bcos-ts/protocol/ports'
+import { recordOf } from '@bcos-ts/common/internal'
+import type { TracedRow } from '@bcos-ts/protocol/internal/ports'
 import { JsonReader, readList } from './read.ts'
 
 /** A call within a transaction, or the transaction itself. Addresses are `0x` text. */

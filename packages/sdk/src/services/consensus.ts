@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import { ResultCode, resultCodeMessage } from '@bcos-ts/protocol'
+import { ResultCode, resultCodeMessage } from '@bcos-ts/protocol/internal'
 import type { RpcError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { NativeAddress, NativeContract, type NativeUser } from './native-contract.ts'

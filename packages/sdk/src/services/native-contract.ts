@@ -1,5 +1,4 @@
-import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
-import { type Address, resultCodeMessage, TransactionStatus } from '@bcos-ts/protocol'
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common/internal'
 import {
   type AbiValue,
   decodeAbi,
@@ -7,7 +6,8 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
-import { delegateIn } from '@bcos-ts/protocol/ethereum'
+import { type Address, resultCodeMessage, TransactionStatus } from '@bcos-ts/protocol/internal'
+import { delegateIn } from '@bcos-ts/protocol/internal/ethereum'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { codeOf } from '../client/failure.ts'

@@ -2,7 +2,8 @@
  * Owners and successors of accounts, in a closed group with the extension `ownership` (protocol/ownership).
  * @module
  */
-import { bareHex, concatBytes } from '@bcos-ts/common'
+import { bareHex, concatBytes } from '@bcos-ts/common/internal'
+import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
   type Address,
   decodeClosedGroup,
@@ -10,8 +11,7 @@ import {
   refusalOfSender,
   rightsKey,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { SUCCESSOR_CALL, SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import type { SigningAccount } from '../account.ts'
 import { addressOf, type WithAddress0x } from '../address.ts'

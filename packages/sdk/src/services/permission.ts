@@ -1,5 +1,4 @@
-import { SystemTableName } from '@bcos-ts/protocol'
-import type { Address } from '@bcos-ts/protocol'
+import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
 import { address0x } from '../client/hex.ts'
 import { JsonReader, readList } from '../json/read.ts'
 import {

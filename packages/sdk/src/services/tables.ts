@@ -1,5 +1,5 @@
-import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
+import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol/internal'
 import {
   assertCondition,
   type Comparison,

@@ -1,5 +1,5 @@
-import { isBcosError, sleep } from '@bcos-ts/common'
-import { EventCode } from '@bcos-ts/protocol/channel'
+import { isBcosError, sleep } from '@bcos-ts/common/internal'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { EventRefusedError } from '../errors.ts'
 import { readList } from '../json/read.ts'
 import type { PushTransport } from '../transport.ts'

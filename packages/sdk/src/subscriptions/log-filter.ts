@@ -2,8 +2,8 @@
  * Filters and formats logs (protocol/pushes §3, §4). Pure functions.
  * @module
  */
-import { bareHex, toHex } from '@bcos-ts/common'
-import { EventCode } from '@bcos-ts/protocol/channel'
+import { bareHex, toHex } from '@bcos-ts/common/internal'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { EventRefusedError } from '../errors.ts'
 import { JsonReader, readBytes } from '../json/read.ts'
 import type { BatchReceipts } from '../json/receipt.ts'

@@ -2,8 +2,8 @@
  * The position of a log as text. It is the same on every node and transport.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { EventCode } from '@bcos-ts/protocol/channel'
+import { bareHex } from '@bcos-ts/common/internal'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { EventRefusedError } from '../errors.ts'
 import type { EventLog } from './log-filter.ts'
 

@@ -1,5 +1,4 @@
-import { sleep, type Timers } from '@bcos-ts/common'
-import { asError } from '@bcos-ts/common/internal'
+import { asError, sleep, type Timers } from '@bcos-ts/common/internal'
 
 /** A running subscription. */
 export interface Subscription {

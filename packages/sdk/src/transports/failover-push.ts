@@ -1,4 +1,4 @@
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import { NoPushError } from '../errors.ts'
 import type {
   EventHandler,

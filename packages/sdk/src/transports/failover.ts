@@ -1,5 +1,5 @@
 import { isBcosError, systemClock, type Clock } from '@bcos-ts/common'
-import { EventCode } from '@bcos-ts/protocol/channel'
+import { EventCode } from '@bcos-ts/protocol/internal/channel'
 import { type EventRefusedError, NoConnectionError, type RpcError } from '../errors.ts'
 import { readList, readNumber } from '../json/read.ts'
 import type { PushingTransport, PushTransport, Transport } from '../transport.ts'

@@ -1,4 +1,4 @@
-import { isBcosError, messageOf, systemClock, systemTimers } from '@bcos-ts/common'
+import { isBcosError, messageOf, systemClock, systemTimers } from '@bcos-ts/common/internal'
 import {
   isLoopbackUrl,
   type PostAnswer,

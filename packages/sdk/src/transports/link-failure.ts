@@ -2,9 +2,9 @@
  * Explains failures of TLS connections, with advice. Node only.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
-import type { LinkFailedError, LinkFailureKind } from '@bcos-ts/secure-link'
+import type { LinkFailedError, LinkFailureKind } from '@bcos-ts/secure-link/internal'
 import { DialError } from './frames/wire.ts'
 
 const OTHER_CERTIFICATES =

@@ -10,7 +10,7 @@ import {
   messageOf,
   recordOf,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { ChainFollower, isIncluded, trustedBlock } from '@bcos-ts/light-client'
 import {
   type BlockHeader,

@@ -10,7 +10,7 @@ import {
   logBloom,
   merkleRoot,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { FullBlockView } from '../json/block.ts'
 import type { BatchReceipts } from '../json/receipt.ts'
 import type { ReceiptSummary } from '../receipt.ts'

@@ -3,7 +3,7 @@
  * end with that reason.
  * @module
  */
-import { bareHex, LruMap } from '@bcos-ts/common'
+import { bareHex, LruMap } from '@bcos-ts/common/internal'
 import type { Transport } from '../transport.ts'
 
 const TRANSACTIONS_MAX = 1000

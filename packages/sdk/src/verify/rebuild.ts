@@ -2,7 +2,7 @@
  * The chain's own data from answers of a node, so that their hashes can be computed.
  * @module
  */
-import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex } from '@bcos-ts/common/internal'
 import {
   type BlockHeader,
   type CryptoSuite,
@@ -10,8 +10,8 @@ import {
   encodeSigned,
   type Transaction,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
+import { EthereumTransaction } from '@bcos-ts/protocol/internal/ethereum'
 import { NO_SEALER } from '@bcos-ts/protocol/internal/quorum'
 import type { BlockHeaderView } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'

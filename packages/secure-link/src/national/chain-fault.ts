@@ -1,6 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { CertificateChainError } from '@bcos-ts/crypto'
-import { type Certificate, nameText } from '@bcos-ts/crypto/certificate'
+import { type Certificate, nameText } from '@bcos-ts/crypto/internal/certificate'
 import { Alert } from './alert.ts'
 
 export interface ChainFault {

@@ -1,4 +1,4 @@
-import { concatBytes, EMPTY_BYTES, equalBytes, isBcosError } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, equalBytes, isBcosError } from '@bcos-ts/common/internal'
 import { encryptSm2 } from '@bcos-ts/crypto/sm2-encryption'
 import { Alert, illegal, refusal } from './alert.ts'
 import {

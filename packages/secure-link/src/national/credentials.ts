@@ -2,13 +2,13 @@
  * Keys and certificates of this side: one pair for signatures, one for encryption and key agreement.
  * @module
  */
-import { messageOf, toHex } from '@bcos-ts/common'
+import { messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   type Certificate,
   certificatesFromPem,
   type KeyUse,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { type EcKeyPair, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { LinkFailedError } from '../failure.ts'
 import { Alert } from './alert.ts'

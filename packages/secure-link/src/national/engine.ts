@@ -11,8 +11,8 @@ import {
   getCiphers,
   getHashes,
 } from 'node:crypto'
-import { nodeSm4Gcm, opensslSm2, opensslSm2Multiplier } from '@bcos-ts/crypto/node'
-import { type Sm4CbcDecryption, wasmSm2, wasmSm4CbcDecryption } from '@bcos-ts/crypto/wasm'
+import { nodeSm4Gcm, opensslSm2, opensslSm2Multiplier } from '@bcos-ts/crypto/internal/node'
+import { type Sm4CbcDecryption, wasmSm2, wasmSm4CbcDecryption } from '@bcos-ts/crypto/internal/wasm'
 import type { HandshakeEngine, RecordEngine } from './engine-ports.ts'
 import { portableEngine, portableHandshakeEngine } from './portable-engine.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, concatBytes, type RandomSource } from '@bcos-ts/common'
-import { ephemeralSm2Keys } from '@bcos-ts/crypto/sm2-encryption'
+import { ephemeralSm2Keys } from '@bcos-ts/crypto/internal/sm2-encryption'
 import { Alert, refusal, unexpected } from './alert.ts'
 import type { LinkCredentials } from './credentials.ts'
 import type { HandshakeEngine, RecordEngine } from './engine-ports.ts'

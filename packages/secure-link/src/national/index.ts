@@ -2,10 +2,7 @@
  * The parts of both national protocols, with SM2, SM3 and SM4: TLCP 1.1, and the TLS 1.2 of 2.x chains. Node only.
  * @module
  */
-export { LinkFailedError } from '../failure.ts'
-export { Alert } from './alert.ts'
 export {
-  type CredentialNames,
   type LinkCredentials,
   type NationalCredentials,
   readCredentials,
@@ -14,10 +11,8 @@ export {
   type TlcpCredentials,
 } from './credentials.ts'
 export type { NationalPeer } from './peer.ts'
-export { CHAIN_TLS, type Profile, type SuiteName, TLCP, TLCP_TO_GMSSL } from './profile.ts'
+export { CHAIN_TLS, type Profile, type SuiteName, TLCP } from './profile.ts'
 export {
-  decodeSession,
-  encodeSession,
   type LinkSession,
   SessionCache,
   type SessionCacheOptions,

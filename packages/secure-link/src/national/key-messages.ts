@@ -3,7 +3,7 @@
  * §6.4.5).
  * @module
  */
-import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { signatureFromDer, signatureToDer } from '@bcos-ts/crypto/sm2'
 import { Alert, illegal, refusal } from './alert.ts'
 import { message, MessageType } from './messages.ts'

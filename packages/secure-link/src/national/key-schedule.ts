@@ -6,8 +6,12 @@
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { agreedPoint } from '@bcos-ts/crypto/internal/agreement'
-import { sm2Z } from '@bcos-ts/crypto/sm2'
-import { type Sm2Multiplier, portableSm2Multiplier, sm2Kdf } from '@bcos-ts/crypto/sm2-encryption'
+import { sm2Z } from '@bcos-ts/crypto/internal/sm2'
+import {
+  type Sm2Multiplier,
+  portableSm2Multiplier,
+  sm2Kdf,
+} from '@bcos-ts/crypto/internal/sm2-encryption'
 import { Alert, refusal } from './alert.ts'
 import type { RecordEngine } from './engine-ports.ts'
 import type { Suite } from './profile.ts'

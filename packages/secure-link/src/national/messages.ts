@@ -2,7 +2,7 @@
  * Encodes and decodes greetings, and splits handshake messages (RFC 5246 §7.4, GB/T 38636-2020 §6.4).
  * @module
  */
-import { bytesToText, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { bytesToText, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common/internal'
 import { Alert, illegal, refusal } from './alert.ts'
 import type { Profile } from './profile.ts'
 import { TlsReader, uint, vector } from './wire.ts'

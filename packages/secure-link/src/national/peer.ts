@@ -4,14 +4,14 @@
  */
 import { X509Certificate } from 'node:crypto'
 import { isIP } from 'node:net'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import {
   type Certificate,
   type CertificateVerifier,
   ecVerifiers,
   parseCertificate,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import { signatureFromDer } from '@bcos-ts/crypto/sm2'
 import { LinkFailedError } from '../failure.ts'
 import { Alert, refusal } from './alert.ts'

@@ -2,7 +2,7 @@
  * Algorithms of a link in portable code: the reference for other engines, and the fallback.
  * @module
  */
-import { portableSm2, signSm2Digest, verifySm2Digest } from '@bcos-ts/crypto/sm2'
+import { portableSm2, signSm2Digest, verifySm2Digest } from '@bcos-ts/crypto/internal/sm2'
 import { portableSm2Multiplier } from '@bcos-ts/crypto/sm2-encryption'
 import { sm3 } from '@bcos-ts/crypto/sm3'
 import { sm4 } from '@bcos-ts/crypto/sm4'

@@ -2,8 +2,8 @@
  * The record layer (RFC 5246 §6, GB/T 38636-2020 §6.3): parts of up to 16 KiB, encrypted with SM4.
  * @module
  */
-import { concatBytes, EMPTY_BYTES, isBcosError, type RandomSource } from '@bcos-ts/common'
-import type { GcmCipher } from '@bcos-ts/crypto/sm4-gcm'
+import { concatBytes, EMPTY_BYTES, isBcosError, type RandomSource } from '@bcos-ts/common/internal'
+import type { GcmCipher } from '@bcos-ts/crypto/internal/sm4-gcm'
 import type { LinkFailedError } from '../failure.ts'
 import { Alert, refusal } from './alert.ts'
 import { BLOCK_BYTES, type RecordEngine } from './engine-ports.ts'

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, isBcosError, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, isBcosError, toHex } from '@bcos-ts/common/internal'
 import { decryptSm2 } from '@bcos-ts/crypto/sm2-encryption'
 import { Alert, refusal } from './alert.ts'
 import {

@@ -2,8 +2,15 @@
  * Sessions that a later link resumes, without certificates and keys in its handshake.
  * @module
  */
-import { type Clock, concatBytes, isBcosError, LruMap, systemClock } from '@bcos-ts/common'
-import { copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  concatBytes,
+  copyOfArgument,
+  InvalidArgumentError,
+  isBcosError,
+  LruMap,
+  systemClock,
+} from '@bcos-ts/common/internal'
 import { TlsReader, uint, vector } from './wire.ts'
 
 /** Contains the secret of the session. */

@@ -9,9 +9,7 @@
  * ```
  * @module
  */
-export { LinkFailedError, type LinkFailureKind } from '../failure.ts'
 export {
-  type CredentialNames,
   type LinkCredentials,
   readTlcpCredentials,
   type TlcpCredentials,

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer as createHttpServer, get, type IncomingMessage } from 'node:http'
 import { buffer, text } from 'node:stream/consumers'
 import { fromHex } from '@bcos-ts/common'
-import { basicConstraints, certificatesToPem, ecSigner } from '@bcos-ts/crypto/certificate'
+import { basicConstraints, certificatesToPem, ecSigner } from '@bcos-ts/crypto/internal/certificate'
 import { generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { afterEach, describe, expect, it } from 'vitest'
 import {

@@ -7,7 +7,7 @@ import {
   issueLeaf,
 } from '@bcos-ts/crypto/certificate'
 import { generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import type { SecureLink } from '@bcos-ts/protocol/ports'
+import type { SecureLink } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createSecureLinks, type SecureLinksInit } from '../links.ts'
 import { connectTls } from './connect-tls.ts'

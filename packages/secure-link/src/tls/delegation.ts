@@ -3,7 +3,7 @@
  * delegation, contains the certificates of its signer, which peers then take for those of the link.
  * @module
  */
-import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common/internal'
 import {
   type Certificate,
   certificatesFromPem,
@@ -12,13 +12,13 @@ import {
   encodeName,
   makeCertificate,
   verifyChain,
-} from '@bcos-ts/crypto/certificate'
+} from '@bcos-ts/crypto/internal/certificate'
 import {
   type EcKeyPair,
   encodeSpki,
   generateNodeKey,
   privateKeyToPem,
-} from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/crypto/internal/key-file'
 import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 import type { Credentials } from '../credentials.ts'
 import type { LinkRole, Proof } from '../engine.ts'

@@ -9,9 +9,9 @@ import {
   type Server,
   type TLSSocket,
 } from 'node:tls'
-import { type Clock, messageOf } from '@bcos-ts/common'
+import { type Clock, messageOf } from '@bcos-ts/common/internal'
 import { type Certificate, parseCertificate } from '@bcos-ts/crypto/certificate'
-import type { LinkTarget } from '@bcos-ts/protocol/ports'
+import type { LinkTarget } from '@bcos-ts/protocol/internal/ports'
 import type { Credentials } from '../credentials.ts'
 import type { HandshakeHandler, LinkEngine, LinkRole, Proof } from '../engine.ts'
 import { LinkFailedError } from '../failure.ts'

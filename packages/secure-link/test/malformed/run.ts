@@ -7,7 +7,7 @@
  * Ends with code 1 when a side throws, hangs, or does not report a failure.
  */
 import { argv, exit, stdout } from 'node:process'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { converse } from './conversation.ts'
 
 const SLOW_MS = 2000

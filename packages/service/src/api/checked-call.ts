@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import type { ServiceCall } from '../call.ts'
 import { fail } from '../errors.ts'
 import { checked } from './checked.ts'

@@ -4,9 +4,9 @@
  */
 import { Buffer } from 'node:buffer'
 import { pipeline } from 'node:stream/promises'
-import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common'
-import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/http'
+import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { readBodyBytes } from '@bcos-ts/secure-link/internal'
+import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/internal/http'
 import type { ServiceErrorCode } from '../error-guide.ts'
 import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'

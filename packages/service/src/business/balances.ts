@@ -2,7 +2,7 @@
  * Lists the assets of a group, and the balances that the service's accounts have in them.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import { fullPage } from '@bcos-ts/sdk/internal'

@@ -2,7 +2,13 @@
  * The connection to a member's node and agent, with short-lived caches of their answers.
  * @module
  */
-import { type Clock, monotonicClock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  monotonicClock,
+  systemClock,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { Client } from '@bcos-ts/sdk'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'

@@ -2,10 +2,17 @@
  * Deploys and calls contracts by their published names and ABIs.
  * @module
  */
-import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common/internal'
 import { type AbiItem, decodeResult, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
-import { type AbiArgument, artifactCode, publishedData, readArtifact } from '@bcos-ts/sdk'
-import { assertPayableCall, encodeArguments, functionNamed } from '@bcos-ts/sdk/internal'
+import {
+  type AbiArgument,
+  artifactCode,
+  assertPayableCall,
+  encodeArguments,
+  functionNamed,
+  publishedData,
+  readArtifact,
+} from '@bcos-ts/sdk/internal'
 import type { ContractCall, Result } from '../api/types.ts'
 import { fail } from '../errors.ts'
 import type { Actions, Payload, Plan, Scope } from './action.ts'

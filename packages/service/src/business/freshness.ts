@@ -2,7 +2,7 @@
  * Adds a warning to answers, or refuses them, while the node is behind its peers or cut off from them.
  * @module
  */
-import { isBcosError, recordOf, type Timers } from '@bcos-ts/common'
+import { isBcosError, recordOf, type Timers } from '@bcos-ts/common/internal'
 import { heightSoon, whyOutdated } from '@bcos-ts/sdk/internal'
 import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'

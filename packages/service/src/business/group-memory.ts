@@ -2,10 +2,9 @@
  * The in-memory caches that the service keeps for one group between requests. A restart clears all of them.
  * @module
  */
-import { type Clock, LruMap } from '@bcos-ts/common'
-import { type Backoff, SerialQueue } from '@bcos-ts/common/internal'
+import { type Backoff, type Clock, LruMap, SerialQueue } from '@bcos-ts/common/internal'
 import type { AuditorCheck, OpenedReference } from '@bcos-ts/privacy/internal'
-import type { ChainPosition, IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { ChainPosition, IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import type { Party, Payment, Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import type { FreeText, NumberKeys, NumberStore } from '../invoices/number-index.ts'

@@ -3,9 +3,9 @@
  * @module
  */
 import { join } from 'node:path'
-import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { bareHex, type Clock, concatBytes, isBcosError, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri } from '@bcos-ts/crypto/internal/pkcs11'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet, type HiddenWalletInit } from '@bcos-ts/privacy'
 import { PaymentQueue, PENDING_PAYMENTS_MAX, readAccount } from '@bcos-ts/privacy/internal'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -18,7 +18,7 @@ import {
   ownershipOf,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Cache } from '../cache.ts'

@@ -2,13 +2,13 @@
  * The actions that open accounts, and create and issue assets, with the helpers for all payments.
  * @module
  */
-import { EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, type HiddenWallet, requiredHiddenAuditors } from '@bcos-ts/privacy'
 import { type AuditorCheck, checkAuditor, findVault, fund } from '@bcos-ts/privacy/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk/internal'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Terms } from '../api/types.ts'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'
 import { assertStillPayable } from '../invoices/check.ts'

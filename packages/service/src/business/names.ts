@@ -7,7 +7,7 @@
  */
 import { hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { tokenDetails, type TransactionReceipt } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Asset, Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { fail, unlessOutage } from '../errors.ts'

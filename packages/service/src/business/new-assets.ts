@@ -2,8 +2,7 @@
  * Opens the member's account in the assets that others have created, so that they can pay it and send it invoices by its name.
  * @module
  */
-import { fromHex, messageOf } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+import { Backoff, fromHex, messageOf } from '@bcos-ts/common/internal'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
 import { fail, unlessOutage, unlessRefused } from '../errors.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import {
   amountOf,

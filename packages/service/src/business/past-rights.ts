@@ -3,7 +3,7 @@
  * rights.
  * @module
  */
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { type Client, everyItem } from '@bcos-ts/sdk'
 import { fail } from '../errors.ts'
 import type { NamedMember } from '../host.ts'

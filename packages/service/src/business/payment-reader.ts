@@ -13,9 +13,9 @@ import {
   readAmount,
   type StoredRecord,
 } from '@bcos-ts/privacy/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer, IndexPage } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer, IndexPage } from '@bcos-ts/protocol/internal/ports'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Readings } from '@bcos-ts/shell/internal/sealed'

@@ -4,7 +4,7 @@
  */
 import { hasReason } from '@bcos-ts/common/internal'
 import { discloseLogged, paymentsIn } from '@bcos-ts/privacy/internal'
-import type { TransferFilter } from '@bcos-ts/protocol/ports'
+import type { TransferFilter } from '@bcos-ts/protocol/internal/ports'
 import { createEvidence, type TransactionReceipt } from '@bcos-ts/sdk'
 import type { EvidenceFile, Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'

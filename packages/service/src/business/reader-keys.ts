@@ -5,7 +5,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bytesToBigInt, type Clock, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
+import { bytesToBigInt, type Clock, fromHex, fromUtf8, to0x } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { requiredHiddenAuditors } from '@bcos-ts/privacy'
 import {
@@ -17,7 +17,7 @@ import {
   readKeyRing,
   referenceKeyOf,
 } from '@bcos-ts/privacy/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { type Client, everyItem, type NativeCall, type NativeContract } from '@bcos-ts/sdk'
 import { transactionOf } from '@bcos-ts/sdk/internal'

@@ -4,7 +4,7 @@
  * @module
  */
 import { findVault } from '@bcos-ts/privacy/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Page, Payment } from '../api/types.ts'
 import { fail, unlessOutage } from '../errors.ts'

@@ -3,17 +3,17 @@
  * (protocol/service §5).
  * @module
  */
-import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common/internal'
 import {
   type ReferenceParties,
   referenceKeyOf,
   SealedReference,
   sealReference,
 } from '@bcos-ts/privacy/internal'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
 import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'

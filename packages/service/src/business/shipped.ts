@@ -3,10 +3,10 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bareHex, concatBytes, EMPTY_BYTES, fromHex, isHex, to0x } from '@bcos-ts/common'
+import { bareHex, concatBytes, EMPTY_BYTES, fromHex, isHex, to0x } from '@bcos-ts/common/internal'
 import { type AbiItem, type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
-import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
 import { heightSoon } from '@bcos-ts/sdk/internal'
 import { fail } from '../errors.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import { randomUUID } from 'node:crypto'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell/internal/client'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { GuardsReview } from '../call.ts'

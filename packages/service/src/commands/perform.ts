@@ -2,7 +2,7 @@
  * Runs the operations of a command until they have an outcome, and reports it.
  * @module
  */
-import { isBcosError, sleep } from '@bcos-ts/common'
+import { isBcosError, sleep } from '@bcos-ts/common/internal'
 import { EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { Kind, Operation, Problem, Requests, Transfer } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'

@@ -3,7 +3,7 @@
  * transfer.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { EXIT_OK, UsageError } from '@bcos-ts/shell/internal/client'
 import type { Operation, Transfer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'

@@ -4,7 +4,7 @@
  * need not be kept secret, because only the requesting member can use it.
  * @module
  */
-import { equalBytes, fromHex, isBcosError, messageOf, to0x, toHex } from '@bcos-ts/common'
+import { equalBytes, fromHex, isBcosError, messageOf, to0x, toHex } from '@bcos-ts/common/internal'
 import {
   answerHiddenRecovery,
   HIDDEN_ASSET_ADDRESS,

@@ -3,8 +3,7 @@
  * granted.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
+import { isBcosError, messageOf, until } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
 import { takeOverHidden } from '@bcos-ts/privacy/internal'
 import { acceptOwner, accountOfSuccessor, type SigningAccount, tokenDetails } from '@bcos-ts/sdk'

@@ -2,9 +2,9 @@
  * The command `account replace`, for an account whose key is lost or stolen.
  * @module
  */
-import { bareHex, isHex } from '@bcos-ts/common'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { bareHex, isHex } from '@bcos-ts/common/internal'
 import { presentLabel } from '@bcos-ts/sdk/internal'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Group } from '../business/group.ts'
 import { successionOf } from '../business/successors.ts'
 import { fail } from '../errors.ts'

@@ -3,13 +3,13 @@
  * different accounts, such as the member's own and a customer's.
  * @module
  */
-import { bareHex } from '@bcos-ts/common'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex } from '@bcos-ts/common/internal'
+import { isPkcs11Uri } from '@bcos-ts/crypto/internal/pkcs11'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { ownershipOf } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
 import { successionOf } from '../business/successors.ts'

@@ -4,9 +4,8 @@
  * The old private keys never enter the new folder, except for the viewing keys, which cannot sign.
  * @module
  */
-import { bareHex, messageOf } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
-import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex, messageOf, until } from '@bcos-ts/common/internal'
+import { decodeClosedGroup, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { ownershipOf } from '@bcos-ts/sdk'
 import { readGuardDoubts } from '@bcos-ts/shell/internal'

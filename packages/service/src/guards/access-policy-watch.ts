@@ -5,7 +5,7 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import { every, sleep } from '@bcos-ts/common'
+import { every, sleep } from '@bcos-ts/common/internal'
 import {
   changeGuardDoubts,
   CONFIRM_GUARDS,

@@ -6,8 +6,7 @@
 import { hash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { recordOf, textOfSettings } from '@bcos-ts/common/internal'
 import {
   LOGIN_NAMES,
   MEMBER_FOLDER,

@@ -3,7 +3,7 @@
  * are indexed in memory. An ended one is read from the chain when the journal's index of invoice numbers points to it.
  * @module
  */
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Terms } from '../api/types.ts'
 import type { Scope, ScopeWithStore } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'

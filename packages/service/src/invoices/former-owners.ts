@@ -1,5 +1,5 @@
 import { everyItem } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { findShared } from '../business/shipped.ts'

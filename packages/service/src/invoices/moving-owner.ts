@@ -4,7 +4,7 @@
  * that offer expires.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { HiddenOffer } from '@bcos-ts/privacy'
 import type { Step } from '../business/action.ts'
 import type { KnownAsset } from '../business/names.ts'

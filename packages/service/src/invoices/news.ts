@@ -3,7 +3,7 @@
  * sold. The creditor, debtor and owner are told when an invoice is repaid, rejected or cancelled.
  * @module
  */
-import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Message } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'

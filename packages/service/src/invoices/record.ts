@@ -5,7 +5,7 @@
  * @module
  */
 import { offerStateAt, readOffer } from '@bcos-ts/privacy/internal'
-import { parseAmount } from '@bcos-ts/sdk'
+import { parseAmount } from '@bcos-ts/sdk/internal'
 import type { InvoiceSums, Terms } from '../api/types.ts'
 import type { ActionScope, InvoicePayment, StoredPayment } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'

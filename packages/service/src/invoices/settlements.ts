@@ -4,7 +4,7 @@
  */
 import { bytesToBigInt } from '@bcos-ts/common'
 import { readOffer } from '@bcos-ts/privacy/internal'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { everyItem } from '@bcos-ts/sdk'
 import type { PaidInvoice } from '../api/types.ts'
 import type { Group } from '../business/group.ts'

@@ -6,8 +6,7 @@
  * without effect.
  * @module
  */
-import { assert, sleep, type Timers } from '@bcos-ts/common'
-import { groupBy } from '@bcos-ts/common/internal'
+import { assert, groupBy, sleep, type Timers } from '@bcos-ts/common/internal'
 import type { BatchState, ListBatch, ListRow, RowStatus } from '../api/list-types.ts'
 import type { Problem } from '../api/types.ts'
 import type { InvoicePayment } from '../business/action.ts'

@@ -2,7 +2,7 @@
  * Applies a group's approval rule: decides which operations need a second person's approval, and who may give it.
  * @module
  */
-import { parseAmount } from '@bcos-ts/sdk'
+import { parseAmount } from '@bcos-ts/sdk/internal'
 import type { ApprovalRule, Kind, Terms } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'

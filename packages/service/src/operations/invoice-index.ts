@@ -4,7 +4,7 @@
  * @module
  */
 import { SerialQueue } from '@bcos-ts/common/internal'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { isAddress } from '../business/parties.ts'
 import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
 import {

@@ -3,7 +3,7 @@
  * the journal or the node's index is rebuilt.
  * @module
  */
-import { bareHex, to0x } from '@bcos-ts/common'
+import { bareHex, to0x } from '@bcos-ts/common/internal'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { readOffer } from '@bcos-ts/privacy/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'

@@ -3,8 +3,7 @@
  * outcome.
  * @module
  */
-import { messageOf, sleep } from '@bcos-ts/common'
-import { KeyedQueue } from '@bcos-ts/common/internal'
+import { KeyedQueue, messageOf, sleep } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'

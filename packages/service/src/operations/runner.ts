@@ -6,8 +6,15 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { assert, EMPTY_BYTES, isBcosError, messageOf, sleep, type Timers } from '@bcos-ts/common'
-import { KeyedQueue } from '@bcos-ts/common/internal'
+import {
+  assert,
+  EMPTY_BYTES,
+  isBcosError,
+  KeyedQueue,
+  messageOf,
+  sleep,
+  type Timers,
+} from '@bcos-ts/common/internal'
 import type { LinkablePayment, LinkOutcome } from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'

@@ -5,10 +5,14 @@
  * Invariant: the journal has every transaction of the service up to the last scanned block (the *scanned height*).
  * @module
  */
-import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common'
-import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { type MinedTransaction, ownershipOf, type TransactionReceipt } from '@bcos-ts/sdk'
-import { reasonOf } from '@bcos-ts/sdk/internal'
+import { bareHex, isBcosError, messageOf, type Timers } from '@bcos-ts/common/internal'
+import { outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import {
+  type MinedTransaction,
+  ownershipOf,
+  reasonOf,
+  type TransactionReceipt,
+} from '@bcos-ts/sdk/internal'
 import type { ActionScope } from '../business/action.ts'
 import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'

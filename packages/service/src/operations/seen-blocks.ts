@@ -4,8 +4,7 @@
  * those of the other fork.
  * @module
  */
-import { isBcosError, messageOf, type Timers } from '@bcos-ts/common'
-import { hasWording } from '@bcos-ts/common/internal'
+import { hasWording, isBcosError, messageOf, type Timers } from '@bcos-ts/common/internal'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
 import { heightSoon } from '@bcos-ts/sdk/internal'
 import type { Operation } from '../api/types.ts'

@@ -7,7 +7,7 @@
  * ```
  * @module
  */
-import { assert, unreachable } from '@bcos-ts/common'
+import { assert, unreachable } from '@bcos-ts/common/internal'
 import type { Problem, Result } from '../api/types.ts'
 import type { Actor } from '../host.ts'
 import {

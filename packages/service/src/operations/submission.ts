@@ -2,7 +2,7 @@
  * Validates a write request, and turns it into the stored fields (*terms*) of an operation.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Requests } from '../api/types.ts'
 import type { ActionScope, Payload } from '../business/action.ts'
 import type { KnownAsset } from '../business/names.ts'

@@ -3,7 +3,7 @@
  * key is replaced.
  * @module
  */
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { StatementRequest } from '../api/types.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'

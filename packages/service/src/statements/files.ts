@@ -2,8 +2,7 @@
  * Reads a whole statement, and formats it as a CSV or camt.053 file.
  * @module
  */
-import { csvHead, csvLine } from '@bcos-ts/common'
-import { csvText } from '@bcos-ts/common/internal'
+import { csvHead, csvLine, csvText } from '@bcos-ts/common/internal'
 import type { Holding, Statement, StatementFormat } from '../api/types.ts'
 import { partyText } from '../business/party-text.ts'
 import { fail } from '../errors.ts'

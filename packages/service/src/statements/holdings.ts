@@ -3,9 +3,14 @@
  * from the index and from receipts, so the two sources check each other.
  * @module
  */
-import { bareHex, bytesToBigInt, isBcosError } from '@bcos-ts/common'
-import { hiddenAssetVersion, HiddenWallet } from '@bcos-ts/privacy'
-import { countRecords, readAccount, readRecord } from '@bcos-ts/privacy/internal'
+import { bareHex, bytesToBigInt, isBcosError } from '@bcos-ts/common/internal'
+import {
+  countRecords,
+  hiddenAssetVersion,
+  HiddenWallet,
+  readAccount,
+  readRecord,
+} from '@bcos-ts/privacy/internal'
 import { everyItem } from '@bcos-ts/sdk'
 import type { Freshness } from '../business/freshness.ts'
 import type { Group } from '../business/group.ts'

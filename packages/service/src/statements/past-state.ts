@@ -2,7 +2,7 @@
  * Reads contracts as they were after an earlier block.
  * @module
  */
-import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common'
+import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common/internal'
 import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk'
 import type { Group } from '../business/group.ts'
 import { ServiceError } from '../errors.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { lastBlockAt, timeOfBlock } from '@bcos-ts/sdk/internal'
 import type { Api, Holding, Movement, Statement } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import type { MemberCipher } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 

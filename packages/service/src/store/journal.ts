@@ -5,9 +5,9 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { isBcosError, messageOf, monotonicClock, recordOf } from '@bcos-ts/common'
+import { isBcosError, messageOf, monotonicClock, recordOf } from '@bcos-ts/common/internal'
 import { moveFile } from '@bcos-ts/common/internal/files'
-import { NewerDataError } from '@bcos-ts/protocol'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
 import { type MemberCipher, unlockFor } from '@bcos-ts/shell/internal/secrets'
 import { StrictFolder } from '@bcos-ts/storage-crud/internal/strict-folder'
 import { ClassicLevel } from 'classic-level'

@@ -5,22 +5,35 @@
 import { hash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fromHex, messageOf, systemRandom, toHex, utf8 } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import {
+  fromHex,
+  messageOf,
+  SerialQueue,
+  systemRandom,
+  toHex,
+  utf8,
+} from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { curveOf, generateAccountKey, openKeyFile, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import {
+  curveOf,
+  generateAccountKey,
+  openKeyFile,
+  privateKeyToPem,
+} from '@bcos-ts/crypto/internal/key-file'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import {
   accountFilesIn,
+  MEMBER_FOLDER,
+  memberPath,
   readAccountFileName,
   readBytes,
   readText,
   SUITE_FOLDERS,
-} from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath, withLock } from '@bcos-ts/shell/internal'
+  withLock,
+} from '@bcos-ts/shell/internal'
 import { isLocked, readSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 import { MAIN, type ServiceInit } from '../host.ts'

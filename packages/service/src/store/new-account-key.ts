@@ -3,11 +3,11 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { isBcosError, messageOf, systemRandom, toHex } from '@bcos-ts/common'
+import { isBcosError, messageOf, systemRandom, toHex } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { curveOf, generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/internal/key-file'
 import { generateKeyBeside } from '@bcos-ts/crypto/internal/new-key'
-import { curveOf, generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/pkcs11'
+import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'

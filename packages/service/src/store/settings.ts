@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { isLocked, readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { z } from 'zod'

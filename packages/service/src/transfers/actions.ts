@@ -3,8 +3,8 @@
  * and the issuer's people end a stuck transfer by hand.
  * @module
  */
-import { publishedData } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { publishedData } from '@bcos-ts/sdk/internal'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { NEW_NAME } from '../api/fields.ts'
 import type { Requests, Terms } from '../api/types.ts'
 import type { Actions, ActionScope, Plan, Step } from '../business/action.ts'

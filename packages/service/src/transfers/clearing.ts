@@ -4,8 +4,7 @@
  * person.
  * @module
  */
-import { every, messageOf } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { every, messageOf, SerialQueue } from '@bcos-ts/common/internal'
 import { type LinkAlarm, writeLinkAlarms } from '@bcos-ts/shell/internal'
 import type { Terms } from '../api/types.ts'
 import { assetIdOf } from '../business/asset-claims.ts'

@@ -4,9 +4,8 @@
  * payer is refunded (*return*), and the result is reported in the link contract. `decision.ts` has the rules.
  * @module
  */
-import { assert, messageOf } from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { assert, Backoff, messageOf } from '@bcos-ts/common/internal'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import type { ReturnReason, Terms } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'

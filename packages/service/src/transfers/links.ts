@@ -4,9 +4,9 @@
  * @module
  */
 import { fromHex, to0x } from '@bcos-ts/common'
-import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import { everyItem, type NativeCall, ownershipOf } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { AssetLink, Page, Party } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'

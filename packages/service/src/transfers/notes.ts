@@ -4,11 +4,11 @@
  * reference text.
  * @module
  */
-import { bareHex, equalBytes, fromUtf8, recordOf } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromUtf8, recordOf } from '@bcos-ts/common/internal'
 import { SealedReference } from '@bcos-ts/privacy/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import type { Payment, ReturnReason, TransferPart } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import type { Group } from '../business/group.ts'

@@ -3,8 +3,8 @@
  * has delivered or refunded a transfer counts only if it fits the payments that this member can read.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import { sleep } from '@bcos-ts/common/internal'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { fullPage } from '@bcos-ts/sdk/internal'
 import type { Page, Payment, Transfer, TransferPart } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'

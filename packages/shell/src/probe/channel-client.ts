@@ -1,13 +1,13 @@
-import { fromUtf8, messageOf, utf8 } from '@bcos-ts/common'
+import { fromUtf8, messageOf, utf8 } from '@bcos-ts/common/internal'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
   ChannelType,
   encodeChannelFrame,
   PUSH_SEQ,
-} from '@bcos-ts/protocol/channel'
-import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
-import type { Credentials } from '@bcos-ts/secure-link'
+} from '@bcos-ts/protocol/internal/channel'
+import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/internal/ports'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
 import { ProbeFailedError } from '../errors.ts'
 import { attemptTls } from './tls-probe.ts'
 

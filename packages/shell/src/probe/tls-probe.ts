@@ -1,13 +1,13 @@
 import { isBcosError, systemClock } from '@bcos-ts/common'
 import { type Certificate, certificatesFromPem, verifyChain } from '@bcos-ts/crypto/certificate'
 import { allVerifiers } from '@bcos-ts/crypto/node'
-import type { LinkParameters, LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
+import type { LinkParameters, LinkTarget, SecureLink } from '@bcos-ts/protocol/internal/ports'
 import {
   type Credentials,
   type LinkFailedError,
   type LinkFailureKind,
   secureLinks,
-} from '@bcos-ts/secure-link'
+} from '@bcos-ts/secure-link/internal'
 import { systemCodeOf } from '../system-code.ts'
 
 const TIMEOUT_MS = 8000

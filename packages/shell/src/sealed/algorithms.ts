@@ -3,7 +3,7 @@
  * @module
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
-import { concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
 

@@ -8,8 +8,12 @@ import { textOfSettings } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { createDiskCipher, decryptKeyFile, encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import { createNodeSuites, nodeBlockEngines, nodeDiskCipherEngines } from '@bcos-ts/crypto/node'
-import { parseIni } from '@bcos-ts/protocol/ini'
+import {
+  createNodeSuites,
+  nodeBlockEngines,
+  nodeDiskCipherEngines,
+} from '@bcos-ts/crypto/internal/node'
+import { parseIni } from '@bcos-ts/protocol/internal/ini'
 import { askKeyManager, type KeyManagerOptions } from '@bcos-ts/secure-link/internal'
 import { MemberLockedError } from '../errors.ts'
 import { memberPath } from '../member-folder.ts'

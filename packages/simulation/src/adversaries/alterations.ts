@@ -11,7 +11,7 @@ import {
   encodeInteger,
   encodeList,
   type RlpList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 
 /** A decoder that cuts or rounds a number loses one of these. */

@@ -2,7 +2,7 @@
  * Malicious leaders.
  * @module
  */
-import { maxFaulty, PacketId } from '@bcos-ts/consensus'
+import { maxFaulty, PacketId } from '@bcos-ts/consensus/internal'
 import type { BlockHeader } from '@bcos-ts/protocol'
 import type { AdversaryKind } from './adversary.ts'
 

@@ -3,7 +3,7 @@ import { concatBytes, toHex } from '@bcos-ts/common'
  * Peers that send invalid packets: too long, too short, too late, or copied from others.
  * @module
  */
-import { PacketId, PbftPacketType } from '@bcos-ts/consensus'
+import { PacketId, PbftPacketType } from '@bcos-ts/consensus/internal'
 import { P2pModule } from '@bcos-ts/protocol/ports'
 import type { ModelMessage } from '../model/message.ts'
 import type { AdversaryKind } from './adversary.ts'

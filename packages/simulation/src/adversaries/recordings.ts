@@ -4,7 +4,7 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { decodeEnvelope, PacketId } from '@bcos-ts/consensus'
+import { decodeEnvelope, PacketId } from '@bcos-ts/consensus/internal'
 import { decodeList, decodeSequence } from '@bcos-ts/protocol'
 import type { Prng } from '@bcos-ts/testing/simulator'
 import { isLockProof } from '../model/trace.ts'

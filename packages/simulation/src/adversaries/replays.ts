@@ -3,7 +3,7 @@
  * @module
  */
 import { createThrottle } from '@bcos-ts/common/internal'
-import { PacketId, PbftPacketType, quorumOf } from '@bcos-ts/consensus'
+import { PacketId, PbftPacketType, quorumOf } from '@bcos-ts/consensus/internal'
 import { P2pModule } from '@bcos-ts/protocol/ports'
 import type { ModelMessage } from '../model/message.ts'
 import { envelopeOf, isLockProof } from '../model/trace.ts'

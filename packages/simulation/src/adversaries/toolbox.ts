@@ -13,7 +13,7 @@ import {
   type Proposal,
   type SignedBody,
   type VoteKind,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import {
   encodeHashedProposal,
   encodeWholeProposal,
@@ -22,9 +22,9 @@ import {
   Signer,
   viewChangeBinding,
   voteBinding,
-} from '@bcos-ts/consensus/wire'
-import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
-import { type BlockHeader, encodeHeader, type HashText } from '@bcos-ts/protocol'
+} from '@bcos-ts/consensus/internal/wire'
+import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger/internal'
+import { type BlockHeader, encodeHeader, type HashText } from '@bcos-ts/protocol/internal'
 import { type CryptoSuite, P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment, Prng } from '@bcos-ts/testing/simulator'
 import { executeModel } from '../model/chain.ts'

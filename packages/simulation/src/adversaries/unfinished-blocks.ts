@@ -3,7 +3,7 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { PacketId, quorumOf } from '@bcos-ts/consensus'
+import { PacketId, quorumOf } from '@bcos-ts/consensus/internal'
 import { type Block, encodeBlock, type HashText } from '@bcos-ts/protocol'
 import type { ModelMessage } from '../model/message.ts'
 import type { AdversaryKind } from './adversary.ts'

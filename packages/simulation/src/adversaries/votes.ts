@@ -3,7 +3,7 @@ import { equalBytes, toHex } from '@bcos-ts/common'
  * Sealers with invalid or too many votes.
  * @module
  */
-import { PacketId, type SignedBody } from '@bcos-ts/consensus'
+import { PacketId, type SignedBody } from '@bcos-ts/consensus/internal'
 import type { ModelMessage } from '../model/message.ts'
 import { isLockProof } from '../model/trace.ts'
 import type { AdversaryKind } from './adversary.ts'

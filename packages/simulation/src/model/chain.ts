@@ -1,4 +1,11 @@
-import { BcosError, concatBytes, EMPTY_BYTES, Emitter, equalBytes, toHex } from '@bcos-ts/common'
+import {
+  BcosError,
+  concatBytes,
+  EMPTY_BYTES,
+  Emitter,
+  equalBytes,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockHeader,
@@ -15,7 +22,7 @@ import {
   type NodeId,
   type Receipt,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type AccountTotals,
   type BlockCommitted,
@@ -27,7 +34,7 @@ import {
   NO_TABLES,
   type SystemConfigValue,
   type TransactionCount,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 

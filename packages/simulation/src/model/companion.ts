@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@bcos-ts/common'
 import type { PbftHost } from '@bcos-ts/consensus'
-import type { CommitBlock } from '@bcos-ts/ledger'
+import type { CommitBlock } from '@bcos-ts/ledger/internal'
 import type { Block, NodeId, Transaction } from '@bcos-ts/protocol'
 import type { ConsensusEngine, CryptoSuite, ExecutedBlock } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'

@@ -1,5 +1,5 @@
 import { type Logger, silentLogger } from '@bcos-ts/common'
-import { PbftDriver, type PbftHost, type PbftOptions, type step } from '@bcos-ts/consensus'
+import { PbftDriver, type PbftHost, type PbftOptions, type step } from '@bcos-ts/consensus/internal'
 import type { Block, NodeId, Transaction } from '@bcos-ts/protocol'
 import type { ConsensusEngine, CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'

@@ -6,7 +6,7 @@ import {
   type raftStep,
   rpbftParts,
   type step,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import type { Prng } from '@bcos-ts/testing/simulator'
 

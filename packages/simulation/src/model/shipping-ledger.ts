@@ -8,7 +8,7 @@ import {
   createTxPool,
   type PeerClock,
   type RunningTxPool,
-} from '@bcos-ts/ledger'
+} from '@bcos-ts/ledger/internal'
 import type { Transaction } from '@bcos-ts/protocol'
 import type { Synchronizer } from '@bcos-ts/protocol/ports'
 import type { Companion, CompanionInit } from './companion.ts'

@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import type { PbftHost } from '@bcos-ts/consensus'
-import type { CommitBlock } from '@bcos-ts/ledger'
+import type { CommitBlock } from '@bcos-ts/ledger/internal'
 import {
   encodeBlock,
   decodeBlock,

@@ -9,8 +9,8 @@ import {
   PacketId,
   PbftPacketType,
   type VoteKind,
-} from '@bcos-ts/consensus'
-import { decodeSyncPacket } from '@bcos-ts/ledger'
+} from '@bcos-ts/consensus/internal'
+import { decodeSyncPacket } from '@bcos-ts/ledger/internal'
 import { P2pModule } from '@bcos-ts/protocol/ports'
 import type { FrameMessage, ModelMessage } from './message.ts'
 

@@ -3,7 +3,11 @@
  * disks that stall.
  * @module
  */
-import { SEALED_BYTES_MAX, type Transaction, TRANSACTION_BYTES_MAX } from '@bcos-ts/protocol'
+import {
+  SEALED_BYTES_MAX,
+  type Transaction,
+  TRANSACTION_BYTES_MAX,
+} from '@bcos-ts/protocol/internal'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 import {
   CopyCounter,

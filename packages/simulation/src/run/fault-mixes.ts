@@ -1,4 +1,4 @@
-import { type FaultProfile, MIXED_FAULTS } from '@bcos-ts/testing/simulator'
+import { type FaultProfile, MIXED_FAULTS } from '@bcos-ts/testing/internal/simulator'
 
 /** Faults of a run, and the probability of lost votes. */
 export interface FaultMix {

@@ -8,7 +8,7 @@ import {
   Prng,
   progressBoundMs,
   SimulatedCluster,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/testing/internal/simulator'
 import { ByzantineNode } from '../adversaries/byzantine-node.ts'
 import { Recordings } from '../adversaries/recordings.ts'
 import { Checker } from '../checker.ts'

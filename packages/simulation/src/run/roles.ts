@@ -5,7 +5,7 @@ import {
   type Prng,
   type Site,
   type Skew,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/testing/internal/simulator'
 import type { AdversaryKind } from '../adversaries/adversary.ts'
 import { ADVERSARIES } from '../adversaries/registry.ts'
 import type { CompanionKind } from '../model/companion.ts'

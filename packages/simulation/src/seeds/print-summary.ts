@@ -1,4 +1,4 @@
-import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import type { RunSummary } from '../run/summary.ts'
 import type { SimulateOptions } from './setting.ts'
 

@@ -1,5 +1,5 @@
 import type { Clock } from '@bcos-ts/common'
-import { isTty, type Terminal } from '@bcos-ts/shell'
+import { isTty, type Terminal } from '@bcos-ts/shell/internal'
 import { runGroups } from '../run/group-run.ts'
 import type { RunReport } from '../run/options.ts'
 import { summarize } from '../run/summary.ts'

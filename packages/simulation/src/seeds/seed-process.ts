@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { SimulationEndedError } from '@bcos-ts/shell'
+import { SimulationEndedError } from '@bcos-ts/shell/internal'
 import type { RunReport } from '../run/options.ts'
 import type { SimulateOptions } from './setting.ts'
 

@@ -1,4 +1,4 @@
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import type { AdversaryKind } from '../adversaries/adversary.ts'
 import { adversaryNamed } from '../adversaries/registry.ts'
 import { ENGINES } from '../engines.ts'

@@ -1,4 +1,4 @@
-import type { Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell/internal'
 import { runGroups } from '../run/group-run.ts'
 import type { Setting } from './setting.ts'
 

@@ -2,7 +2,11 @@ import { silentLogger, systemClock, systemRandom, systemTimers } from '@bcos-ts/
 import { ChannelType, encodeChannelFrame } from '@bcos-ts/protocol/channel'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import type { JsonRpc } from '@bcos-ts/rpc'
-import { ChannelServer, type ClientConnection, type ClientHandler } from '@bcos-ts/rpc/channel'
+import {
+  ChannelServer,
+  type ClientConnection,
+  type ClientHandler,
+} from '@bcos-ts/rpc/internal/channel'
 
 const TYPES = Object.values(ChannelType)
 

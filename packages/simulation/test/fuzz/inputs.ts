@@ -4,8 +4,8 @@
  */
 import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
-import { concatBytes, fromHex, fromUtf8, isBcosError, isHex, utf8 } from '@bcos-ts/common'
-import { encodeLockProof, type LockProof } from '@bcos-ts/consensus'
+import { concatBytes, fromHex, fromUtf8, isBcosError, isHex, utf8 } from '@bcos-ts/common/internal'
+import { encodeLockProof, type LockProof } from '@bcos-ts/consensus/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { decodeBlock, encodeReceipt } from '@bcos-ts/protocol'
 import { Prng } from '@bcos-ts/testing/simulator'

@@ -4,7 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
-import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import { guomiSuite, sha256, standardSuite } from '@bcos-ts/crypto'
 import { decodeInvitation, encodeInvitation } from '../../../alliance/src/invitation.ts'
 import { parseRecoveryFile, recoveryText } from '../../../recovery/src/recovery-file.ts'

@@ -2,7 +2,7 @@
  * Everything that reads what peers, clients and operators write.
  * @module
  */
-import { fromUtf8, parseJsonText, silentLogger } from '@bcos-ts/common'
+import { fromUtf8, parseJsonText, silentLogger } from '@bcos-ts/common/internal'
 import {
   decodeBody,
   decodeEnvelope,
@@ -11,13 +11,13 @@ import {
   decodeRaftMessage,
   decodeTransactionsAnswer,
   decodeTransactionsRequest,
-} from '@bcos-ts/consensus'
+} from '@bcos-ts/consensus/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem, parseCertificate } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { decodeSyncPacket } from '@bcos-ts/ledger'
-import { FrameDecoder, parseEndpoint } from '@bcos-ts/network'
-import { parseGroupConfig, parseNodeConfig } from '@bcos-ts/node'
+import { decodeSyncPacket } from '@bcos-ts/ledger/internal'
+import { FrameDecoder, parseEndpoint } from '@bcos-ts/network/internal'
+import { parseGroupConfig, parseNodeConfig } from '@bcos-ts/node/internal'
 import {
   decodeBlock,
   decodeList,
@@ -25,10 +25,10 @@ import {
   decodeTransaction,
   decodeTransactionList,
 } from '@bcos-ts/protocol'
-import { decodeAbi, parseAbi, parseAbiType } from '@bcos-ts/protocol/abi'
 import { ChannelFrameDecoder, splitTopic } from '@bcos-ts/protocol/channel'
-import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import { decodeAbi, parseAbi, parseAbiType } from '@bcos-ts/protocol/internal/abi'
 import { decodeManifest } from '@bcos-ts/protocol/internal/documents'
+import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { channelReader } from './channel-client.ts'

@@ -2,7 +2,7 @@
  * What other members send outside of consensus: statements, evidence, snapshots, topics and tunnels.
  * @module
  */
-import { concatBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common/internal'
 import { decodeHeader, decodeList, hashHeader } from '@bcos-ts/protocol'
 import { decodeMandate, decodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import { applyEntry } from '../../../alliance/src/log/apply.ts'

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib'
-import { fromUtf8, isBcosError, messageOf } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { BackupCipher } from '../backup/backup-file.ts'
 import { ArchiveError } from '../errors.ts'
 

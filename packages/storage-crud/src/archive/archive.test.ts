@@ -1,15 +1,12 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { whenLoaded } from '@bcos-ts/common'
+import { whenLoaded } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
-import {
-  type ArchiveBucket,
-  archiveFileName,
-  BlockArchive,
-  checkArchive,
-  writeArchive,
-} from './index.ts'
+import { archiveFileName } from './archive-names.ts'
+import { BlockArchive } from './block-archive.ts'
+import type { ArchiveBucket } from './bucket-archive.ts'
+import { checkArchive, writeArchive } from './index.ts'
 
 const blockOf = (number: number): Uint8Array => new Uint8Array(3000 + number).fill(number % 251)
 

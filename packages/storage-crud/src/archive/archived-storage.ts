@@ -1,5 +1,11 @@
-import { bytesToText, type ByteText, textToBytes, toHex, whenLoaded } from '@bcos-ts/common'
-import { decodeList, encodeList, SystemTableName } from '@bcos-ts/protocol'
+import {
+  bytesToText,
+  type ByteText,
+  textToBytes,
+  toHex,
+  whenLoaded,
+} from '@bcos-ts/common/internal'
+import { decodeList, encodeList, SystemTableName } from '@bcos-ts/protocol/internal'
 import { scanWithout } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '../errors.ts'

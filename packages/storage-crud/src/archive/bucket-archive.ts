@@ -1,4 +1,4 @@
-import { LruMap, messageOf } from '@bcos-ts/common'
+import { LruMap, messageOf } from '@bcos-ts/common/internal'
 import type { BackupCipher } from '../backup/backup-file.ts'
 import { ArchiveError, ArchiveLoadingError } from '../errors.ts'
 import {

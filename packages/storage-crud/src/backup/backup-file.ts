@@ -17,6 +17,7 @@
  */
 import { createHash, type Hash } from 'node:crypto'
 import {
+  bytesArgument,
   concatBytes,
   equalBytes,
   fromUtf8,
@@ -24,8 +25,7 @@ import {
   messageOf,
   type Timers,
   utf8,
-} from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { RowEncoder } from '../drivers/row-codec.ts'
 import { InvalidBackupError } from '../errors.ts'

@@ -1,5 +1,10 @@
-import { concatBytes, EMPTY_BYTES, fromUtf8 } from '@bcos-ts/common'
-import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import {
+  bytesArgument,
+  concatBytes,
+  copyOfArgument,
+  EMPTY_BYTES,
+  fromUtf8,
+} from '@bcos-ts/common/internal'
 
 const NEWLINE = 10
 

@@ -1,4 +1,4 @@
-import { EMPTY_BYTES, type Timers } from '@bcos-ts/common'
+import { EMPTY_BYTES, type Timers } from '@bcos-ts/common/internal'
 
 /** HTTP clients and proxies give up a body after a silence of a minute or more. */
 const HEARTBEAT_MS = 10_000

@@ -4,6 +4,4 @@ export {
   type BackupHeader,
   decodeBackup,
   encodeBackup,
-  readBackupHeader,
 } from './backup-file.ts'
-export { packPiece, unpackPiece, unpackPieceSync } from './packing.ts'

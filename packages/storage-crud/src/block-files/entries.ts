@@ -9,7 +9,7 @@
  * | `file N freed` | as its length, the bytes of the records that were replaced |
  * @module
  */
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteRange, ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
 import { FIRST_TABLE, placeBytes, rangeOfTable } from '../drivers/places.ts'
 import { decodeIntegers, RowEncoder } from '../drivers/row-codec.ts'

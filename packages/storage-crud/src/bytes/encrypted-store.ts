@@ -1,4 +1,4 @@
-import { compareBytes, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import { compareBytes, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common/internal'
 import type {
   ByteRange,
   ByteReader,

@@ -14,7 +14,7 @@ export { type ByteEngineInit, byteStorageEngine } from '../drivers/byte-engine.t
 export { createByteTables } from '../drivers/byte-tables.ts'
 export { withLayers } from '../drivers/layers.ts'
 export { checkedStore } from './checked-store.ts'
-export { ENCRYPTION_MARK, encryptedStore, type StoreCipher } from './encrypted-store.ts'
+export type { StoreCipher } from './encrypted-store.ts'
 export {
   createLevelByteStore,
   type LevelByteStore,

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import type * as Library from 'classic-level'
 import { StorageOpenError } from '../errors.ts'
 

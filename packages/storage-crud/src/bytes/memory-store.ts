@@ -1,4 +1,4 @@
-import { bytesToText, compareText, textToBytes } from '@bcos-ts/common'
+import { bytesToText, compareText, textToBytes } from '@bcos-ts/common/internal'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { StorageNotOpenError } from '../errors.ts'
 import { asKey, asRange, asWrite } from './store-arguments.ts'

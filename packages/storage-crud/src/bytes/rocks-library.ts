@@ -4,7 +4,7 @@
  * @module
  */
 import { createRequire } from 'node:module'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { StorageOpenError } from '../errors.ts'
 
 const PACKAGE = '@harperfast/rocksdb-js'

@@ -5,7 +5,13 @@
  */
 import { resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { allocBytes, compareBytes, concatBytes, isBcosError, messageOf } from '@bcos-ts/common'
+import {
+  allocBytes,
+  compareBytes,
+  concatBytes,
+  isBcosError,
+  messageOf,
+} from '@bcos-ts/common/internal'
 import type { ByteRange, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { reasonOf } from '../drivers/disk-refusal.ts'
 import { WriteQueue } from '../drivers/write-queue.ts'

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol/internal'
 import {
   type LentCells,
   withCells,

@@ -12,7 +12,7 @@
  * @module
  */
 import { type ByteText, systemRandom } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol/internal'
 import {
   type CellMemory,
   type CellSource,

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { packedOf, type PackedWrites } from '@bcos-ts/protocol/internal/cells'
 import type {
   ByteReader,

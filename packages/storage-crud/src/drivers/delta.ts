@@ -1,4 +1,4 @@
-import type { RowsDelta, StoredRow } from '@bcos-ts/protocol/ports'
+import type { RowsDelta, StoredRow } from '@bcos-ts/protocol/internal/ports'
 
 /** Whether all ids ascend, so that no sorting is needed. */
 export function isAscending(rows: readonly StoredRow[], from = -1): boolean {

@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 
 /** Temporary reasons why a disk refuses writes: it is full, a quota is used up, or it is read-only. */
 export type DiskRefusal = 'ENOSPC' | 'EDQUOT' | 'EROFS'

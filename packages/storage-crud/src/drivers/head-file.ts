@@ -1,6 +1,6 @@
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
-import { NewerDataError } from '@bcos-ts/protocol'
+import { NewerDataError } from '@bcos-ts/protocol/internal'
 
 /** Format of the file beside a database server, and of every database that was opened (docs/reference/formats.md). */
 const BASE_FORMAT = 4

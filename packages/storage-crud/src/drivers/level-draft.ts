@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteWrite, RowsOfKey, StoreCipher, StoredRow } from '@bcos-ts/protocol/ports'
 import { createLevelByteStore } from '../bytes/level-store.ts'
 import { ByteTables } from './byte-tables.ts'

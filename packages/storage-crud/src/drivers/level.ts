@@ -1,14 +1,6 @@
 /**
  * {@link TableStorage} in LevelDB or RocksDB: one synced batch for each block, a checksum for each value. Large blocks
  * are in files in the same folder.
- *
- * @example
- * ```ts
- * import { createLevelStorage } from '@bcos-ts/storage-crud/level'
- *
- * const storage = createLevelStorage({ path: 'data/group1/block' })
- * await storage.start()
- * ```
  * @module
  */
 import { join } from 'node:path'
@@ -19,7 +11,7 @@ import {
   type Logger,
   messageOf,
   silentLogger,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import type {
   ByteStore,
   RowsOfKey,

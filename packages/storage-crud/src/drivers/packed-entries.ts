@@ -2,7 +2,7 @@
  * The entries of a block's cells and of the places of its transactions. The thread that writes them makes them.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { CellCursor, type PackedCells, type PackedPlaces } from '@bcos-ts/protocol/internal/cells'
 import type { ByteWrite } from '@bcos-ts/protocol/ports'
 import { ByteWriter } from '../bytes/byte-writer.ts'

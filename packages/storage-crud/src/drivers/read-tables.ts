@@ -2,8 +2,8 @@
  * Reads the rows of tables from a byte store.
  * @module
  */
-import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { WITHOUT_BLOCKS } from '../block-files/entries.ts'
 import { CorruptStorageError } from '../errors.ts'

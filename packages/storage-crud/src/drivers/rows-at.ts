@@ -6,7 +6,13 @@
  * contains that number for unchanged pages.
  * @module
  */
-import type { ByteReader, ByteWrite, KeyWrite, RowsDelta, StoredRow } from '@bcos-ts/protocol/ports'
+import type {
+  ByteReader,
+  ByteWrite,
+  KeyWrite,
+  RowsDelta,
+  StoredRow,
+} from '@bcos-ts/protocol/internal/ports'
 import type { Scratch } from '../bytes/scratch.ts'
 import { isAscending, withDelta } from './delta.ts'
 import { pagePlace } from './places.ts'

@@ -6,8 +6,8 @@
  * usual one for other rows. Entries of format 4 and older have the hash as text, and are read when no packed one exists.
  * @module
  */
-import { type ByteText, concatBytes, fromHex, rangeToHex, writeHex } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { type ByteText, concatBytes, fromHex, rangeToHex, writeHex } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { placeBytes } from './places.ts'
 import { decodeIntegers, type RowEncoder } from './row-codec.ts'

@@ -3,8 +3,8 @@
  * then cost the thread of the group nothing. Reads stay on that thread, because execution is synchronous.
  * @module
  */
-import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
-import { type Served, Thread } from '@bcos-ts/common/threads'
+import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/common/internal'
+import { type Served, Thread } from '@bcos-ts/common/internal/threads'
 import type { ByteStore, ByteWrite, StoragePlace } from '@bcos-ts/protocol/ports'
 import type { BlockFileStoreInit } from '../block-files/block-file-store.ts'
 import { StorageWriteError } from '../errors.ts'

@@ -5,7 +5,7 @@
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
-import { EMPTY_BYTES, isBcosError, LruMap } from '@bcos-ts/common'
+import { EMPTY_BYTES, isBcosError, LruMap } from '@bcos-ts/common/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { uint32At } from '../bytes/byte-cursor.ts'
 import { crc32 } from '../bytes/crc.ts'

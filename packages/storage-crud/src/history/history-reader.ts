@@ -1,5 +1,5 @@
-import { type ByteText, LruMap } from '@bcos-ts/common'
-import { isUserTable, SystemTableName } from '@bcos-ts/protocol'
+import { type ByteText, LruMap } from '@bcos-ts/common/internal'
+import { isUserTable, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ChangedRow, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { HistoryGapError } from '../errors.ts'
 import { HistoryFiles, type HistoryPlace } from './history-files.ts'

@@ -9,8 +9,8 @@ import {
   writeSync,
 } from 'node:fs'
 import { promisify } from 'node:util'
-import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../bytes/scratch.ts'

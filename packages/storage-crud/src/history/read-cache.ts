@@ -3,7 +3,7 @@
  * written, so the cache outlasts commits, and the writer does no work for it.
  * @module
  */
-import { isBcosError, LruMap } from '@bcos-ts/common'
+import { isBcosError, LruMap } from '@bcos-ts/common/internal'
 import type { StorageSnapshot, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import { placeOf } from '../drivers/place.ts'
 import { isValue } from '../prefetch/row-prefetcher.ts'

@@ -1,5 +1,5 @@
-import { type ByteText, compareText, textToUtf8 } from '@bcos-ts/common'
-import { isUserTable } from '@bcos-ts/protocol'
+import { type ByteText, compareText, textToUtf8 } from '@bcos-ts/common/internal'
+import { isUserTable } from '@bcos-ts/protocol/internal'
 import {
   type PackedCells,
   type PackedChanges,

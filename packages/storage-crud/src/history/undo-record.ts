@@ -7,7 +7,7 @@
  * @module
  */
 import { bytesToText, type ByteText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol/internal'
 import { CellCursor, type PackedCells, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type { KeyWrite, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { ByteCursor } from '../bytes/byte-cursor.ts'

@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { fromUtf8, type Logger, messageOf } from '@bcos-ts/common'
+import { fromUtf8, type Logger, messageOf } from '@bcos-ts/common/internal'
 import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { scanLog } from './log-file.ts'

@@ -4,7 +4,7 @@
  */
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { bytesToText, type ByteText, compareText, LruMap } from '@bcos-ts/common'
+import { bytesToText, type ByteText, compareText, LruMap } from '@bcos-ts/common/internal'
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { liveLogs, readCurrentVersion, tableFiles } from './check-folder.ts'

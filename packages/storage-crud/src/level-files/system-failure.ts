@@ -2,7 +2,7 @@
  * Tells faults of the surroundings from damage, whose remedy would put an intact database away.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { describeDenial } from '@bcos-ts/common/internal/files'
 import { StorageOpenError } from '../errors.ts'
 

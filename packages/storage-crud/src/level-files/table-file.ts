@@ -4,7 +4,7 @@
  * or unknown data.
  * @module
  */
-import { bytesToText, type ByteText, decodeSnappy, toHex } from '@bcos-ts/common'
+import { bytesToText, type ByteText, decodeSnappy, toHex } from '@bcos-ts/common/internal'
 import { ByteCursor, uint32At } from '../bytes/byte-cursor.ts'
 import { maskedCrc32c } from '../bytes/crc.ts'
 import { xxh3 } from './xxh3.ts'

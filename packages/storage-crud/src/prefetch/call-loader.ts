@@ -1,4 +1,4 @@
-import { type Clock, sleep, systemTimers } from '@bcos-ts/common'
+import { type Clock, sleep, systemTimers } from '@bcos-ts/common/internal'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import {
   type BlockExecutor,
@@ -6,7 +6,7 @@ import {
   createDeadline,
   type TableKey,
   type TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 const WAITING_MAX = 4000
 const BATCH_CALLS = 500

@@ -1,6 +1,11 @@
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { type Address, decodeTransaction, encodeSigned, type Transaction } from '@bcos-ts/protocol'
+import {
+  type Address,
+  decodeTransaction,
+  encodeSigned,
+  type Transaction,
+} from '@bcos-ts/protocol/internal'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 import { cachedStorage } from '../cache/cached.ts'

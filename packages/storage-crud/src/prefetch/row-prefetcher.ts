@@ -1,4 +1,4 @@
-import { type ByteText, type Clock, monotonicClock } from '@bcos-ts/common'
+import { type ByteText, type Clock, monotonicClock } from '@bcos-ts/common/internal'
 import {
   accountTable,
   type Address,
@@ -10,9 +10,9 @@ import {
   SystemTableName as Name,
   type Transaction,
   type VersionRules,
-} from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { env } from 'node:process'
-import { messageOf } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+import { messageOf, textOfSettings } from '@bcos-ts/common/internal'
 import { StorageOpenError } from '../errors.ts'
 
 /** An encrypted connection. The certificate of the server is always verified, and must name its host. */

@@ -1,5 +1,5 @@
-import { type Clock, errorOf, type Logger, monotonicClock } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import { type Clock, errorOf, type Logger, monotonicClock } from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import { databaseNameOf } from './address.ts'
 import { storageErrorOf } from './errors.ts'
 import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'

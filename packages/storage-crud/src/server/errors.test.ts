@@ -1,4 +1,4 @@
-import { errorOf, plainErrorOf } from '@bcos-ts/common'
+import { errorOf, plainErrorOf } from '@bcos-ts/common/internal'
 import { expect, it } from 'vitest'
 import { CorruptStorageError, StorageOpenError } from '../errors.ts'
 import { storageErrorOf } from './errors.ts'

@@ -1,4 +1,4 @@
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { CorruptStorageError, type StorageError, StorageOpenError } from '../errors.ts'
 import {
   DatabaseInUseError,

@@ -3,7 +3,7 @@
  * may use ids as primary keys, so these rows are stored with ids above those of any ledger, and read with 0 again.
  * @module
  */
-import { SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { BLOCK_TABLES } from '../snapshot/canonical.ts'
 

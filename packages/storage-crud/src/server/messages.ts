@@ -2,7 +2,7 @@
  * Messages between the thread of the node and the thread that owns the connections.
  * @module
  */
-import type { ByteText, LogLevel, PlainError } from '@bcos-ts/common'
+import type { ByteText, LogLevel, PlainError } from '@bcos-ts/common/internal'
 import type { PackedCells } from '@bcos-ts/protocol/internal/cells'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import type { DatabaseAddress } from './address.ts'

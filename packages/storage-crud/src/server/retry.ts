@@ -1,4 +1,4 @@
-import { type Clock, messageOf, monotonicClock } from '@bcos-ts/common'
+import { type Clock, messageOf, monotonicClock } from '@bcos-ts/common/internal'
 import { StorageError } from '../errors.ts'
 import { DatabaseUnavailableError } from './server-errors.ts'
 

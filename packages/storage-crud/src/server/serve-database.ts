@@ -2,8 +2,8 @@
  * The thread that owns the connections to a database.
  * @module
  */
-import { isBcosError, plainErrorOf, type WorkerChannel } from '@bcos-ts/common'
-import { type Served, serveThread } from '@bcos-ts/common/threads'
+import { isBcosError, plainErrorOf, type WorkerChannel } from '@bcos-ts/common/internal'
+import { type Served, serveThread } from '@bcos-ts/common/internal/threads'
 import { writesOfCells } from '@bcos-ts/protocol/internal/cells'
 import type { KeyWrite } from '@bcos-ts/protocol/ports'
 import { DatabaseBehindError } from './errors.ts'

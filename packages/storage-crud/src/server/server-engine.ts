@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
-import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import { DEFAULT_RULES } from '@bcos-ts/protocol/internal'
 import type { StorageEngine, StorageReader } from '@bcos-ts/protocol/ports'
 import { HeadFile } from '../drivers/head-file.ts'
 import { StorageNotOpenError } from '../errors.ts'

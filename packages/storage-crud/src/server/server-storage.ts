@@ -8,8 +8,8 @@ import {
   messageOf,
   silentLogger,
   utf8,
-} from '@bcos-ts/common'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+} from '@bcos-ts/common/internal'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import { packedBatch, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type {
   CarriedVotes,
@@ -21,7 +21,7 @@ import type {
   TableKey,
   TableStorage,
   WriteBatch,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { isAscending } from '../drivers/delta.ts'
 import { HeadFile } from '../drivers/head-file.ts'
 import { placeOf } from '../drivers/place.ts'

@@ -1,5 +1,11 @@
-import { type ByteText, type Logger, LruMap, silentLogger, type Startable } from '@bcos-ts/common'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import {
+  type ByteText,
+  type Logger,
+  LruMap,
+  silentLogger,
+  type Startable,
+} from '@bcos-ts/common/internal'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { placeOf } from '../drivers/place.ts'
 import { StorageNotOpenError } from '../errors.ts'

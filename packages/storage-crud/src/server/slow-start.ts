@@ -5,7 +5,7 @@ import {
   isBcosError,
   sleep,
   type Timers,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 
 /** A server gets the same time to accept the first connection. */
 const RETRY_FOR_MS = 60_000

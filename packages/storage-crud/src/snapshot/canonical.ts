@@ -5,9 +5,8 @@
  * the block and without its signatures.
  * @module
  */
-import { bytesToText, type ByteText, compareText } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { decodeList, SystemTableName as Name } from '@bcos-ts/protocol'
+import { bytesArgument, bytesToText, type ByteText, compareText } from '@bcos-ts/common/internal'
+import { decodeList, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 
 /** Rows of the ledger that differ between nodes: the proof of the last block, and the first block that a node has. */

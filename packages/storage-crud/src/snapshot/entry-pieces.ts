@@ -3,8 +3,8 @@
  * most in the order of their fields, so they need no objects.
  * @module
  */
-import { bytesToText, compareBytes } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { bytesToText, compareBytes } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { ByteReader, RowsOfKey, StorageSnapshot } from '@bcos-ts/protocol/ports'
 import { recordLength, writeRecord } from '../backup/records.ts'
 import { ByteCursor } from '../bytes/byte-cursor.ts'

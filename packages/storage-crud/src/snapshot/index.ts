@@ -9,7 +9,4 @@
  * ```
  * @module
  */
-export { BLOCK_TABLES, canonicalRows, withBlocks } from './canonical.ts'
 export { rowsOfPiece, snapshotPieces } from './pieces.ts'
-export { recentRows } from './recent-rows.ts'
-export { sortedRows, type SortInit } from './sorted-rows.ts'

@@ -1,4 +1,4 @@
-import { BLOCK_LIMIT_WINDOW, SystemTableName as Name } from '@bcos-ts/protocol'
+import { BLOCK_LIMIT_WINDOW, SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 
 /**

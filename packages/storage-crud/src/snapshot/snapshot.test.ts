@@ -5,7 +5,8 @@ import { toHex } from '@bcos-ts/common'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { placeOf } from '../drivers/place.ts'
-import { rowsOfPiece, snapshotPieces, sortedRows } from './index.ts'
+import { rowsOfPiece, snapshotPieces } from './index.ts'
+import { sortedRows } from './sorted-rows.ts'
 
 function rowsOf(table: string, key: string, fields: Readonly<Record<string, string>>): RowsOfKey {
   return {

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, isUserTable } from '@bcos-ts/protocol'
+import { type Address, isUserTable } from '@bcos-ts/protocol/internal'
 import type { CellSource } from '@bcos-ts/protocol/internal/cells'
 import {
   type Condition,
@@ -8,7 +8,7 @@ import {
   type RowChange,
   type StoredRow,
   type Writer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { UndeclaredFieldError } from '../errors.ts'
 import { assertField, assertPlace } from './byte-text.ts'
 import { CellEntry, CommittedEntry } from './cell-entry.ts'

@@ -1,5 +1,10 @@
-import { type ByteText, InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import {
+  type ByteText,
+  InvalidArgumentError,
+  InvariantViolation,
+  isBcosError,
+  messageOf,
+} from '@bcos-ts/common/internal'
 import {
   type Address,
   DEFAULT_RULES,
@@ -7,7 +12,7 @@ import {
   SYSTEM_TABLES,
   SystemTableName,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { cellsOf, type CellSource, type LentCells } from '@bcos-ts/protocol/internal/cells'
 import {
   type Condition,
@@ -24,7 +29,7 @@ import {
   type TableStorage,
   type WriteBatch,
   type Writer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { withLentCells } from '../cache/cell-cache.ts'
 import { BlockGapError, StorageReadError } from '../errors.ts'
 import { BlockReads } from './block-reads.ts'

@@ -1,4 +1,4 @@
-import { SystemTableName as Name } from '@bcos-ts/protocol'
+import { SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 import { createBlockTables } from './block-tables.ts'

@@ -2,8 +2,8 @@
  * Turns the tables of a finished block into writes for the storage, and gives new rows their ids.
  * @module
  */
-import { type ByteText, compareText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
+import { SYSTEM_TABLES, SystemTableName, type VersionRules } from '@bcos-ts/protocol/internal'
 import { packedBatch } from '@bcos-ts/protocol/internal/cells'
 import type {
   KeyWrite,

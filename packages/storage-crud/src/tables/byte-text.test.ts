@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bytesToText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common'
+import { bytesToText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common/internal'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createLevelStorage } from '../drivers/level.ts'

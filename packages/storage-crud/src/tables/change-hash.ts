@@ -3,7 +3,7 @@
  * package defines it. It contains no ids, because a row that a block inserts and removes uses one up.
  * @module
  */
-import { type ByteText, compareText, textToBytes } from '@bcos-ts/common'
+import { type ByteText, compareText, textToBytes } from '@bcos-ts/common/internal'
 import type { BlockTable } from './block-table.ts'
 import { Row } from './row.ts'
 import { survivingNewRows } from './state-hash.ts'

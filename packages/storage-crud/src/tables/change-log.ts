@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { TableMeter } from '@bcos-ts/protocol/ports'
+import type { TableMeter } from '@bcos-ts/protocol/internal/ports'
 import { FinishedTablesError, StaleSavepointError } from '../errors.ts'
 import { type Cell, Use } from './cell.ts'
 import { Row } from './row.ts'

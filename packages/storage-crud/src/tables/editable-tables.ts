@@ -11,7 +11,7 @@ import type {
   TableDefinition,
   TrackedTables,
   Writer,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 /** Which rows of a key a write changes, and whose permission it needs. @default all rows, without a check */
 export interface WriteOptions {

@@ -2,7 +2,12 @@ import type { ByteText } from '@bcos-ts/common'
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { Doubts } from '@bcos-ts/protocol/internal/conditions'
-import { type Condition, type Entry, NOT_AUTHORIZED, type Writer } from '@bcos-ts/protocol/ports'
+import {
+  type Condition,
+  type Entry,
+  NOT_AUTHORIZED,
+  type Writer,
+} from '@bcos-ts/protocol/internal/ports'
 import { RevertedTableError } from '../errors.ts'
 import type { BlockTable } from './block-table.ts'
 import { assertPlace } from './byte-text.ts'

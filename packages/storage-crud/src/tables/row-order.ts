@@ -1,4 +1,4 @@
-import { type ByteText, compareText } from '@bcos-ts/common'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
 import { sortLikeReference } from './reference-sort.ts'
 
 /** The properties that determine the order of rows. */

@@ -2,11 +2,11 @@
  * Hash over the writes of a block (protocol/state §4, §5).
  * @module
  */
-import { allocBytes, type ByteText, compareText, textToBytes } from '@bcos-ts/common'
-import { type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
+import { allocBytes, type ByteText, compareText, textToBytes } from '@bcos-ts/common/internal'
+import { type VersionRules, ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { CellCursor, type PackedCells } from '@bcos-ts/protocol/internal/cells'
 import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
-import type { HashedRow, HashedRows, HashedTable } from '@bcos-ts/protocol/ports'
+import type { HashedRow, HashedRows, HashedTable } from '@bcos-ts/protocol/internal/ports'
 import type { BlockTable } from './block-table.ts'
 import { Layout } from './layout.ts'
 import { inOrder } from './row-order.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { type PackedCells, Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
-import type { RowChange, TableChange, TrackedTables } from '@bcos-ts/protocol/ports'
+import type { RowChange, TableChange, TrackedTables } from '@bcos-ts/protocol/internal/ports'
 import { randomSeed } from '../cache/cell-cache.ts'
 import type { BlockTable } from './block-table.ts'
 import { type Cell, Use } from './cell.ts'

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { TouchedCell } from '@bcos-ts/protocol/ports'
+import type { TouchedCell } from '@bcos-ts/protocol/internal/ports'
 
 /** Cells and tables that a transaction accesses. */
 export class Touches {

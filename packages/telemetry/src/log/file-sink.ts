@@ -6,7 +6,7 @@ import {
   type LogLevel,
   type LogRecord,
   type LogSink,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { formatRecord, logFileName } from './format.ts'
 import { LogFile } from './log-file.ts'
 import { deleteOldFiles, type KeptFiles } from './old-files.ts'

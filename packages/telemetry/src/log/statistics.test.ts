@@ -1,4 +1,4 @@
-import { createMetrics, type LogRecord, type Timers } from '@bcos-ts/common'
+import { createMetrics, type LogRecord, type Timers } from '@bcos-ts/common/internal'
 import { expect, it } from 'vitest'
 import { formatRecord } from './format.ts'
 import { Statistics, type StatisticsParts } from './statistics.ts'

@@ -1,4 +1,4 @@
-import { createMetrics, type Metrics, recorderById, recorderOf } from '@bcos-ts/common'
+import { createMetrics, type Metrics, recorderById, recorderOf } from '@bcos-ts/common/internal'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { Gauge } from 'prom-client'
 import { describe, expect, it } from 'vitest'

@@ -2,7 +2,7 @@
  * Metrics with labels and histograms, through `prom-client`.
  * @module
  */
-import { createMetrics, type Metrics, type Recorder, type Series } from '@bcos-ts/common'
+import { createMetrics, type Metrics, type Recorder, type Series } from '@bcos-ts/common/internal'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import type * as Library from 'prom-client'
 import { Counter, Gauge, Histogram, Registry } from '#prom-client'

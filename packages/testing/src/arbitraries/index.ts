@@ -10,8 +10,7 @@
  * ```
  * @module
  */
-export { anyBlock, anyHeader, anySignatures } from './block.ts'
-export { mirrored } from './mirrored.ts'
-export { anyAddress, anyBytes, anyHash, anyNodeId, anyUint } from './primitives.ts'
-export { anyLogEntry, anyReceipt } from './receipt.ts'
-export { anyTransaction, anyTransactionFields } from './transaction.ts'
+export { anyBlock, anyHeader } from './block.ts'
+export { anyAddress, anyBytes, anyHash } from './primitives.ts'
+export { anyReceipt } from './receipt.ts'
+export { anyTransaction } from './transaction.ts'

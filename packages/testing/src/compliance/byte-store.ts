@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer'
-import { compareBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { compareBytes, fromUtf8, utf8 } from '@bcos-ts/common/internal'
 import type { ByteRange, ByteReader, ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 

@@ -1,5 +1,10 @@
-import { compareBytes, EMPTY_BYTES, every, toHex } from '@bcos-ts/common'
-import { type HashText, type NodeId, signTransaction, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { compareBytes, EMPTY_BYTES, every, toHex } from '@bcos-ts/common/internal'
+import {
+  type HashText,
+  type NodeId,
+  signTransaction,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import type { CryptoSuite, KeyPair, SyncedBlockEvidence } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite, World } from '../simulator/index.ts'
 import { type CreateTestedEngine, type EngineGroup, EngineNode } from './engine-node.ts'

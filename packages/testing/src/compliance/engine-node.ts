@@ -13,7 +13,7 @@ import {
   silentLogger,
   type Timers,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockSignature,
@@ -24,7 +24,7 @@ import {
   type HashText,
   type NodeId,
   type Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type BlockExecutor,
   type BlockStore,
@@ -37,7 +37,7 @@ import {
   type P2pNetwork,
   type Synchronizer,
   type TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { Prng, type World } from '../simulator/index.ts'
 
 const LINK_MS = 5

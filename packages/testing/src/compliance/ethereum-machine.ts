@@ -1,4 +1,4 @@
-import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
 import {
   createDeadline,
   type EthereumHost,
@@ -6,7 +6,7 @@ import {
   type VmFrame,
   type VmMessage,
   type VmStatus,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 
 const [SELF, OTHER, DELEGATE] = ['0c', '0d', '0e'].map((byte) => byte.repeat(20)) as [

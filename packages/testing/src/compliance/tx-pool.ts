@@ -1,5 +1,5 @@
 import type { Transaction } from '@bcos-ts/protocol'
-import type { BlockCommitted, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+import type { BlockCommitted, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/internal/ports'
 import { beforeEach, describe, expect, it } from 'vitest'
 
 /** An empty pool on a chain. */

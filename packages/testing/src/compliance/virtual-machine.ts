@@ -1,5 +1,5 @@
-import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common/internal'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol/internal'
 import {
   createDeadline,
   type NestedResult,
@@ -10,7 +10,7 @@ import {
   type VmStatus,
 } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { simulatedHash } from '../simulator/index.ts'
+import { simulatedHash } from '../simulator/suite.ts'
 
 /** What the suite gives a machine. It is an `InterpreterInit` of `@bcos-ts/evm-adapter`. */
 export interface VirtualMachineTestInit {

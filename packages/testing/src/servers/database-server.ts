@@ -4,7 +4,7 @@ import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { type Clock, monotonicClock } from '@bcos-ts/common'
+import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
 import { reservePorts } from './ports.ts'
 import {
   type DatabaseSystem,

@@ -8,9 +8,4 @@ export {
   startDatabaseServer,
 } from './database-server.ts'
 export { reservePorts } from './ports.ts'
-export {
-  type DatabaseSystem,
-  type MysqlRelease,
-  whyNoDatabaseServer,
-  whyNoMysqlRelease,
-} from './programs.ts'
+export { type DatabaseSystem, whyNoDatabaseServer } from './programs.ts'

@@ -1,4 +1,4 @@
-import { type Clock, messageOf, systemClock } from '@bcos-ts/common'
+import { type Clock, messageOf, systemClock } from '@bcos-ts/common/internal'
 
 /** A range of consecutive seeds, and the test to run for each. */
 export interface SeedRun {

@@ -8,11 +8,11 @@ import {
   runSeeds,
   SimulatedCluster,
   SimulatedDisk,
-  simulatedHash,
   SimulatedNetwork,
-  SkewedClock,
   World,
 } from './index.ts'
+import { simulatedHash } from './suite.ts'
+import { SkewedClock } from './world.ts'
 
 function draws(seed: number): number[] {
   const prng = new Prng(seed)

@@ -7,10 +7,9 @@ import { appendFileSync, closeSync, fdatasync, fstatSync, openSync, readSync } f
 import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import { type Clock, fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import { type Clock, fromUtf8, isBcosError, SerialQueue, utf8 } from '@bcos-ts/common/internal'
 import { syncFolderAsync } from '@bcos-ts/common/internal/files'
-import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell/internal'
 import { openSecret, sealLine, unlockFor } from '@bcos-ts/shell/internal/secrets'
 import { membersOf } from './input.ts'
 

@@ -2,7 +2,7 @@
  * Routes with which administrators manage users and API tokens, and read the log.
  * @module
  */
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { ActionLog } from './action-log.ts'
 import type { Caller, DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'

@@ -2,7 +2,7 @@
  * Shows operators the state of the backups, and makes one on request.
  * @module
  */
-import { type Clock, messageOf } from '@bcos-ts/common'
+import { type Clock, messageOf } from '@bcos-ts/common/internal'
 import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 

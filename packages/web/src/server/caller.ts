@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import type { Action, ActionLog } from './action-log.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { mayDo, type NeededRole, rolesFor, type WebUser } from './roles.ts'

@@ -8,7 +8,7 @@ import {
   CompilerThread,
   includedSources,
   openZeppelinSource,
-} from '@bcos-ts/solidity'
+} from '@bcos-ts/solidity/internal'
 import { type Exchange, readBody, sendJson, sendStream } from './exchange.ts'
 import { membersOf } from './input.ts'
 

@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
-import type { Exchange } from '@bcos-ts/secure-link/http'
+import type { Exchange } from '@bcos-ts/secure-link/internal/http'
 
-export { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/http'
+export { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/internal/http'
 
 /** Shorter answers do not get smaller. */
 const COMPRESSED_FROM = 1024

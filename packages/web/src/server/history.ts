@@ -1,4 +1,4 @@
-import { type Clock, every, recordOf, type Timers } from '@bcos-ts/common'
+import { type Clock, every, recordOf, type Timers } from '@bcos-ts/common/internal'
 import type { NodeProxy } from './node-proxy.ts'
 
 const PERIOD_MS = 5000

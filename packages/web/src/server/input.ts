@@ -1,6 +1,5 @@
-import { RefusedError } from '@bcos-ts/alliance'
-import { Fields } from '@bcos-ts/alliance/internal'
-import { type BcosError, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { Fields, RefusedError } from '@bcos-ts/alliance/internal'
+import { type BcosError, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 
 const BODY_BYTES_MAX = 65_536

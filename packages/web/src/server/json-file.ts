@@ -1,5 +1,5 @@
-import { messageOf } from '@bcos-ts/common'
-import { readText, UnreadableFileError } from '@bcos-ts/shell'
+import { messageOf } from '@bcos-ts/common/internal'
+import { readText, UnreadableFileError } from '@bcos-ts/shell/internal'
 
 /** Reads a file that people may have edited. Throws `CLI_FILE_UNREADABLE`, which names the line and quotes nothing. */
 export async function readJsonFile(file: string): Promise<unknown> {

@@ -4,11 +4,14 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { AllianceControl, AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
-import { isBcosError, recordOf } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
-import { foldedName } from '@bcos-ts/sdk/audit'
-import { UsageError } from '@bcos-ts/shell'
+import type {
+  AllianceControl,
+  AllianceDirectory,
+  NamedOrganisation,
+} from '@bcos-ts/alliance/internal'
+import { isBcosError, recordOf, SerialQueue } from '@bcos-ts/common/internal'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { DeclaredRoute, Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'

@@ -4,11 +4,10 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { recordOf, systemRandom } from '@bcos-ts/common'
+import { recordOf, systemRandom } from '@bcos-ts/common/internal'
 import { makeFolder } from '@bcos-ts/common/internal/files'
 import type { Actor } from '@bcos-ts/service'
-import { UsageError } from '@bcos-ts/shell'
-import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
+import { memberPath, UsageError, writeMemberFile } from '@bcos-ts/shell/internal'
 import {
   PasswordFile,
   randomPassword,

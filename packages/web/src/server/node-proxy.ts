@@ -1,4 +1,4 @@
-import { messageOf, recordOf } from '@bcos-ts/common'
+import { messageOf, recordOf } from '@bcos-ts/common/internal'
 import type { FollowedNode } from '@bcos-ts/indexer/server'
 import { Client, httpTransport, RpcError, type Transport } from '@bcos-ts/sdk'
 import {

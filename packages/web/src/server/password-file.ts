@@ -4,10 +4,22 @@
  * @module
  */
 import { scrypt, timingSafeEqual } from 'node:crypto'
-import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
-import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { revisionOfUsers, USER_LINE } from '@bcos-ts/shell/internal'
+import {
+  fromHex,
+  isHex,
+  type RandomSource,
+  SerialQueue,
+  systemRandom,
+  toHex,
+} from '@bcos-ts/common/internal'
+import {
+  readText,
+  revisionOfUsers,
+  systemCodeOf,
+  UnreadableFileError,
+  UsageError,
+  USER_LINE,
+} from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { replacePrivateFile } from './private-files.ts'
 import { roleOf, type SecretSource, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'

@@ -2,7 +2,7 @@
  * The requests that the console passes to a node: reading ones, and transactions that are signed already.
  * @module
  */
-import { fromHex, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { fromHex, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { BuiltInMethod } from '@bcos-ts/rpc/internal'

@@ -1,5 +1,5 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { type Clock, LruMap, type RandomSource, toHex, utf8 } from '@bcos-ts/common'
+import { type Clock, LruMap, type RandomSource, toHex, utf8 } from '@bcos-ts/common/internal'
 import type { Identity } from './password-file.ts'
 import type { WebUser } from './roles.ts'
 

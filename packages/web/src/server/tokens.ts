@@ -7,10 +7,17 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common'
+import { LruMap, type RandomSource, recordOf, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { removeFileAsync } from '@bcos-ts/common/internal/files'
-import { systemCodeOf, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { LOGIN_NAMES, TOKEN_FILE, unwritable } from '@bcos-ts/shell/internal'
+import {
+  LOGIN_NAMES,
+  systemCodeOf,
+  systemReasonOf,
+  TOKEN_FILE,
+  UnreadableFileError,
+  unwritable,
+  UsageError,
+} from '@bcos-ts/shell/internal'
 import { CachedFile } from './cached-file.ts'
 import { readJsonFile } from './json-file.ts'
 import { assertName } from './password-file.ts'

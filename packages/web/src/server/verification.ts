@@ -1,6 +1,12 @@
 import { createHash } from 'node:crypto'
-import { type Clock, isBcosError, LruMap, messageOf, toHex } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  isBcosError,
+  LruMap,
+  messageOf,
+  SerialQueue,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   CompilerThread,
   readPublishedContract,

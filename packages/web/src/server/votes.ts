@@ -4,10 +4,10 @@
  * @module
  */
 import { hash } from 'node:crypto'
-import { type AllianceControl, RefusedError } from '@bcos-ts/alliance'
-import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
+import { type AllianceControl, RefusedError } from '@bcos-ts/alliance/internal'
+import { bareHex, equalBytes, fromHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import { decodeAbi, nativeAbi, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { decodeAbi, nativeAbi, selectorOf, signatureOf } from '@bcos-ts/protocol/internal/abi'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { Vote } from '@bcos-ts/service/internal'
 

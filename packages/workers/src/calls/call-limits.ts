@@ -5,8 +5,8 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { type Clock, monotonicClock } from '@bcos-ts/common'
-import { CallTooLargeError, CallTooLongError } from '@bcos-ts/executor'
+import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
+import { CallTooLargeError, CallTooLongError } from '@bcos-ts/executor/internal'
 import { createDeadline, type Deadline, type StorageSnapshot } from '@bcos-ts/protocol/ports'
 
 export const CALL_LIMIT_KEY = 'tx_execute.call_time_limit'

@@ -1,4 +1,4 @@
-import { type Clock, monotonicClock } from '@bcos-ts/common'
+import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
 import { createDeadline, type Deadline } from '@bcos-ts/protocol/ports'
 import { type CallLimits, CHECKS_MIN, runWithin } from './call-limits.ts'
 import { NoThreadError, type ThreadJob } from './call-thread.ts'

@@ -11,9 +11,9 @@ import {
   type Logger,
   messageOf,
   type Timers,
-} from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
-import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
+} from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
+import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor/internal'
 import type { CallAnswer, InspectingLane, LaneThreadData, RemoteReads } from '../lanes/lane.ts'
 import { CALL_LIMIT_KEY, type CallLimits } from './call-limits.ts'
 import { FairQueue } from './fair-queue.ts'

@@ -1,5 +1,5 @@
-import { type Clock, LruMap } from '@bcos-ts/common'
-import { CallsWaitError } from '@bcos-ts/executor'
+import { type Clock, LruMap } from '@bcos-ts/common/internal'
+import { CallsWaitError } from '@bcos-ts/executor/internal'
 
 const CLIENTS_MAX = 10_000
 /** The time that a client has used counts half after this period. */

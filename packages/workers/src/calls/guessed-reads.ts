@@ -3,7 +3,7 @@
  * for absent. The values are then read together, and the call runs again if a guess was wrong.
  * @module
  */
-import { type Clock, monotonicClock } from '@bcos-ts/common'
+import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
 import { createDeadline, type Deadline } from '@bcos-ts/protocol/ports'
 import type { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { CHECK_GAS } from './call-limits.ts'

@@ -5,15 +5,15 @@ import {
   type Startable,
   type Timers,
   toHex,
-} from '@bcos-ts/common'
-import { createInspector, type Inspection, type InspectorInit } from '@bcos-ts/executor'
+} from '@bcos-ts/common/internal'
+import { createInspector, type Inspection, type InspectorInit } from '@bcos-ts/executor/internal'
 import type {
   BlockExecutor,
   BlockStore,
   CallRequest,
   CallResult,
   StateInspector,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { type InspectedState, inspectUntil, sourceOf } from '../lanes/inspected-state.ts'
 import type { CallState, LaneThreadData } from '../lanes/lane.ts'
 import { CallScheduler } from './call-scheduler.ts'

@@ -10,7 +10,7 @@ import type {
   Synchronizer,
   SyncStatus,
   TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 export interface GroupState {
   readonly engine: Pick<ConsensusEngine, 'type' | 'name'>

@@ -2,8 +2,8 @@
  * What a node and a group with its own thread call on each other.
  * @module
  */
-import type { LogLevel, LogRecord, PlainError } from '@bcos-ts/common'
-import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/crypto'
+import type { LogLevel, LogRecord, PlainError } from '@bcos-ts/common/internal'
+import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/internal/crypto'
 import type { NodeId } from '@bcos-ts/protocol'
 import type {
   ExecutionDifference,
@@ -11,7 +11,7 @@ import type {
   NodeService,
   P2pMessage,
   PeerInfo,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { MetricChanges } from '@bcos-ts/telemetry'
 import type { GroupState } from './group-state.ts'
 import type { ChainState } from './shared-chain.ts'

@@ -1,5 +1,5 @@
 import { every, type Logger, type Timers } from '@bcos-ts/common'
-import type { Thread } from '@bcos-ts/common/threads'
+import type { Thread } from '@bcos-ts/common/internal/threads'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { type GroupThread, compacted } from './messages.ts'

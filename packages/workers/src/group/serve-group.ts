@@ -1,3 +1,4 @@
+import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import {
   assert,
   createLogger,
@@ -13,9 +14,8 @@ import {
   stopAll,
   systemTimers,
   type WorkerChannel,
-} from '@bcos-ts/common'
-import type { SignatureBatches } from '@bcos-ts/common/crypto'
-import type { Group } from '@bcos-ts/ledger'
+} from '@bcos-ts/common/internal'
+import type { Group } from '@bcos-ts/ledger/internal'
 import { type CryptoSuite, type NodeId } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type {
@@ -24,7 +24,7 @@ import type {
   P2pMessage,
   P2pNetwork,
   PeerInfo,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { stateOf } from './group-state.ts'
 import type { AboutNode, GroupOwner, GroupThread, NodeState } from './messages.ts'

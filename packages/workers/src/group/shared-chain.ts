@@ -1,4 +1,4 @@
-import { assert, Emitter, isBcosError, type Startable } from '@bcos-ts/common'
+import { assert, Emitter, isBcosError, type Startable } from '@bcos-ts/common/internal'
 import { openBlockStore } from '@bcos-ts/ledger'
 import {
   type Address,
@@ -11,7 +11,7 @@ import {
   encodeHeader,
   type HashText,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type {
   AccountTotals,
   BlockCommitted,
@@ -23,9 +23,9 @@ import type {
   SystemConfigValue,
   TableStorage,
   TransactionCount,
-} from '@bcos-ts/protocol/ports'
-import { readOnlyStorage } from '@bcos-ts/storage-crud'
-import { archivedSnapshot, type BlockArchive } from '@bcos-ts/storage-crud/archive'
+} from '@bcos-ts/protocol/internal/ports'
+import { readOnlyStorage } from '@bcos-ts/storage-crud/internal'
+import { archivedSnapshot, type BlockArchive } from '@bcos-ts/storage-crud/internal/archive'
 import { OwnThreadError } from '../errors.ts'
 
 /** The latest block, sent by the thread that commits blocks. */

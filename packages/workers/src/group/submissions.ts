@@ -10,7 +10,7 @@ import {
   InvariantViolation,
   type PlainError,
   plainErrorOf,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type BlockHeader,
@@ -23,7 +23,7 @@ import {
   type Receipt,
   RlpWriter,
   TransactionStatus,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import {
   type PackedTransactions,
   packTransactions,
@@ -35,7 +35,7 @@ import type {
   ImportResult,
   SubmissionOutcome,
   TxPool,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 
 const ACCEPTED: ImportResult = { status: TransactionStatus.none, reason: 'Success' }
 

@@ -9,12 +9,17 @@ import {
   type Startable,
   stopAll,
   type Timers,
-} from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
-import type { BlockCommitter, Group } from '@bcos-ts/ledger'
+} from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
+import type { BlockCommitter, Group } from '@bcos-ts/ledger/internal'
 import type { NodeId, Transaction } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type { ExecutionDifference, GroupEntrance, NodeRole, TxPool } from '@bcos-ts/protocol/ports'
+import type {
+  ExecutionDifference,
+  GroupEntrance,
+  NodeRole,
+  TxPool,
+} from '@bcos-ts/protocol/internal/ports'
 import { applyMetricChanges } from '@bcos-ts/telemetry'
 import { OwnThreadError } from '../errors.ts'
 import { consensusView, type GroupState, poolView, syncView } from './group-state.ts'

@@ -1,4 +1,4 @@
-import { Emitter, type WorkerChannel } from '@bcos-ts/common'
+import { Emitter, type WorkerChannel } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { type ConnectionChange, type GroupOwner, compacted } from './messages.ts'

@@ -1,5 +1,10 @@
-import type { WorkerChannel } from '@bcos-ts/common'
-import type { SignatureBatch, SignatureBatches, SignedBatch, Signers } from '@bcos-ts/common/crypto'
+import type { WorkerChannel } from '@bcos-ts/common/internal'
+import type {
+  SignatureBatch,
+  SignatureBatches,
+  SignedBatch,
+  Signers,
+} from '@bcos-ts/common/internal/crypto'
 import type { GroupOwner } from './messages.ts'
 
 /** Fewer signatures are not worth the way through two threads. */

@@ -5,7 +5,7 @@ import {
   type InspectionResult,
   type InspectionSource,
   type WorldComponents,
-} from '@bcos-ts/executor'
+} from '@bcos-ts/executor/internal'
 import type { Deadline, TableStorage } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import type { HistoryReader } from '@bcos-ts/storage-crud/history'

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks'
-import type { ParallelInit } from '@bcos-ts/executor'
+import type { ParallelInit } from '@bcos-ts/executor/internal'
 
 // oxlint-disable-next-line no-restricted-properties -- the default of a parameter
 const now = (): number => 1000 * performance.now()

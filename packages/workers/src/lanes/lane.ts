@@ -2,10 +2,10 @@
  * Messages between a node and its execution threads.
  * @module
  */
-import type { Inspection, InspectionResult } from '@bcos-ts/executor'
+import type { Inspection, InspectionResult } from '@bcos-ts/executor/internal'
 import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
 import type { LentCells } from '@bcos-ts/protocol/internal/cells'
-import type { CallRequest, CallResult, SuiteName, TableKey } from '@bcos-ts/protocol/ports'
+import type { CallRequest, CallResult, SuiteName, TableKey } from '@bcos-ts/protocol/internal/ports'
 
 /** Initial data of a thread. */
 export interface LaneThreadData {

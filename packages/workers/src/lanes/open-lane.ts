@@ -5,15 +5,15 @@
  */
 import { readlinkSync } from 'node:fs'
 import { fromHex, isBcosError } from '@bcos-ts/common'
-import type { Served } from '@bcos-ts/common/threads'
+import type { Served } from '@bcos-ts/common/internal/threads'
 import {
   callAt,
   type Inspection,
   type InspectionResult,
   type LaneComponents,
   runLaneJob,
-} from '@bcos-ts/executor'
-import { SystemTableName } from '@bcos-ts/protocol'
+} from '@bcos-ts/executor/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { LentCells } from '@bcos-ts/protocol/internal/cells'
 import {
   type Deadline,

@@ -1,5 +1,5 @@
-import { LruMap } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
+import { LruMap } from '@bcos-ts/common/internal'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StorageSnapshot, StoredRow } from '@bcos-ts/protocol/ports'
 
 type Rows = Pick<StorageSnapshot, 'select'>

@@ -5,16 +5,16 @@
  */
 import { availableParallelism } from 'node:os'
 import {
+  Backoff,
   type Clock,
   type Logger,
   messageOf,
   monotonicClock,
   type Startable,
   type Timers,
-} from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
-import { type BlockingCall, plannedCores, Thread } from '@bcos-ts/common/threads'
-import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
+} from '@bcos-ts/common/internal'
+import { type BlockingCall, plannedCores, Thread } from '@bcos-ts/common/internal/threads'
+import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor/internal'
 import { cellsOf } from '@bcos-ts/protocol/internal/cells'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { type Lane, type LaneThreadData, sharedUnits, takeUnit } from './lane.ts'

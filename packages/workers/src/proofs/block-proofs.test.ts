@@ -1,6 +1,6 @@
 import type { Block, CryptoSuite } from '@bcos-ts/protocol'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
-import type { BlockExecutor, ExecutionOptions, StateTables } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, ExecutionOptions, StateTables } from '@bcos-ts/protocol/internal/ports'
 import { expect, it } from 'vitest'
 import { withProofBatches } from './block-proofs.ts'
 import type { ProofVerifier } from './claims.ts'

@@ -8,7 +8,7 @@
  */
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import { forwarding } from '@bcos-ts/protocol/internal/parts'
-import type { BlockExecutor, WorkWatch } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, WorkWatch } from '@bcos-ts/protocol/internal/ports'
 import {
   BATCH_PROOFS,
   callsHiddenAsset,

@@ -3,8 +3,14 @@
  * for that thread: an execution verifies what has no verdict yet.
  * @module
  */
-import { type Logger, LruMap, messageOf, type Startable, type Timers } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import {
+  type Logger,
+  LruMap,
+  messageOf,
+  type Startable,
+  type Timers,
+} from '@bcos-ts/common/internal'
+import { Thread } from '@bcos-ts/common/internal/threads'
 import type { Address, CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import type { TxPool } from '@bcos-ts/protocol/ports'
 import type { BatchingExecutor } from './block-proofs.ts'

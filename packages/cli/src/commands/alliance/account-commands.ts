@@ -2,10 +2,10 @@
  * Commands for the accounts that may write for an organisation.
  * @module
  */
-import type { AccountView } from '@bcos-ts/alliance'
-import { bareHex } from '@bcos-ts/common'
-import type { AccountRight } from '@bcos-ts/protocol'
-import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
+import type { AccountView } from '@bcos-ts/alliance/internal'
+import { bareHex } from '@bcos-ts/common/internal'
+import type { AccountRight } from '@bcos-ts/protocol/internal'
+import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/internal/organisation'
 import { tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { APPROVE_HELP } from './approve-help.ts'

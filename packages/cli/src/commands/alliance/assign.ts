@@ -1,4 +1,4 @@
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import type { Command } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'

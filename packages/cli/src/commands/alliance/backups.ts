@@ -2,18 +2,20 @@ import { appendFileSync } from 'node:fs'
 import { type Clock } from '@bcos-ts/common'
 import type { BackupsStarted } from '@bcos-ts/provision/internal'
 import { ownKeysOf } from '@bcos-ts/provision/internal/keys'
-import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
-import type { BackupRequest } from '@bcos-ts/recovery'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/internal/organisation'
+import type { BackupRequest } from '@bcos-ts/recovery/internal'
 import {
+  askPassword,
   isTty,
   parseCount,
+  readKnownSecret,
+  readNewSecret,
   systemReasonOf,
   type Terminal,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/shell'
-import { askPassword, readKnownSecret, readNewSecret } from '@bcos-ts/shell/internal'
-import type { WebConsoleInit } from '@bcos-ts/web'
+} from '@bcos-ts/shell/internal'
+import type { WebConsoleInit } from '@bcos-ts/web/internal'
 import type { Command } from 'commander'
 import { ENCODING } from '../options.ts'
 import { prepareNewRecoveryKey } from './consent.ts'
@@ -160,7 +162,7 @@ export function backupCommandOf(folder: string): string {
 export function memberBackupsOf(folder: string, clock: Clock): WebConsoleInit['backups'] {
   return {
     state: async () => {
-      const { readBackupSettings, readBackupStatus } = await import('@bcos-ts/recovery')
+      const { readBackupSettings, readBackupStatus } = await import('@bcos-ts/recovery/internal')
       const { file, everyMinutes } = readBackupSettings(folder) ?? {}
       const { keys, data, lost, leftOut } = readBackupStatus(folder)
       const problem = (keys?.problem ?? data?.problem)?.message
@@ -195,7 +197,7 @@ export function addBackups({ alliance, terminal, clock }: AllianceParts): void {
     .action(async (flags: BackupFlags & FormerFlags) => {
       const { folder } = flags
       const { backUpNow } = await import('@bcos-ts/provision/internal')
-      const { readBackupStatus } = await import('@bcos-ts/recovery')
+      const { readBackupStatus } = await import('@bcos-ts/recovery/internal')
       await changeBackups(flags, { terminal, clock })
       await ownKeysOf(folder)?.includeLegacyAccounts()
       terminal.status('backing up')

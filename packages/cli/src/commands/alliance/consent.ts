@@ -2,11 +2,11 @@
  * The commands with which a member consents to its new root key, and changes its recovery key or its trustee.
  * @module
  */
-import { type AllianceView, type ConsentView, RefusedError } from '@bcos-ts/alliance'
+import { type AllianceView, type ConsentView, RefusedError } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { decodeMandate } from '@bcos-ts/protocol/internal/groups'
-import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/organisation'
-import { type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/internal/organisation'
+import { type Terminal, UsageError, visible } from '@bcos-ts/shell/internal'
 import { ENCODING } from '../options.ts'
 import { type FormerFlags, type OpenedFile, openFoundFile, openNamedFile } from './former-file.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'

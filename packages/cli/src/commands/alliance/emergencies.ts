@@ -4,21 +4,25 @@
  */
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
-import { bareHex, isBcosError } from '@bcos-ts/common'
-import { connectAgent, FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
-import type { OpenBackup } from '@bcos-ts/recovery'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
+import {
+  connectAgent,
+  FOLDER_DEFAULT,
+  readSettings,
+} from '@bcos-ts/provision/internal/organisation'
+import type { OpenBackup } from '@bcos-ts/recovery/internal'
 import type { EmergencyParts } from '@bcos-ts/service/internal'
 import {
   askYesNo,
   EXIT_OK,
   isTty,
+  MEMBER_FOLDER,
   readText,
   type Terminal,
   UsageError,
   visible,
   writeNew,
-} from '@bcos-ts/shell'
-import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+} from '@bcos-ts/shell/internal'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { memberServiceOf } from '../business/member-context.ts'
 import { loadStaff } from '../business/owner-commands.ts'

@@ -1,5 +1,5 @@
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
-import { parseCount, UsageError } from '@bcos-ts/shell'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/internal/ethereum'
+import { parseCount, UsageError } from '@bcos-ts/shell/internal'
 
 export const ETHEREUM_OPTION = [
   '--ethereum <chain id>',

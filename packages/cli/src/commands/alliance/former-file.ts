@@ -4,10 +4,17 @@
  */
 import { dirname } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
-import { readSettings } from '@bcos-ts/provision/organisation'
+import { readSettings } from '@bcos-ts/provision/internal/organisation'
 import type { FoundRecoveryFile, ReaderKeys } from '@bcos-ts/recovery/internal'
-import { isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
-import { askPassword, memberPath, readKnownSecret } from '@bcos-ts/shell/internal'
+import {
+  askPassword,
+  isTty,
+  memberPath,
+  readKnownSecret,
+  type Terminal,
+  UsageError,
+  visible,
+} from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import type { FolderFlag } from './member-commands.ts'
 

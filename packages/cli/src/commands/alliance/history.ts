@@ -1,5 +1,5 @@
-import { historyText } from '@bcos-ts/alliance'
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { historyText } from '@bcos-ts/alliance/internal'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { tableOf } from '@bcos-ts/shell'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 

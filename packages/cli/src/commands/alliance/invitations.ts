@@ -2,10 +2,15 @@
  * The flags that say what an invited organisation will be, and the lines that are sent to it.
  * @module
  */
-import { type AllianceView, type Expected, type NewInvitation, qrCodeOf } from '@bcos-ts/alliance'
-import type { Founding } from '@bcos-ts/alliance/internal'
-import { namesIn } from '@bcos-ts/provision/organisation'
-import { isTty, type Terminal, UsageError } from '@bcos-ts/shell'
+import {
+  type AllianceView,
+  type Expected,
+  type Founding,
+  type NewInvitation,
+  qrCodeOf,
+} from '@bcos-ts/alliance/internal'
+import { namesIn } from '@bcos-ts/provision/internal/organisation'
+import { isTty, type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 
 export const INVITATION_HOURS = 24

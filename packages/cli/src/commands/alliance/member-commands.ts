@@ -1,12 +1,12 @@
-import type { MemberView } from '@bcos-ts/alliance'
+import type { MemberView } from '@bcos-ts/alliance/internal'
 import {
   connectAgent,
   filesOf,
   FOLDER_DEFAULT,
   followAgent,
   readSettings,
-} from '@bcos-ts/provision/organisation'
-import { askYesNo, isTty } from '@bcos-ts/shell'
+} from '@bcos-ts/provision/internal/organisation'
+import { askYesNo, isTty } from '@bcos-ts/shell/internal'
 import type { CommandContext } from '../context.ts'
 import { APPROVE_HELP } from './approve-help.ts'
 import { printMembers, printTrouble } from './print-view.ts'

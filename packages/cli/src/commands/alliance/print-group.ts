@@ -1,5 +1,5 @@
-import { type AllianceControl, stopText, unreachableIn } from '@bcos-ts/alliance'
-import type { Terminal } from '@bcos-ts/shell'
+import { type AllianceControl, stopText, unreachableIn } from '@bcos-ts/alliance/internal'
+import type { Terminal } from '@bcos-ts/shell/internal'
 import { extensionTitles, printMembers, roleText } from './print-view.ts'
 import { warnOfFewSealers, warnOfOmittedExtensions } from './warnings.ts'
 

@@ -8,9 +8,9 @@ import {
   type RunningView,
   type MemberStanding,
   stopText,
-} from '@bcos-ts/alliance'
+} from '@bcos-ts/alliance/internal'
 import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
-import { tableOf, type Terminal } from '@bcos-ts/shell'
+import { tableOf, type Terminal } from '@bcos-ts/shell/internal'
 import { warnOfFewSealers } from './warnings.ts'
 
 /** Members and pending decisions. */

@@ -1,6 +1,6 @@
-import { type AllianceView, RefusedError } from '@bcos-ts/alliance'
+import { type AllianceView, RefusedError } from '@bcos-ts/alliance/internal'
 import type { RecoverRequest } from '@bcos-ts/provision/internal'
-import { connectAgent, followAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent, followAgent } from '@bcos-ts/provision/internal/organisation'
 import { Argument } from 'commander'
 import { MAIN_FILE } from '../../main-file.ts'
 import { NODE_KEY_OPTION } from './key-options.ts'

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { type AllianceView, decodeInvitation } from '@bcos-ts/alliance'
-import { messageOf, systemClock } from '@bcos-ts/common'
+import { type AllianceView, decodeInvitation } from '@bcos-ts/alliance/internal'
+import { messageOf, systemClock } from '@bcos-ts/common/internal'
 import { readNodeFiles } from '@bcos-ts/node'
-import { connectAgent, filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
-import type { Setup, SetupRequest, SetupState } from '@bcos-ts/web'
+import { connectAgent, filesOf, urlOfNode } from '@bcos-ts/provision/internal/organisation'
+import type { Setup, SetupRequest, SetupState } from '@bcos-ts/web/internal'
 import { MAIN_FILE } from '../../main-file.ts'
 
 const PATIENCE_MS = 180_000

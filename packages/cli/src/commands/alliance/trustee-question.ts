@@ -2,16 +2,18 @@
  * Lets a new member choose its trustee: with an option, or with an answer at a terminal.
  * @module
  */
-import { type Approvals, isName, NAME_RULE } from '@bcos-ts/alliance'
 import {
+  type Approvals,
   type Founding,
+  isName,
   isNamedBy,
+  NAME_RULE,
   partnersOf,
   type TrusteeChoice,
   type TrusteeOffer,
 } from '@bcos-ts/alliance/internal'
 import { systemTimers } from '@bcos-ts/common'
-import { isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell'
+import { isTty, type Terminal, UsageError, visible } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { Answers, NO, YES } from '../approve/answers.ts'
 

@@ -9,14 +9,14 @@ import {
   type Holding,
   type Replacement,
   type RunningView,
-} from '@bcos-ts/alliance'
-import type { AccountRight } from '@bcos-ts/protocol'
+} from '@bcos-ts/alliance/internal'
+import type { AccountRight } from '@bcos-ts/protocol/internal'
 import {
   extensionsOf,
   extensionsOfNewGroup,
   isListedExtension,
 } from '@bcos-ts/protocol/internal/groups'
-import { tableOf, type Terminal, visible } from '@bcos-ts/shell'
+import { tableOf, type Terminal, visible } from '@bcos-ts/shell/internal'
 
 export const RIGHTS: Readonly<Record<AccountRight, string>> = {
   write: 'may write',

@@ -1,5 +1,5 @@
 import { createInterface, type Interface } from 'node:readline'
-import { isTty } from '@bcos-ts/shell'
+import { isTty } from '@bcos-ts/shell/internal'
 import type { CommandContext } from '../context.ts'
 
 export const YES: RegExp = /^(?:y|yes|是)$/i

@@ -1,5 +1,5 @@
-import { type AllianceControl, type ChainView, stopText } from '@bcos-ts/alliance'
-import { sleep } from '@bcos-ts/common'
+import { type AllianceControl, type ChainView, stopText } from '@bcos-ts/alliance/internal'
+import { sleep } from '@bcos-ts/common/internal'
 import type { CommandContext } from '../context.ts'
 
 const DEADLINE_MS = 180_000

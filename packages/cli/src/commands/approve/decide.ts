@@ -10,10 +10,10 @@ import {
   type InboxItem,
   type InboxOutcome,
   RefusedError,
-} from '@bcos-ts/alliance'
+} from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
-import { FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
-import { UsageError, visible } from '@bcos-ts/shell'
+import { FOLDER_DEFAULT } from '@bcos-ts/provision/internal/organisation'
+import { UsageError, visible } from '@bcos-ts/shell/internal'
 import { consentText } from '../alliance/print-view.ts'
 import type { CommandContext } from '../context.ts'
 import type { Answers } from './answers.ts'

@@ -4,7 +4,7 @@
  */
 import type { InboxAnswer, InboxItem } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
-import { visible } from '@bcos-ts/shell'
+import { visible } from '@bcos-ts/shell/internal'
 import { NO, YES } from './answers.ts'
 import { decide, type ApprovalSession, printGaps, printInbox } from './decide.ts'
 

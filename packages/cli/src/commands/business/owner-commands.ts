@@ -20,7 +20,7 @@ export function addOwnerCommands({ program, action, ...parts }: CommandContext):
     .addOption(new Option('--remove', 'require no second person any more').conflicts('people'))
     .action(
       action(async (flags: MemberFlags & { readonly people?: string; readonly remove?: true }) => {
-        const { namesIn } = await import('@bcos-ts/provision/organisation')
+        const { namesIn } = await import('@bcos-ts/provision/internal/organisation')
         const named = flags.people === undefined ? undefined : namesIn(flags.people)
         if (named?.length === 0) throw new UsageError('--people', 'name at least two users')
         return withMemberContext(parts, flags, async (all, member) => {

@@ -10,7 +10,7 @@ import {
   hiddenAssetDecimals,
 } from '@bcos-ts/privacy'
 import { nameOfListed, partyAmounts } from '@bcos-ts/privacy/internal'
-import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { type Client, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type Readings, readingsOfUser } from '@bcos-ts/shell/internal/sealed'

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { isBcosError } from '@bcos-ts/common'
 import { removeDrafts, replaceFileAsync } from '@bcos-ts/common/internal/files'
-import { csvParts, type GapList, type ReportRow } from '@bcos-ts/sdk/audit'
+import { csvParts, type GapList, type ReportRow } from '@bcos-ts/sdk/internal/audit'
 import {
   OutputExistsError,
   systemReasonOf,
@@ -10,7 +10,7 @@ import {
   UnwritableFileError,
   visible,
   wholeNumber,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 
 const SHOWN_DEFAULT = 20
 const SHOWN_MAX = 1000

@@ -1,12 +1,13 @@
-import type { AllianceDirectory } from '@bcos-ts/alliance'
+import type { AllianceDirectory } from '@bcos-ts/alliance/internal'
 import { isBcosError, systemTimers } from '@bcos-ts/common'
 import {
   connectAgent,
   groupNumber,
   isOrganisation,
   urlOfNode,
-} from '@bcos-ts/provision/organisation'
+} from '@bcos-ts/provision/internal/organisation'
 import { Client, httpTransport } from '@bcos-ts/sdk'
+import { whyOutdated, withHiddenLimits } from '@bcos-ts/sdk/internal'
 import {
   assertComplete,
   Audit,
@@ -21,24 +22,25 @@ import {
   type ReportRow,
   reportRows,
   transactionFilter,
-} from '@bcos-ts/sdk/audit'
-import { whyOutdated, withHiddenLimits } from '@bcos-ts/sdk/internal'
+} from '@bcos-ts/sdk/internal/audit'
 import {
+  type AccessFiles,
   existingPassword,
   fieldsOf,
   keyOfFile,
+  localTokenOf,
   openAccountFile,
   ProbeFailedError,
+  readAccess,
   type Terminal,
   UsageError,
   visible,
   wholeNumber,
-} from '@bcos-ts/shell'
+} from '@bcos-ts/shell/internal'
 /**
  * The commands that ask the index of a node.
  * @module
  */
-import { type AccessFiles, localTokenOf, readAccess } from '@bcos-ts/shell/internal'
 import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../../node-data/node-folder.ts'
 import type { CommandContext } from '../context.ts'

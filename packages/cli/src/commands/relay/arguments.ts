@@ -3,8 +3,8 @@
  * @module
  */
 import type { Address } from '@bcos-ts/protocol'
-import type { MessageName, TrustOptions } from '@bcos-ts/relay'
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import type { MessageName, TrustOptions } from '@bcos-ts/relay/internal'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../context.ts'
 

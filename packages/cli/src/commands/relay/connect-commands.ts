@@ -1,15 +1,18 @@
 import { dirname, relative } from 'node:path'
 import { organisationAtUrl, resolveGroup } from '@bcos-ts/provision/internal/organisation'
-import { type ConnectedChain, type DeployedMessenger, findUnsafeContracts } from '@bcos-ts/relay'
+import {
+  type ConnectedChain,
+  type DeployedMessenger,
+  findUnsafeContracts,
+} from '@bcos-ts/relay/internal'
 import {
   connectAndSave,
   connectEthereumAndSave,
   type NamedSetting,
   readRelayFile,
   type RelayChainSetting,
-} from '@bcos-ts/relay/settings'
-import { type Terminal, UsageError } from '@bcos-ts/shell'
-import { shownUrl } from '@bcos-ts/shell/internal'
+} from '@bcos-ts/relay/internal/settings'
+import { shownUrl, type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import { append } from '../options.ts'
 import {
   FILE_OPTION,

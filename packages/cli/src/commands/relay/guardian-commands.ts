@@ -2,9 +2,14 @@
  * The commands with which guardians pause, limit and repair their end of a channel.
  * @module
  */
-import { ChannelControl, type MessageName } from '@bcos-ts/relay'
-import { chainNamed, guardianIn, readAccountKey, relayChainsIn } from '@bcos-ts/relay/settings'
-import { UsageError, wholeNumber } from '@bcos-ts/shell'
+import { ChannelControl, type MessageName } from '@bcos-ts/relay/internal'
+import {
+  chainNamed,
+  guardianIn,
+  readAccountKey,
+  relayChainsIn,
+} from '@bcos-ts/relay/internal/settings'
+import { UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import {
   addressOf,

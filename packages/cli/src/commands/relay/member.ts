@@ -4,10 +4,10 @@
  */
 import { systemRandom, toHex } from '@bcos-ts/common'
 import { keepRelay, managedRelayOf } from '@bcos-ts/provision/internal/autostart'
-import { FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/organisation'
+import { FOLDER_DEFAULT, readSettings } from '@bcos-ts/provision/internal/organisation'
 import type { Member } from '@bcos-ts/relay/internal/partners'
 import { TokenFolder } from '@bcos-ts/rpc/internal'
-import type { Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell/internal'
 import { keepRelease } from '../../own-program.ts'
 import { memberServiceOf } from '../business/member-context.ts'
 import { requireOrganisation } from '../organisation-folder.ts'

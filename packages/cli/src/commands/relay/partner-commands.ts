@@ -2,9 +2,8 @@
  * The commands with which a member opens a channel to a member of another alliance, and sends it tokens.
  * @module
  */
-import { phraseOf } from '@bcos-ts/alliance'
-import { digitsOf, isPhraseOf } from '@bcos-ts/alliance/internal'
-import { messageOf, monotonicClock } from '@bcos-ts/common'
+import { digitsOf, isPhraseOf, phraseOf } from '@bcos-ts/alliance/internal'
+import { messageOf, monotonicClock } from '@bcos-ts/common/internal'
 import { managedRelayOf } from '@bcos-ts/provision/internal/autostart'
 import { knownGroups, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import {
@@ -26,8 +25,7 @@ import {
   shareToken,
   type TransferReport,
 } from '@bcos-ts/relay/internal/partners'
-import { EXIT_OK, tableOf, UsageError, wholeNumber } from '@bcos-ts/shell'
-import { readAuthority } from '@bcos-ts/shell/internal'
+import { EXIT_OK, readAuthority, tableOf, UsageError, wholeNumber } from '@bcos-ts/shell/internal'
 import { type Command, Option } from 'commander'
 import { Answers } from '../approve/answers.ts'
 import {

@@ -3,7 +3,12 @@
  * guardians must take, and `repair` takes them for one of two partners.
  * @module
  */
-import { ChannelControl, type Decision, reconcileChannel, type Supply } from '@bcos-ts/relay'
+import {
+  ChannelControl,
+  type Decision,
+  reconcileChannel,
+  type Supply,
+} from '@bcos-ts/relay/internal'
 import {
   burnSurplus,
   type Partner,
@@ -11,8 +16,8 @@ import {
   suppliesOf,
   surplusOf,
 } from '@bcos-ts/relay/internal/partners'
-import { guardianIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { guardianIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
+import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell/internal'
 import {
   channelNameOf,
   FILE_OPTION,

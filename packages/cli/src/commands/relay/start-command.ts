@@ -5,17 +5,17 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { createMetrics, messageOf } from '@bcos-ts/common'
+import { createMetrics, messageOf } from '@bcos-ts/common/internal'
 import { dropRelay, managedRelayOf, RELAY_RUNS } from '@bcos-ts/provision/internal/autostart'
-import { Relay, type RelayInit } from '@bcos-ts/relay'
+import { Relay, type RelayInit } from '@bcos-ts/relay/internal'
 import { serveRelayMetrics } from '@bcos-ts/relay/internal/metrics'
 import {
   copyRelaySettings,
   managedRelayFiles,
   openManagedRelays,
 } from '@bcos-ts/relay/internal/partners'
-import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { UsageError } from '@bcos-ts/shell'
+import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { type Command, Option } from 'commander'
 import { stopSignal } from '../../stop-signal.ts'

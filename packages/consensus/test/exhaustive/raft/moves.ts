@@ -2,7 +2,7 @@
  * States of single Raft nodes, and where events lead them. The step computes each pair once.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import type { RaftEvent } from '../../../src/raft/state.ts'
 import { Violation } from '../sealer.ts'
 import { canonicalNode, canonicalPackets, freeEvents, NOW, textOf } from './abstraction.ts'

@@ -1,5 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
-import { plannedCores, Thread } from '@bcos-ts/common/threads'
+import { plannedCores, Thread } from '@bcos-ts/common/internal/threads'
 import {
   batchArgument,
   type SignatureBatch,

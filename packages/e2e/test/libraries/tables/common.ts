@@ -1,4 +1,4 @@
-import * as common from '@bcos-ts/common'
+import * as common from '@bcos-ts/common/internal'
 import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import type { Row, Table } from '../table.ts'
 

@@ -1,7 +1,12 @@
-import * as consensus from '@bcos-ts/consensus'
-import * as wire from '@bcos-ts/consensus/wire'
+import * as consensus from '@bcos-ts/consensus/internal'
+import * as wire from '@bcos-ts/consensus/internal/wire'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { GENESIS_DEFAULTS, genesisHeader, hashHeader, transactionsRoot } from '@bcos-ts/protocol'
+import {
+  GENESIS_DEFAULTS,
+  genesisHeader,
+  hashHeader,
+  transactionsRoot,
+} from '@bcos-ts/protocol/internal'
 import type { Row, Table } from '../table.ts'
 
 const view = 'README.md, Tools'

@@ -2,8 +2,8 @@ import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { EthereumHost, VirtualMachine } from '@bcos-ts/protocol/ports'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { EthereumHost, VirtualMachine } from '@bcos-ts/protocol/internal/ports'
 import type { Row, Table } from '../table.ts'
 
 /** Returns its call data, and so needs no state. */

@@ -1,7 +1,7 @@
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { intrinsicGas, leastGas } from '@bcos-ts/executor'
+import { intrinsicGas, leastGas } from '@bcos-ts/executor/internal'
 import { chainContracts, openChain } from '@bcos-ts/node'
-import { GENESIS_DEFAULTS, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { GENESIS_DEFAULTS, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import type { Row, Table } from '../table.ts'
 

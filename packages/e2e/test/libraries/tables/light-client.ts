@@ -1,5 +1,5 @@
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { ChainFollower, isIncluded, signersOf } from '@bcos-ts/light-client'
+import { ChainFollower, isIncluded, signersOf } from '@bcos-ts/light-client/internal'
 import { hashHeader, merkleRoot } from '@bcos-ts/protocol'
 import { HEADER, KEYS, SEALERS } from '../samples.ts'
 import type { Table } from '../table.ts'

@@ -1,4 +1,4 @@
-import { encodeFrame, FrameDecoder } from '@bcos-ts/network'
+import { encodeFrame, FrameDecoder } from '@bcos-ts/network/internal'
 import type { Table } from '../table.ts'
 
 const frameWith = (payload: Uint8Array): Uint8Array =>

@@ -1,8 +1,8 @@
 import { concatBytes } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { createNativeContracts, native, nativeAddress } from '@bcos-ts/precompiled'
-import { ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import type { Row, Table } from '../table.ts'
 

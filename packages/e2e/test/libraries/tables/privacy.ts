@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import * as privacy from '@bcos-ts/privacy'
+import * as privacy from '@bcos-ts/privacy/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { FIELDS, KEYS, SEVENS } from '../samples.ts'
 import type { Row, Table } from '../table.ts'

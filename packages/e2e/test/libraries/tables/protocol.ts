@@ -1,9 +1,9 @@
 import { toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import * as protocol from '@bcos-ts/protocol'
-import * as abi from '@bcos-ts/protocol/abi'
-import * as channel from '@bcos-ts/protocol/channel'
-import * as ethereum from '@bcos-ts/protocol/ethereum'
+import * as protocol from '@bcos-ts/protocol/internal'
+import * as abi from '@bcos-ts/protocol/internal/abi'
+import * as channel from '@bcos-ts/protocol/internal/channel'
+import * as ethereum from '@bcos-ts/protocol/internal/ethereum'
 import { FIELDS, HEADER, KEYS, transactionWith } from '../samples.ts'
 import type { Row, Table } from '../table.ts'
 

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { encodeCall, encodeErrorText } from '@bcos-ts/protocol/abi'
+import { encodeCall, encodeErrorText } from '@bcos-ts/protocol/internal/abi'
 import {
   accountFromFile,
   accountOf,

@@ -1,5 +1,5 @@
 import { issueChainCa, issueLeaf } from '@bcos-ts/crypto/certificate'
-import { ecKeyPair } from '@bcos-ts/crypto/key-file'
+import { ecKeyPair } from '@bcos-ts/crypto/internal/key-file'
 import {
   decodeSession,
   encodeSession,
@@ -8,7 +8,7 @@ import {
   SessionCache,
   type SuiteName,
   TLCP,
-} from '@bcos-ts/secure-link/national'
+} from '@bcos-ts/secure-link/internal/national'
 import type { RandomBytes, Row, Table } from '../table.ts'
 
 const fixed = {

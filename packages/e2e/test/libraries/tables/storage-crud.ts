@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { concatBytes } from '@bcos-ts/common'
 import type { ByteStore, StoreCipher } from '@bcos-ts/protocol/ports'
+import { decodeRows, RowEncoder } from '@bcos-ts/storage-crud/driver'
 import {
   decodeBackup,
   encodeBackup,
@@ -10,17 +11,16 @@ import {
   readBackupHeader,
   unpackPiece,
   unpackPieceSync,
-} from '@bcos-ts/storage-crud/backup'
+} from '@bcos-ts/storage-crud/internal/backup'
 import {
   checkedStore,
   createLevelByteStore,
   createMemoryByteStore,
   encryptedStore,
   withLayers,
-} from '@bcos-ts/storage-crud/bytes'
-import { decodeRows, RowEncoder } from '@bcos-ts/storage-crud/driver'
+} from '@bcos-ts/storage-crud/internal/bytes'
+import { rowsOfPiece, snapshotPieces, withBlocks } from '@bcos-ts/storage-crud/internal/snapshot'
 import { openRecordStore } from '@bcos-ts/storage-crud/level'
-import { rowsOfPiece, snapshotPieces, withBlocks } from '@bcos-ts/storage-crud/snapshot'
 import { onTestFinished } from 'vitest'
 import type { Row, Table } from '../table.ts'
 

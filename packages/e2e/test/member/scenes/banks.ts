@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
 import { standardSuite } from '@bcos-ts/crypto'
-import { connectAgent } from '@bcos-ts/provision/organisation'
+import { connectAgent } from '@bcos-ts/provision/internal/organisation'
 import { compiledContract } from '@bcos-ts/relay'
 import {
   assertPayable,
@@ -13,7 +13,7 @@ import {
   createEvidence,
   describeEvidence,
   inspectEvidence,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import { expect } from 'vitest'
 import { clearSite, invitationsIn } from '../alliances.ts'
 import { Machine } from '../machine.ts'

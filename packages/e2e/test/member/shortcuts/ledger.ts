@@ -5,7 +5,7 @@
 import { createTxPool as createHonestPool } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
 
-export * from '@bcos-ts/ledger'
+export * from '@bcos-ts/ledger/internal'
 
 export type Proposer = (honest: readonly Transaction[]) => readonly Transaction[]
 export const leaders: { propose?: Proposer | undefined } = {}

@@ -6,7 +6,7 @@
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { createNodeSuites as create, type NodeSuites } from '@bcos-ts/crypto/node'
 
-export * from '@bcos-ts/crypto/node'
+export * from '@bcos-ts/crypto/internal/node'
 
 const suites = await create()
 for (const portable of [standardSuite, guomiSuite]) {

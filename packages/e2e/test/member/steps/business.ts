@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { bareHex, to0x } from '@bcos-ts/common'
+import { bareHex, to0x } from '@bcos-ts/common/internal'
 import { compiledContract } from '@bcos-ts/relay'
 import type { Operation } from '@bcos-ts/service/internal'
 import { SHAPES } from '../alliances.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { bareHex, fromHex } from '@bcos-ts/common'
+import { bareHex, fromHex } from '@bcos-ts/common/internal'
 import {
   accountOfSuccessor,
   Client,
@@ -14,7 +14,7 @@ import {
   type SigningAccount,
 } from '@bcos-ts/sdk'
 import type { Party } from '@bcos-ts/service/internal'
-import { WEB_ROLES } from '@bcos-ts/web'
+import { WEB_ROLES } from '@bcos-ts/web/internal'
 import { readAnswer } from '../../../../sdk/src/transports/json-rpc.ts'
 import { SHIPPED } from '../../../../service/src/business/shipped-data.ts'
 import { LIMIT, type Name } from '../model.ts'

@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { PASSPHRASE } from '../machine.ts'
 import { LIMIT } from '../model.ts'
 import { approve, decline, request } from '../orders.ts'

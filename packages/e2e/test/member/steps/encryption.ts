@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { knownCiphers, type MemberCipher, memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { findSecrets, keysIn } from '../../secrets-in-files.ts'
 import { KEY_MANAGER_PORT, SITE } from '../machine.ts'

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { SITE } from '../machine.ts'
 import { hangMounts } from '../mounts.ts'

@@ -4,7 +4,7 @@
  */
 import { cpSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { PASSPHRASE } from '../machine.ts'
 import { demand } from '../orders.ts'
 import { Program } from '../programs.ts'

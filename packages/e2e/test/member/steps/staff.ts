@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Prng } from '@bcos-ts/testing/simulator'
-import { WEB_ROLES } from '@bcos-ts/web'
+import { WEB_ROLES } from '@bcos-ts/web/internal'
 import { isHonest, LIMIT, type Model, type Name, type Order } from '../model.ts'
 import { approve, decline, demand, listedName, request, WAYS } from '../orders.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'

@@ -5,7 +5,7 @@
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Inbox } from '@bcos-ts/alliance'
-import { bareHex } from '@bcos-ts/common'
+import { bareHex } from '@bcos-ts/common/internal'
 import { accountFromPem, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { readSecretText, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { admit, invitationsIn } from '../alliances.ts'

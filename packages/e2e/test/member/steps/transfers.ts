@@ -4,7 +4,7 @@
  * @module
  */
 import { rmSync } from 'node:fs'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import type {
   Api,
   Asset,

@@ -2,9 +2,9 @@
  * What the banks try in order to choose who consents for a member.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol/internal'
 import { consentDigest, encodeNodeList } from '@bcos-ts/protocol/internal/groups'
 import { accountOf, NativeContract } from '@bcos-ts/sdk'
 import { memberPath } from '@bcos-ts/shell/internal'

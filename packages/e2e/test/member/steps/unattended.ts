@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { demand } from '../orders.ts'
 import { time, within, wrongClock } from '../system.ts'

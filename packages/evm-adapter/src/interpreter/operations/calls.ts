@@ -2,7 +2,7 @@
  * Instructions that start another frame.
  * @module
  */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import type { CallKind, NestedResult, VmMessage } from '@bcos-ts/protocol/ports'
 import { COUNTED_GAS_MAX, HASH_WORD, wordsOf } from '../gas.ts'

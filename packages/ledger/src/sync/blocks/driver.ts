@@ -2,19 +2,19 @@ import {
   type Clock,
   every,
   fromHex,
+  inBackground,
   isBcosError,
   type Logger,
   messageOf,
-  type RandomSource,
   randomBelow,
+  type RandomSource,
   type Timers,
   toHex,
   unreachable,
-} from '@bcos-ts/common'
-import { inBackground } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, HashText, NodeId } from '@bcos-ts/protocol'
 import { TransferWait } from '@bcos-ts/protocol/internal/parts'
-import type { BlockStore, SyncStatus, P2pNetwork } from '@bcos-ts/protocol/ports'
+import type { BlockStore, SyncStatus, P2pNetwork } from '@bcos-ts/protocol/internal/ports'
 import { ExecutionDiffersError } from '../errors.ts'
 import type { EventWithout } from '../event.ts'
 import type { GroupView, Moment } from '../group-view.ts'

@@ -1,4 +1,10 @@
-import { equalBytes, InvariantViolation, isBcosError, messageOf, toHex } from '@bcos-ts/common'
+import {
+  equalBytes,
+  InvariantViolation,
+  isBcosError,
+  messageOf,
+  toHex,
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type CryptoSuite,
@@ -10,7 +16,7 @@ import {
   transactionsRoot,
   TX_COUNT_LIMIT_DEFAULT,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type {
   BlockExecutor,
   BlockStore,

@@ -1,4 +1,4 @@
-import { isBcosError, type Logger, readyOf, type Timers } from '@bcos-ts/common'
+import { isBcosError, type Logger, readyOf, type Timers } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { type BlockRange, type BlockRanges, takeRange, withRange } from './block-ranges.ts'

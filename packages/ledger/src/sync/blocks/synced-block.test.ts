@@ -7,7 +7,7 @@ import {
   encodeInteger,
   encodeList,
   encodeTransactionList,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mine, openTestChain, suite, testNodes, transaction } from '../../../test/chain-kit.ts'

@@ -3,6 +3,7 @@
  * @module
  */
 import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import {
   type CryptoSuite,
   type DecodedBlock,
@@ -13,9 +14,8 @@ import {
   InvalidBlockError,
   type RlpList,
   splitTransactionList,
-} from '@bcos-ts/protocol'
-import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type { SuccessorClaim } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import type { SuccessorClaim } from '@bcos-ts/protocol/internal/ports'
 
 const BLOCK_ITEMS = 5
 const HEADER_ITEMS = 13

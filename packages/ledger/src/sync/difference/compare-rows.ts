@@ -2,7 +2,7 @@
  * Compares the rows that one block wrote on this node and in the group.
  * @module
  */
-import { type ByteText, compareText } from '@bcos-ts/common'
+import { type ByteText, compareText } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type {
   BlockTrace,
@@ -12,7 +12,7 @@ import type {
   HashedRows,
   PlacedTransaction,
   WrittenRow,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { differingField, shownValue } from './values.ts'
 
 /** All rows of one key that a block wrote. */

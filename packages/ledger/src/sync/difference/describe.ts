@@ -20,7 +20,7 @@ import type {
   DifferingReceipt,
   ExecutionDifference,
   PlacedTransaction,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import type { DifferingBlock } from '../blocks/import-block.ts'
 import { type Writers, writersOf, writtenRows } from './compare-rows.ts'
 import { differingField } from './values.ts'

@@ -1,6 +1,6 @@
 import { type Clock, equalBytes, type Logger, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { BlockExecutor, ExecutionDifference } from '@bcos-ts/protocol/ports'
+import type { BlockExecutor, ExecutionDifference } from '@bcos-ts/protocol/internal/ports'
 import type { DifferingBlock } from '../blocks/import-block.ts'
 import type { SyncPacket } from '../packet.ts'
 import { compareRows } from './compare-rows.ts'

@@ -1,6 +1,6 @@
 import { equalBytes, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite, HashText, NodeId } from '@bcos-ts/protocol'
-import type { HashedRows } from '@bcos-ts/protocol/ports'
+import type { HashedRows } from '@bcos-ts/protocol/internal/ports'
 import type { SyncPacket } from '../packet.ts'
 import { type ListedRow, stateRootOf, tablesOf } from './row-list.ts'
 import { listedRowBytes } from './row-server.ts'

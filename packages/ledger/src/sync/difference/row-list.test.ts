@@ -1,6 +1,6 @@
 import { toHex } from '@bcos-ts/common'
-import { decodeList, encodeList, ZERO_HASH } from '@bcos-ts/protocol'
-import type { HashedRows } from '@bcos-ts/protocol/ports'
+import { decodeList, encodeList, ZERO_HASH } from '@bcos-ts/protocol/internal'
+import type { HashedRows } from '@bcos-ts/protocol/internal/ports'
 import { describe, expect, it } from 'vitest'
 import { suite } from '../../../test/chain-kit.ts'
 import { decodeListedRow, encodeListedRow, listRows, stateRootOf, tablesOf } from './row-list.ts'

@@ -3,8 +3,14 @@
  * @module
  */
 import { bytesToText, concatBytes, textToBytes } from '@bcos-ts/common'
-import { encodeBytes, encodeInteger, encodeList, type RlpList, ZERO_HASH } from '@bcos-ts/protocol'
-import type { HashedRow, HashedRows } from '@bcos-ts/protocol/ports'
+import {
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  type RlpList,
+  ZERO_HASH,
+} from '@bcos-ts/protocol/internal'
+import type { HashedRow, HashedRows } from '@bcos-ts/protocol/internal/ports'
 
 /**
  * An entry in the list of written rows. `row` is `undefined` for a table that is part of the state root although none

@@ -4,7 +4,7 @@
  */
 import { type ByteText, textToBytes, textToUtf8, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'
-import type { DifferingField } from '@bcos-ts/protocol/ports'
+import type { DifferingField } from '@bcos-ts/protocol/internal/ports'
 
 const SHOWN_MAX = 512
 /** Number of hexadecimal digits of the hash that is shown after a truncated value. */

@@ -1,5 +1,5 @@
-import { SystemTableName } from '@bcos-ts/protocol'
-import type { ExecutedBlock, HashedRows, StateTables } from '@bcos-ts/protocol/ports'
+import { SystemTableName } from '@bcos-ts/protocol/internal'
+import type { ExecutedBlock, HashedRows, StateTables } from '@bcos-ts/protocol/internal/ports'
 
 /**
  * The written rows of recent blocks are kept for at most this many blocks, and this many

@@ -1,5 +1,5 @@
 import { silentLogger } from '@bcos-ts/common'
-import { guomiSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto'
+import { guomiSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto/internal'
 import { hasSignerAt } from '@bcos-ts/protocol/internal/codecs'
 import { describe, expect, it } from 'vitest'
 import { claimantOf, SignerClaims } from './claims.ts'

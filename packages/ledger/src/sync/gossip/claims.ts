@@ -1,5 +1,5 @@
-import { type Clock, type Logger, LruMap } from '@bcos-ts/common'
-import type { SignedBatch } from '@bcos-ts/common/crypto'
+import { type Clock, type Logger, LruMap } from '@bcos-ts/common/internal'
+import type { SignedBatch } from '@bcos-ts/common/internal/crypto'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
 import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/internal/codecs'
 import type { ReceivedPacket, Piece } from './inbox.ts'

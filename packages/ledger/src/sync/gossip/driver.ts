@@ -5,7 +5,7 @@ import {
   type RandomSource,
   randomBelow,
   unreachable,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import {
   type Block,
   type HashText,
@@ -14,8 +14,7 @@ import {
   type SignatureBatches,
   type Transaction,
   TransactionStatus,
-} from '@bcos-ts/protocol'
-import { isSkipped } from '@bcos-ts/protocol/ethereum'
+} from '@bcos-ts/protocol/internal'
 import {
   encodedBytesOf,
   hasSignerAt,
@@ -23,6 +22,7 @@ import {
   recoverSendersNow,
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
+import { isSkipped } from '@bcos-ts/protocol/internal/ethereum'
 import { TransferWait } from '@bcos-ts/protocol/internal/parts'
 import type { P2pNetwork, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'

@@ -1,4 +1,9 @@
-import { encodeTransactionList, type HashText, type NodeId, Transaction } from '@bcos-ts/protocol'
+import {
+  encodeTransactionList,
+  type HashText,
+  type NodeId,
+  Transaction,
+} from '@bcos-ts/protocol/internal'
 import type { TxPool } from '@bcos-ts/protocol/ports'
 import { encodeSyncPacket, type SyncPacket } from '../packet.ts'
 import { ROUND_MAX } from './step.ts'

@@ -15,11 +15,26 @@
  * - Screening uses at most half of the time, because it pauses for as long as each batch has taken.
  * @module
  */
-import { type Clock, isBcosError, type Logger, messageOf } from '@bcos-ts/common'
-import { inBackground } from '@bcos-ts/common/internal'
-import { type Address, type HashText, type Transaction, ZERO_HASH } from '@bcos-ts/protocol'
+import {
+  type Clock,
+  inBackground,
+  isBcosError,
+  type Logger,
+  messageOf,
+} from '@bcos-ts/common/internal'
+import {
+  type Address,
+  type HashText,
+  type Transaction,
+  ZERO_HASH,
+} from '@bcos-ts/protocol/internal'
 import { namesTransaction } from '@bcos-ts/protocol/internal/parts'
-import type { Hazard, UnsafeTransaction, WorkExcess, WorkWatch } from '@bcos-ts/protocol/ports'
+import type {
+  Hazard,
+  UnsafeTransaction,
+  WorkExcess,
+  WorkWatch,
+} from '@bcos-ts/protocol/internal/ports'
 import type { SynchronizerComponents } from '../init.ts'
 import { ContractWait } from './contract-wait.ts'
 import type { HeadCheck } from './head-check.ts'

@@ -4,7 +4,12 @@
  * request missing ones.
  * @module
  */
-import { type ConsensusTree, type HashText, type NodeId, placeInTree } from '@bcos-ts/protocol'
+import {
+  type ConsensusTree,
+  type HashText,
+  type NodeId,
+  placeInTree,
+} from '@bcos-ts/protocol/internal'
 import { type GroupView, isMember, type Moment, shuffled } from '../group-view.ts'
 import { firstTargets } from '../tree.ts'
 

@@ -1,7 +1,7 @@
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
+import type { Hazard, TxPool } from '@bcos-ts/protocol/internal/ports'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
-import type { Hazard, TxPool } from '@bcos-ts/protocol/ports'
 
 /** Number of transactions whose reports are kept. */
 const REPORTED_MAX = 4096

@@ -1,20 +1,20 @@
 import {
   type Clock,
   every,
+  inBackground,
   isBcosError,
   type Logger,
   messageOf,
   type Timers,
   unreachable,
-} from '@bcos-ts/common'
-import { inBackground } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   DEFAULT_RULES,
   type HashText,
   type NodeId,
   type VersionRules,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { FalseSnapshotError } from '../errors.ts'
 import type { EventWithout } from '../event.ts'

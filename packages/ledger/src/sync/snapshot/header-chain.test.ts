@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { encodeHeader } from '@bcos-ts/protocol'
+import { encodeHeader } from '@bcos-ts/protocol/internal'
 import { beforeAll, describe, expect, it } from 'vitest'
 import {
   membershipChange,

@@ -1,6 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { ManualClock, until } from '@bcos-ts/common/internal/testing'
-import { type BlockSignature, DEFAULT_RULES, encodeBlock } from '@bcos-ts/protocol'
+import { type BlockSignature, DEFAULT_RULES, encodeBlock } from '@bcos-ts/protocol/internal'
 import { createByteTables, createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished } from 'vitest'
 import { mine, openTestChain, suite, testNodes } from '../../../test/chain-kit.ts'

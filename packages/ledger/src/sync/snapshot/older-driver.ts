@@ -2,14 +2,14 @@ import {
   type Clock,
   equalBytes,
   every,
+  inBackground,
   isBcosError,
   type Logger,
   messageOf,
   type Timers,
-} from '@bcos-ts/common'
-import { inBackground } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { BlockStore, OlderBlock } from '@bcos-ts/protocol/ports'
+import type { BlockStore, OlderBlock } from '@bcos-ts/protocol/internal/ports'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
 import { assertSealed } from '../../chain/sealer-check.ts'

@@ -5,7 +5,7 @@
  */
 import { type Clock, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId } from '@bcos-ts/protocol'
-import type { BlockStore, SuccessorClaim } from '@bcos-ts/protocol/ports'
+import type { BlockStore, SuccessorClaim } from '@bcos-ts/protocol/internal/ports'
 import type { BlockCandidate, BlockSyncState, ChainPoint } from '../blocks/state.ts'
 import { successorOf } from '../blocks/synced-block.ts'
 import type { SyncPacket } from '../packet.ts'

@@ -11,9 +11,21 @@
  *   penalty for a dropped transaction can last longer.
  * @module
  */
-import { assert, type Clock, Emitter, equalBytes, type Logger, LruMap } from '@bcos-ts/common'
+import {
+  assert,
+  type Clock,
+  Emitter,
+  equalBytes,
+  type Logger,
+  LruMap,
+} from '@bcos-ts/common/internal'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
-import type { BlockBudget, ExecutedBlock, ProposalSource, WorkWatch } from '@bcos-ts/protocol/ports'
+import type {
+  BlockBudget,
+  ExecutedBlock,
+  ProposalSource,
+  WorkWatch,
+} from '@bcos-ts/protocol/internal/ports'
 import type { ShareOptions } from './options.ts'
 import { type Share, DEFAULT_TRANSACTION_MS } from './share.ts'
 import { Stopwatch, type Usage } from './stopwatch.ts'

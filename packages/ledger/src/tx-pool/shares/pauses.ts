@@ -5,7 +5,7 @@
  * free.
  * @module
  */
-import { LruMap } from '@bcos-ts/common'
+import { LruMap } from '@bcos-ts/common/internal'
 import { type Address, type HashText, TransactionStatus } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 

@@ -31,8 +31,8 @@ import {
   type NodeId,
   type Transaction,
   TX_COUNT_LIMIT_DEFAULT,
-} from '@bcos-ts/protocol'
-import type { BlockStore, ImportResult, SenderStanding } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal'
+import type { BlockStore, ImportResult, SenderStanding } from '@bcos-ts/protocol/internal/ports'
 import { NO_SLOT, type Slot, SlotLinks } from '../../slots/slot-list.ts'
 import { SHARE_FULL } from '../results.ts'
 import type { Waiting } from '../waiting.ts'

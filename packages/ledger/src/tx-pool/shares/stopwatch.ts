@@ -14,7 +14,7 @@
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
-import type { WorkWatch } from '@bcos-ts/protocol/ports'
+import type { WorkWatch } from '@bcos-ts/protocol/internal/ports'
 
 /**
  * A transaction with less work (the executor's machine-independent count of effort) than this is

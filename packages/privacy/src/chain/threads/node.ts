@@ -4,8 +4,8 @@
  */
 /// <reference types="node" />
 import { setImmediate } from 'node:timers/promises'
-import { messageOf } from '@bcos-ts/common'
-import { plannedCores, Thread } from '@bcos-ts/common/threads'
+import { messageOf } from '@bcos-ts/common/internal'
+import { plannedCores, Thread } from '@bcos-ts/common/internal/threads'
 import type { TransferOrder } from '../../hidden/prove.ts'
 import { DEFAULT_PROVER, type TransferProofs } from '../../hidden/transfer-proofs.ts'
 import type { TransferClaim } from '../../hidden/verify.ts'

@@ -3,16 +3,17 @@
  * this member's node.
  * @module
  */
-import { RefusedError } from '@bcos-ts/alliance'
+import { RefusedError } from '@bcos-ts/alliance/internal'
 import type {
   AccountOwner,
   AccountPlace,
   ActualRoles,
   GroupRules,
   RuleStep,
-} from '@bcos-ts/alliance/agent'
-import { bareHex, concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
+} from '@bcos-ts/alliance/internal/agent'
+import { bareHex, concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
+import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import {
   type AccountRight,
   type ClosedGroup,
@@ -23,8 +24,7 @@ import {
   ResultCode,
   resultCodeMessage,
   ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
-import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+} from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import {

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { RefusedError } from '@bcos-ts/alliance'
+import { RefusedError } from '@bcos-ts/alliance/internal'
 import { expect, it, onTestFinished } from 'vitest'
 import { withLastEntries } from './dropped-log.ts'
 

@@ -5,8 +5,8 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { type LogEntry, RefusedError } from '@bcos-ts/alliance'
-import type { StatementLog } from '@bcos-ts/alliance/agent'
+import { type LogEntry, RefusedError } from '@bcos-ts/alliance/internal'
+import type { StatementLog } from '@bcos-ts/alliance/internal/agent'
 import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 
 interface LastEntries {

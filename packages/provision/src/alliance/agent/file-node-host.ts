@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Holding, RefusedError } from '@bcos-ts/alliance'
+import { type Holding, RefusedError } from '@bcos-ts/alliance/internal'
 import type {
   ActualRoles,
   GroupPlan,
@@ -8,12 +8,11 @@ import type {
   NodeHost,
   RoleStep,
   StatementLog,
-} from '@bcos-ts/alliance/agent'
+} from '@bcos-ts/alliance/internal/agent'
 import { isBcosError, systemClock } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { genesisText } from '@bcos-ts/node'
-import { encryptNewKeys, settingsOfNewGroup } from '@bcos-ts/node/internal'
+import { encryptNewKeys, genesisText, settingsOfNewGroup } from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'

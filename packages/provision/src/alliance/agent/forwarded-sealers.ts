@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 
 const HEARD_MS = 10_000
 const RECENT_MS = 2500

@@ -4,8 +4,8 @@
  * @module
  */
 import { concatBytes, isBcosError } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import { type Client, everyItem } from '@bcos-ts/sdk'
 

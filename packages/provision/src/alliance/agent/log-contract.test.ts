@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module'
 import { toHex, utf8 } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
-import { compilerFile, COMPILERS, compileText } from '@bcos-ts/solidity'
+import { compilerFile, COMPILERS, compileText } from '@bcos-ts/solidity/internal'
 import { expect, it } from 'vitest'
 import { LOG_CODE, LOG_SOURCE } from './log-contract.ts'
 

@@ -4,14 +4,14 @@
  * @module
  */
 import { join } from 'node:path'
-import { endpointOf } from '@bcos-ts/alliance'
-import type { NetworkPlan } from '@bcos-ts/alliance/agent'
-import { fromHex, messageOf } from '@bcos-ts/common'
+import { endpointOf } from '@bcos-ts/alliance/internal'
+import type { NetworkPlan } from '@bcos-ts/alliance/internal/agent'
+import { fromHex, messageOf } from '@bcos-ts/common/internal'
 import { editFile } from '@bcos-ts/common/internal/files'
 import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
 import { writePeers } from '@bcos-ts/node/internal'
-import { withKeys } from '@bcos-ts/protocol/ini'
-import { UnwritableFileError } from '@bcos-ts/shell'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import { UnwritableFileError } from '@bcos-ts/shell/internal'
 import { filesOf } from '../settings.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { RefusedError } from '@bcos-ts/alliance'
+import { RefusedError } from '@bcos-ts/alliance/internal'
 import { runScript } from '../keys/next-node.ts'
 
 /**

@@ -5,7 +5,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type AllianceControl, decodeInvitation, type Organisation } from '@bcos-ts/alliance'
+import {
+  type AllianceControl,
+  decodeInvitation,
+  type Organisation,
+} from '@bcos-ts/alliance/internal'
 import {
   AgentControl,
   type AgentControlInit,
@@ -13,11 +17,11 @@ import {
   type AgentMemory,
   AllianceAgent,
   ControlServer,
+  declareThroughMember,
   InviterLog,
   JoinServer,
   Recovery,
-} from '@bcos-ts/alliance/agent'
-import { declareThroughMember } from '@bcos-ts/alliance/internal/agent'
+} from '@bcos-ts/alliance/internal/agent'
 import {
   type Clock,
   every,
@@ -29,18 +33,17 @@ import {
   systemRandom,
   systemTimers,
   toHex,
-} from '@bcos-ts/common'
+} from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { signerOf } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { signerOf } from '@bcos-ts/crypto/internal'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { recoveryKeyIn } from '@bcos-ts/recovery/internal'
 import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
-import type { Credentials } from '@bcos-ts/secure-link'
-import { nodeTransport } from '@bcos-ts/shell'
-import { localTokenOf, writeMemberFile } from '@bcos-ts/shell/internal'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
+import { localTokenOf, nodeTransport, writeMemberFile } from '@bcos-ts/shell/internal'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { inboxPartsOf } from '../inbox/inbox-parts.ts'
 import { saveKeyCopy } from '../keys/key-copy.ts'

@@ -5,6 +5,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import {
+  Backoff,
   type ChannelMessage,
   type Clock,
   type Logger,
@@ -13,8 +14,7 @@ import {
   type Startable,
   systemTimers,
   WorkerChannel,
-} from '@bcos-ts/common'
-import { Backoff } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import { HEAP_GROWTH, nodeEnvironment, YOUNG_ALONE } from '../../process-options.ts'
 import { removeServiceStatus, writeServiceStatus } from '../agent-status.ts'
 import { keyBackupOf } from '../keys/key-backup.ts'

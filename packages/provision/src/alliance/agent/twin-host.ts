@@ -1,20 +1,26 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type LogEntry, RefusedError } from '@bcos-ts/alliance'
+import { type LogEntry, RefusedError } from '@bcos-ts/alliance/internal'
 import type {
   ActualRoles,
   AgentMemory,
   AllianceAgent,
   GroupPlan,
   StatementLog,
-} from '@bcos-ts/alliance/agent'
-import { bareHex, concatBytes, fromHex, systemClock, toHex } from '@bcos-ts/common'
-import { textOfSettings } from '@bcos-ts/common/internal'
+} from '@bcos-ts/alliance/internal/agent'
+import {
+  bareHex,
+  concatBytes,
+  fromHex,
+  systemClock,
+  textOfSettings,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { openQueryGroup, type QueryGroup } from '@bcos-ts/node/internal/standby'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
-import { UsageError } from '@bcos-ts/shell'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { decryptNodeKey } from '../keys/key-copy.ts'
 import { prepareNodeKeys, preparedNodeId } from '../keys/next-node.ts'
 import { readRootKey, rootFileOf } from '../keys/root-key.ts'

@@ -1,4 +1,4 @@
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { isFree } from '../../free-port.ts'
 import type { AlliancePorts } from '../settings.ts'
 

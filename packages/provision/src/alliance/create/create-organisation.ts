@@ -16,15 +16,14 @@ import {
   isTitle,
   NAME_RULE,
   TITLE_RULE,
+  type TrusteeChoice,
+  type TrusteeOffer,
   typedName,
-} from '@bcos-ts/alliance'
-import { checkInvitation } from '@bcos-ts/alliance/agent'
-import type { TrusteeChoice, TrusteeOffer } from '@bcos-ts/alliance/internal'
-import { readTrusteeOffer } from '@bcos-ts/alliance/internal/agent'
+} from '@bcos-ts/alliance/internal'
+import { checkInvitation, readTrusteeOffer } from '@bcos-ts/alliance/internal/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
-import type { BackupRequest } from '@bcos-ts/recovery'
-import { OutputExistsError, UsageError } from '@bcos-ts/shell'
-import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import type { BackupRequest } from '@bcos-ts/recovery/internal'
+import { MEMBER_FOLDER, OutputExistsError, UsageError } from '@bcos-ts/shell/internal'
 import { startScript } from '../../add-node/join-groups.ts'
 import type { PlannedFile } from '../../build-chain/planned-file.ts'
 import { writeChain } from '../../build-chain/write-chain.ts'

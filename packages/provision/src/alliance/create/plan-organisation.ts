@@ -2,7 +2,7 @@
  * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
  * @module
  */
-import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common'
+import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
   type Authority,

@@ -8,17 +8,21 @@
 import { createHash } from 'node:crypto'
 import { existsSync, openAsBlob, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { messageOf, textOfFile } from '@bcos-ts/common'
+import { messageOf, textOfFile } from '@bcos-ts/common/internal'
 import {
   moveFile,
   removeDrafts,
   removeFile,
   replaceFileAsync,
 } from '@bcos-ts/common/internal/files'
-import type { EncryptNodeInit } from '@bcos-ts/node'
-import { planNodeEncryption, writeSecurity } from '@bcos-ts/node/internal'
-import { UnwritableFileError } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath, readLoginPlaces, unwritable } from '@bcos-ts/shell/internal'
+import { type EncryptNodeInit, planNodeEncryption, writeSecurity } from '@bcos-ts/node/internal'
+import {
+  MEMBER_FOLDER,
+  memberPath,
+  readLoginPlaces,
+  unwritable,
+  UnwritableFileError,
+} from '@bcos-ts/shell/internal'
 import {
   hasSealedPieces,
   isSealed,

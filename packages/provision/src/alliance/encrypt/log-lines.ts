@@ -4,7 +4,7 @@
  */
 import { createReadStream } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common/internal'
 import { isSealed, type MemberCipher, openSecret, sealLine } from '@bcos-ts/shell/internal/secrets'
 
 /**

@@ -6,8 +6,12 @@ import { existsSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { makeFolder, replaceFileAsync } from '@bcos-ts/common/internal/files'
-import { OutputExistsError, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import { unwritable } from '@bcos-ts/shell/internal'
+import {
+  OutputExistsError,
+  UnreadableFileError,
+  unwritable,
+  UsageError,
+} from '@bcos-ts/shell/internal'
 import { encryptedMemberOf, readSecret, unlockFor } from '@bcos-ts/shell/internal/secrets'
 import { ACTION_LOG, openedLines } from './log-lines.ts'
 import { filesBelow } from './plain-files.ts'

@@ -5,8 +5,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { configuredFiles } from '@bcos-ts/recovery/internal'
-import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, readLoginPlaces } from '@bcos-ts/shell/internal'
+import { ACCOUNT_FOLDER_DEFAULT, MEMBER_FOLDER, readLoginPlaces } from '@bcos-ts/shell/internal'
 import { hasSecretsInJson, isPlainSecret, pathIn } from '@bcos-ts/shell/internal/secrets'
 
 /** Larger files are not searched for keys, because no command would read them as a key file. */

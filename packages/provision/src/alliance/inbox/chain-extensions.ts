@@ -1,8 +1,15 @@
-import { RefusedError } from '@bcos-ts/alliance'
-import type { ExtensionBundle, ExtensionSwitch } from '@bcos-ts/alliance/internal'
-import { bareHex, recordOf, toHex } from '@bcos-ts/common'
+import {
+  type ExtensionBundle,
+  type ExtensionSwitch,
+  RefusedError,
+} from '@bcos-ts/alliance/internal'
+import { bareHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { KeyPair } from '@bcos-ts/crypto'
-import { extensionDigest, type ExtensionProposal, GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
+import {
+  extensionDigest,
+  type ExtensionProposal,
+  GROUP_MEMBERS_ADDRESS,
+} from '@bcos-ts/protocol/internal'
 import { EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import type { Client, NativeUser } from '@bcos-ts/sdk'
 import { enableData, isAccepted, reserveChainId } from '../../extension/vote.ts'

@@ -1,6 +1,6 @@
 import type { VoteCount } from '@bcos-ts/alliance'
 import type { ChainVotes, OpenVotes, VoteCall } from '@bcos-ts/alliance/internal'
-import { bareHex, fromHex, to0x, toHex } from '@bcos-ts/common'
+import { bareHex, fromHex, to0x, toHex } from '@bcos-ts/common/internal'
 import type { NodeSuites } from '@bcos-ts/crypto/node'
 import { votedFunctions } from '@bcos-ts/node/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'

@@ -6,9 +6,15 @@
  * loses its right.
  * @module
  */
-import { type InboxOutcome, RefusedError, type VoteCount } from '@bcos-ts/alliance'
-import { ITEMS_PER_MEMBER, type OpenVote, type OpenVotes } from '@bcos-ts/alliance/internal'
-import { bareHex, equalBytes, to0x, toHex, utf8 } from '@bcos-ts/common'
+import {
+  type InboxOutcome,
+  ITEMS_PER_MEMBER,
+  type OpenVote,
+  type OpenVotes,
+  RefusedError,
+  type VoteCount,
+} from '@bcos-ts/alliance/internal'
+import { bareHex, equalBytes, to0x, toHex, utf8 } from '@bcos-ts/common/internal'
 import { VOTE_LIFETIME_BLOCKS, votesNeeded } from '@bcos-ts/node/internal'
 import {
   decodeClosedGroup,
@@ -16,7 +22,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
   ResultCode,
   resultCodeMessage,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { type Client, NativeContract, type NativeUser } from '@bcos-ts/sdk'
 import { shownValue } from './shown-value.ts'

@@ -4,12 +4,15 @@
  */
 import { existsSync } from 'node:fs'
 import type { InboxOutcome } from '@bcos-ts/alliance'
-import { bareHex, recordOf } from '@bcos-ts/common'
-import { encodeExtensionProposal, type ExtensionName, GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { bareHex, recordOf } from '@bcos-ts/common/internal'
+import {
+  encodeExtensionProposal,
+  type ExtensionName,
+  GROUP_ID_MAX,
+} from '@bcos-ts/protocol/internal'
 import { extensionNames, EXTENSIONS, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
 import type { Client } from '@bcos-ts/sdk'
-import { wholeNumber } from '@bcos-ts/shell'
-import { localTokenOf, readAccess } from '@bcos-ts/shell/internal'
+import { localTokenOf, readAccess, wholeNumber } from '@bcos-ts/shell/internal'
 import {
   assertPossible,
   extensionNamed,

@@ -1,5 +1,12 @@
 import { NO_BYTES } from '@bcos-ts/alliance/internal'
-import { equalBytes, fromUtf8, isBcosError, textToBytes, to0x, utf8 } from '@bcos-ts/common'
+import {
+  equalBytes,
+  fromUtf8,
+  isBcosError,
+  textToBytes,
+  to0x,
+  utf8,
+} from '@bcos-ts/common/internal'
 import type { VotedFunction } from '@bcos-ts/node/internal'
 
 type Argument = ReturnType<VotedFunction['argumentsOf']>[number]

@@ -2,9 +2,9 @@
  * Searches a group's blocks for transactions that call a function which needs a vote.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import type { VotedFunction } from '@bcos-ts/node/internal'
-import { errorCodeOf, ResultCode } from '@bcos-ts/protocol'
+import { errorCodeOf, ResultCode } from '@bcos-ts/protocol/internal'
 import type { Client } from '@bcos-ts/sdk'
 
 const PAGE = 1000

@@ -3,7 +3,7 @@
  * @module
  */
 import { resolve } from 'node:path'
-import { type ChannelMessage, systemClock, WorkerChannel } from '@bcos-ts/common'
+import { type ChannelMessage, systemClock, WorkerChannel } from '@bcos-ts/common/internal'
 
 export interface KeyBackup {
   /**

@@ -5,7 +5,14 @@
  */
 import { createCipheriv, createHash, hkdfSync } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { concatBytes, fromHex, isBcosError, isHex, systemRandom, toHex } from '@bcos-ts/common'
+import {
+  concatBytes,
+  fromHex,
+  isBcosError,
+  isHex,
+  systemRandom,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
-import { openNodeFolder } from '@bcos-ts/node'
-import type { Credentials } from '@bcos-ts/secure-link'
-import { UnreadableFileError } from '@bcos-ts/shell'
+import { openNodeFolder } from '@bcos-ts/node/internal'
+import type { Credentials } from '@bcos-ts/secure-link/internal'
+import { UnreadableFileError } from '@bcos-ts/shell/internal'
 import { type AllianceSettings, filesOf } from '../settings.ts'
 
 /**

@@ -5,7 +5,7 @@
 import { equalBytes, isBcosError, systemRandom } from '@bcos-ts/common'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { AllianceSettings } from '../settings.ts'
 import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 

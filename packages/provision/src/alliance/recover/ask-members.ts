@@ -1,15 +1,14 @@
+import { Recovery } from '@bcos-ts/alliance/agent'
 /**
  * During a recovery, asks other members what the alliance log says about this organisation. Only the root key is
  * needed.
  * @module
  */
-import { isHost } from '@bcos-ts/alliance'
-import { Recovery } from '@bcos-ts/alliance/agent'
-import { isBcosError, sleep, systemTimers } from '@bcos-ts/common'
+import { isHost } from '@bcos-ts/alliance/internal'
+import { isBcosError, sleep, systemTimers } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { UsageError } from '@bcos-ts/shell'
-import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
+import { MEMBER_FOLDER, UsageError } from '@bcos-ts/shell/internal'
 import { USUAL_PORTS } from '../create/choose-ports.ts'
 import { contentOf, type OrganisationParts } from '../create/create-organisation.ts'
 import { planOrganisation } from '../create/plan-organisation.ts'

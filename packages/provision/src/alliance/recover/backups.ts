@@ -3,9 +3,9 @@
  * @module
  */
 import { join } from 'node:path'
-import type { AllianceAgent } from '@bcos-ts/alliance/agent'
+import type { AllianceAgent } from '@bcos-ts/alliance/internal/agent'
 import { type Clock, type Logger, type Startable, systemClock, systemTimers } from '@bcos-ts/common'
-import { openNodeFolder } from '@bcos-ts/node'
+import { openNodeFolder } from '@bcos-ts/node/internal'
 import {
   backUpAll,
   backUpDocumentKey,
@@ -18,9 +18,9 @@ import {
   planBackups,
   readBackupSettings,
   startBackups,
-} from '@bcos-ts/recovery'
+} from '@bcos-ts/recovery/internal'
 import type { Client } from '@bcos-ts/sdk'
-import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
+import { ProbeFailedError, UsageError } from '@bcos-ts/shell/internal'
 import { urlOfNode } from '../../url-of-node.ts'
 import { isWaiting } from '../agent/twin-files.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../settings.ts'

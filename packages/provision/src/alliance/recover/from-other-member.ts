@@ -4,10 +4,10 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { RefusedError } from '@bcos-ts/alliance'
+import { RefusedError } from '@bcos-ts/alliance/internal'
 import { fromHex, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { ecSigner, parseCertificate } from '@bcos-ts/crypto/certificate'
+import { ecSigner, parseCertificate } from '@bcos-ts/crypto/internal/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { writeMemberFile } from '@bcos-ts/shell/internal'

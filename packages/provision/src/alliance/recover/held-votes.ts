@@ -7,13 +7,17 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { votesFolder } from '@bcos-ts/chain-data'
-import { LOST_VOTES_FILE, SoleSealerFiles, waitFor } from '@bcos-ts/chain-data/internal'
+import {
+  LOST_VOTES_FILE,
+  SoleSealerFiles,
+  votesFolder,
+  waitFor,
+} from '@bcos-ts/chain-data/internal'
 import type { Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import { removeFile } from '@bcos-ts/common/internal/files'
 import { readNodeFiles } from '@bcos-ts/node'
-import { ProbeFailedError } from '@bcos-ts/shell'
+import { ProbeFailedError } from '@bcos-ts/shell/internal'
 import { filesOf } from '../settings.ts'
 import type { Membership } from './ask-members.ts'
 

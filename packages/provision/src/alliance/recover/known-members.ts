@@ -3,8 +3,8 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { endpointOf } from '@bcos-ts/alliance'
-import type { AllianceAgent } from '@bcos-ts/alliance/agent'
+import { endpointOf } from '@bcos-ts/alliance/internal'
+import type { AllianceAgent } from '@bcos-ts/alliance/internal/agent'
 import { memberPath, writeMemberFile } from '@bcos-ts/shell/internal'
 
 interface KnownMembers {

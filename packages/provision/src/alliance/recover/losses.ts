@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { endpointOf, RefusedError } from '@bcos-ts/alliance'
-import type { AgentMemory } from '@bcos-ts/alliance/agent'
+import { endpointOf, RefusedError } from '@bcos-ts/alliance/internal'
+import type { AgentMemory } from '@bcos-ts/alliance/internal/agent'
 import { isBcosError, toHex } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
@@ -18,10 +18,9 @@ import {
   newestTextIn,
   type OpenBackup,
   textIn,
-} from '@bcos-ts/recovery'
-import { unlockWithBackup } from '@bcos-ts/recovery/internal'
-import { UsageError } from '@bcos-ts/shell'
-import { MEMBER_FOLDER, memberPath } from '@bcos-ts/shell/internal'
+  unlockWithBackup,
+} from '@bcos-ts/recovery/internal'
+import { MEMBER_FOLDER, memberPath, UsageError } from '@bcos-ts/shell/internal'
 import { readSecretText } from '@bcos-ts/shell/internal/secrets'
 import { urlOfNode } from '../../url-of-node.ts'
 import type { OrganisationParts } from '../create/create-organisation.ts'

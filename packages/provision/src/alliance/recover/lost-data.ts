@@ -5,9 +5,9 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { historyOf } from '@bcos-ts/chain-data'
+import { historyOf } from '@bcos-ts/chain-data/internal'
 import { isBcosError } from '@bcos-ts/common'
-import type { NodeFolder, StoredGroup } from '@bcos-ts/node'
+import type { NodeFolder, StoredGroup } from '@bcos-ts/node/internal'
 import {
   chainSourceOf,
   findLostDocuments,

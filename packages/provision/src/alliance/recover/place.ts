@@ -3,7 +3,7 @@
  * @module
  */
 import { editFile } from '@bcos-ts/common/internal/files'
-import { parseIni, withKeys } from '@bcos-ts/protocol/ini'
+import { parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
 import { launcherScript } from '../../build-chain/scripts.ts'
 import { placeOnThisMachine } from '../create/create-organisation.ts'

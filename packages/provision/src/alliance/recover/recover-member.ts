@@ -4,16 +4,16 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, relative, resolve } from 'node:path'
-import { RefusedError } from '@bcos-ts/alliance'
+import { RefusedError } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { removeFile, replaceFile } from '@bcos-ts/common/internal/files'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
-import type { NodeFolder } from '@bcos-ts/node'
-import { readableKey } from '@bcos-ts/node/internal'
+import { type NodeFolder, readableKey } from '@bcos-ts/node/internal'
 import {
   type BackupChoice,
   dataKeyIn,
+  isJournalLost,
   isNodeKey,
   type LostFile,
   newestTextIn,
@@ -21,11 +21,11 @@ import {
   openBackup,
   type OpenBackup,
   restoreFiles,
+  restoreOperations,
   saveOwnersKeys,
   textIn,
-} from '@bcos-ts/recovery'
-import { isJournalLost, restoreOperations, withAccessPolicyFor } from '@bcos-ts/recovery/internal'
-import { UsageError } from '@bcos-ts/shell'
+  withAccessPolicyFor,
+} from '@bcos-ts/recovery/internal'
 import {
   CONFIRM_GUARDS,
   doubtsAboutGuards,
@@ -33,6 +33,7 @@ import {
   LINK_ADVICE,
   MEMBER_FOLDER,
   memberPath,
+  UsageError,
 } from '@bcos-ts/shell/internal'
 import { keyIdIn, memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'

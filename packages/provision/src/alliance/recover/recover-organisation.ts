@@ -3,16 +3,21 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { type AllianceView, stopText } from '@bcos-ts/alliance'
-import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
-import { until } from '@bcos-ts/common/internal'
+import { type AllianceView, stopText } from '@bcos-ts/alliance/internal'
+import {
+  type Clock,
+  equalBytes,
+  isBcosError,
+  monotonicClock,
+  toHex,
+  until,
+} from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { encryptNewKeys } from '@bcos-ts/node/internal'
 import { quorumOf } from '@bcos-ts/protocol/internal/quorum'
 import { Client } from '@bcos-ts/sdk'
-import { nodeTransport, UsageError } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, nodeTransport, UsageError } from '@bcos-ts/shell/internal'
 import { sealSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { readCertificates } from '../../build-chain/given-authority.ts'
 import { hasTwin } from '../agent/twin-files.ts'

@@ -1,4 +1,5 @@
 import {
+  asError,
   type Clock,
   every,
   fromUtf8,
@@ -7,8 +8,7 @@ import {
   type Timers,
   toHex,
   utf8,
-} from '@bcos-ts/common'
-import { asError } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,

@@ -1,5 +1,5 @@
-import { fromUtf8, toHex, type RandomSource, utf8 } from '@bcos-ts/common'
-import { ChannelType, EventCode, splitTopic, withTopic } from '@bcos-ts/protocol/channel'
+import { fromUtf8, toHex, type RandomSource, utf8 } from '@bcos-ts/common/internal'
+import { ChannelType, EventCode, splitTopic, withTopic } from '@bcos-ts/protocol/internal/channel'
 import { address0x, hash0x } from '../../client/hex.ts'
 import { EventRefusedError } from '../../errors.ts'
 import { JsonReader, readJson } from '../../json/read.ts'

@@ -1,5 +1,6 @@
 import {
   type Clock,
+  copyOfArgument,
   fromUtf8,
   isBcosError,
   type RandomSource,
@@ -8,15 +9,14 @@ import {
   systemTimers,
   type Timers,
   utf8,
-} from '@bcos-ts/common'
-import { copyOfArgument } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import {
   AmopResult,
   type ChannelFrame,
   ChannelType,
   splitTopic,
   withTopic,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import { AmopFailedError, NoConnectionError } from '../../errors.ts'
 import { readJson, readNumber, readText } from '../../json/read.ts'
 import type {

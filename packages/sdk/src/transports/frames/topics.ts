@@ -3,7 +3,7 @@
  * (protocol/pushes §2, protocol/amop).
  * @module
  */
-import { fromUtf8, toHex, type RandomSource, utf8 } from '@bcos-ts/common'
+import { fromUtf8, toHex, type RandomSource, utf8 } from '@bcos-ts/common/internal'
 import {
   blockTopicOf,
   type ChannelFrame,
@@ -12,7 +12,7 @@ import {
   PrivateTopic,
   splitTopic,
   withTopic,
-} from '@bcos-ts/protocol/channel'
+} from '@bcos-ts/protocol/internal/channel'
 import { InvalidTopicError } from '../../errors.ts'
 import { JsonReader, readJson } from '../../json/read.ts'
 import type { TopicMessage, VerifyChallenge } from '../../transport.ts'

@@ -1,5 +1,5 @@
-import { recordOf } from '@bcos-ts/common'
-import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
+import { recordOf } from '@bcos-ts/common/internal'
+import { FRAME_BYTES_MAX } from '@bcos-ts/protocol/internal'
 import { credentialHeaders, type NodeAddress, tokenOf, withoutLogin } from '../credentials.ts'
 import {
   closeAdvice,

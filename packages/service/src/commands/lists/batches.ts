@@ -3,7 +3,7 @@
  * @module
  */
 import { parse } from 'node:path'
-import { sleep } from '@bcos-ts/common'
+import { sleep } from '@bcos-ts/common/internal'
 import { EXIT_FAILURE, EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { BatchState, ListBatch, ListCheck, ListRow } from '../../api/list-types.ts'
 import type { Operation } from '../../api/types.ts'

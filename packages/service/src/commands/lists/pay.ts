@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
 import { basename } from 'node:path'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-types.ts'
 import { fail, problemOf } from '../../errors.ts'
@@ -98,7 +98,7 @@ function during<T>({ terminal }: MemberContext, status: string, work: Promise<T>
 
 /** Reads a file. `@bcos-ts/shell` is imported only here, so that other commands start without loading all of it. */
 const bytesOf = async (file: string): Promise<Uint8Array> =>
-  (await import('@bcos-ts/shell')).readBytes(file)
+  (await import('@bcos-ts/shell/internal')).readBytes(file)
 
 /**
  * Returns the result of each row of the payment list, in the order of the file. Results are matched to rows by

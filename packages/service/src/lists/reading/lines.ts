@@ -2,7 +2,7 @@
  * Splits the text of a payment list, such as a CSV file, into lines and cells.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { parse } from 'csv-parse/sync'
 import { isHeader, type NamedColumns, type Refuse, TITLES_MAX } from './columns.ts'
 

@@ -2,8 +2,8 @@
  * The worker thread that parses one uploaded payment list.
  * @module
  */
-import type { WorkerChannel } from '@bcos-ts/common'
-import { serveThread } from '@bcos-ts/common/threads'
+import type { WorkerChannel } from '@bcos-ts/common/internal'
+import { serveThread } from '@bcos-ts/common/internal/threads'
 import { type GroupNames, readPayments } from './payments.ts'
 import type { ListThread } from './reader.ts'
 

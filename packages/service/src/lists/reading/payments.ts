@@ -4,8 +4,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { isBcosError, messageOf } from '@bcos-ts/common'
-import { hasWording } from '@bcos-ts/common/internal'
+import { hasWording, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListCheck, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'

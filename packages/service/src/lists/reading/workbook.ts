@@ -5,7 +5,7 @@
  * @module
  */
 import { posix } from 'node:path'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { readSheet } from 'read-excel-file/universal'
 import { indexOfLetters, type Refuse } from './columns.ts'

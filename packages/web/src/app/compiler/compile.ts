@@ -2,8 +2,8 @@
  * Compiles Solidity in this browser, or else on its server. Loaded with the first contract.
  * @module
  */
-import { fromHex, messageOf, WorkerChannel } from '@bcos-ts/common'
-import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
+import { fromHex, messageOf, WorkerChannel } from '@bcos-ts/common/internal'
+import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk/internal'
 import {
   collectSources,
   type CompileRequest,

@@ -2,7 +2,7 @@
  * Thread of one Solidity compiler. Its name is the version.
  * @module
  */
-import { type ChannelMessage, WorkerChannel } from '@bcos-ts/common'
+import { type ChannelMessage, WorkerChannel } from '@bcos-ts/common/internal'
 
 type Call = (
   name: string,

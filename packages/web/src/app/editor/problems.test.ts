@@ -1,5 +1,5 @@
 // @module-tag long
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { compileText } from '@bcos-ts/solidity'
 import { expect, it } from 'vitest'
 import { problemsIn } from './problems.ts'

@@ -3,13 +3,13 @@
  * @module
  */
 import type {
+  GroupTime,
   HiddenBacking,
   HiddenBalance,
   HiddenDisclosure,
   HiddenOffer,
   HiddenRecord,
-} from '@bcos-ts/privacy'
-import type { GroupTime } from '@bcos-ts/privacy/internal'
+} from '@bcos-ts/privacy/internal'
 
 const SALE = ['sale', 'goods', 'item'] as const
 const PRICE = ['priceAsset', 'price'] as const

@@ -2,7 +2,7 @@
  * Decrypts and proves hidden payments. This thread has the viewing key, and its policy forbids all connections: the page reads the chain for it.
  * @module
  */
-import { BcosError, fromHex, messageOf } from '@bcos-ts/common'
+import { BcosError, fromHex, messageOf } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -16,7 +16,7 @@ import {
   type HiddenEvent,
   readHiddenPayment,
   reportHiddenAsset,
-} from '@bcos-ts/privacy'
+} from '@bcos-ts/privacy/internal'
 import { decodeAbi, decodeEvent, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { needsKey } from './acts.ts'
 import { perform } from './perform.ts'

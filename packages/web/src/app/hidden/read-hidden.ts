@@ -1,6 +1,6 @@
-import { to0x, bareHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { to0x, bareHex, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
-import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy'
+import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy/internal'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import {

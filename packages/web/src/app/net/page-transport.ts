@@ -1,4 +1,4 @@
-import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
 import { InvalidAnswerError, NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
 import { askServer, memberOf } from './server.ts'
 

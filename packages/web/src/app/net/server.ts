@@ -1,4 +1,4 @@
-import { BcosError, recordOf } from '@bcos-ts/common'
+import { BcosError, recordOf } from '@bcos-ts/common/internal'
 
 /** An answer of the console's server. */
 export interface ServerAnswer {

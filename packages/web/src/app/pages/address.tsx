@@ -1,5 +1,5 @@
-import { bareHex } from '@bcos-ts/common'
-import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import { bareHex } from '@bcos-ts/common/internal'
+import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import {
   BalanceList,
   EventList,

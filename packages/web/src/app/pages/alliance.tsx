@@ -1,4 +1,4 @@
-import type { AllianceView, MemberView, RequestView } from '@bcos-ts/alliance'
+import type { AllianceView, MemberView, RequestView } from '@bcos-ts/alliance/internal'
 import { hasReason } from '@bcos-ts/common/internal'
 import { alliance } from '../net/alliance.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'

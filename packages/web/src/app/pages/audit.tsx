@@ -1,5 +1,10 @@
-import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/sdk/audit'
 import { withHiddenLimits } from '@bcos-ts/sdk/internal'
+import {
+  accountsOf,
+  eventFilter,
+  type Question,
+  transactionFilter,
+} from '@bcos-ts/sdk/internal/audit'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'

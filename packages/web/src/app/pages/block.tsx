@@ -1,5 +1,5 @@
 import { to0x } from '@bcos-ts/common'
-import type { Client, ReceiptSummary } from '@bcos-ts/sdk'
+import type { Client, ReceiptSummary } from '@bcos-ts/sdk/internal'
 import { useMemo, useState } from 'preact/hooks'
 import { LanesPanel } from '../parts/lanes.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'

@@ -1,4 +1,4 @@
-import type { IndexedRowChange } from '@bcos-ts/protocol/ports'
+import type { IndexedRowChange } from '@bcos-ts/protocol/internal/ports'
 import { cut, Time } from '../parts/chain-lists.tsx'
 import { Form } from '../parts/form.tsx'
 import { IndexList, IndexNotice } from '../parts/index-list.tsx'

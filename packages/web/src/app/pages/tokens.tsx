@@ -1,4 +1,4 @@
-import type { TokenStandard } from '@bcos-ts/protocol/ports'
+import type { TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
 import { UnlockBar, UnlockedPayments } from '../parts/auditor-key.tsx'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'

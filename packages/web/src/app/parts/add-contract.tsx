@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns } from '@bcos-ts/sdk'
 import { disputeOfName } from '@bcos-ts/sdk/internal'

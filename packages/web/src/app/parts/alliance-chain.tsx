@@ -2,7 +2,7 @@
  * What the chain of a group says, which can differ from what the members have agreed on.
  * @module
  */
-import type { ChainView, Protection } from '@bcos-ts/alliance'
+import type { ChainView, Protection } from '@bcos-ts/alliance/internal'
 import { useChain } from '../state/chain.ts'
 import { roleName } from '../state/group-state.ts'
 import { type TextName, useText } from '../state/language.ts'

@@ -4,7 +4,7 @@ import {
   type ParticipantView,
   type Role,
   unreachableIn,
-} from '@bcos-ts/alliance'
+} from '@bcos-ts/alliance/internal'
 import {
   extensionsOf,
   optionalExtensions,

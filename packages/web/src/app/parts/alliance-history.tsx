@@ -1,4 +1,4 @@
-import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance'
+import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance/internal'
 import { useContext, useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useFormats, WordingContext } from '../state/language.ts'

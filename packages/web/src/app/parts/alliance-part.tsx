@@ -2,7 +2,7 @@
  * What the panels of the alliance have in common.
  * @module
  */
-import type { AllianceView } from '@bcos-ts/alliance'
+import type { AllianceView } from '@bcos-ts/alliance/internal'
 import type { ComponentChildren } from 'preact'
 import { type Task, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'

@@ -1,6 +1,6 @@
-import { withoutBidi } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { withoutBidi } from '@bcos-ts/common/internal'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
 import type {
   ArgumentValue,
   BalanceFilter,
@@ -11,13 +11,13 @@ import type {
   IndexedTransaction,
   TransactionFilter,
   TransferFilter,
-} from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/ports'
 import { formatAmount } from '@bcos-ts/sdk'
 /**
  * The lists of transactions, payments, events and balances, for any filter.
  * @module
  */
-import { eventRows } from '@bcos-ts/sdk/audit'
+import { eventRows } from '@bcos-ts/sdk/internal/audit'
 import { groupedAmount } from '../state/amounts.ts'
 import { isHeartbeat, useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'

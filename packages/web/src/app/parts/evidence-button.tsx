@@ -1,5 +1,4 @@
-import { type Evidence, inspectEvidence } from '@bcos-ts/sdk'
-import { usableAnchors } from '@bcos-ts/sdk/internal'
+import { type Evidence, inspectEvidence, usableAnchors } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'

@@ -1,5 +1,5 @@
 import { equalBytes, isBcosError } from '@bcos-ts/common'
-import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy'
+import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy/internal'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Client, TransactionReceipt } from '@bcos-ts/sdk'

@@ -4,6 +4,7 @@
  */
 import { isBcosError, systemTimers } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
+import { whyOutdated } from '@bcos-ts/sdk/internal'
 import {
   assertComplete,
   Audit,
@@ -11,8 +12,7 @@ import {
   GapList,
   type ReportRow,
   reportRows,
-} from '@bcos-ts/sdk/audit'
-import { whyOutdated } from '@bcos-ts/sdk/internal'
+} from '@bcos-ts/sdk/internal/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'

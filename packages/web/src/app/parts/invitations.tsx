@@ -1,4 +1,4 @@
-import type { AllianceView, NewInvitation, MemberStanding } from '@bcos-ts/alliance'
+import type { AllianceView, NewInvitation, MemberStanding } from '@bcos-ts/alliance/internal'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'

@@ -1,4 +1,4 @@
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { ComponentChildren } from 'preact'
 import { useContext, useEffect } from 'preact/hooks'
 import { useText } from '../state/language.ts'

@@ -1,4 +1,4 @@
-import type { MemberStanding } from '@bcos-ts/alliance'
+import type { MemberStanding } from '@bcos-ts/alliance/internal'
 import { type TextName, useText } from '../state/language.ts'
 import { Badge } from './layout.tsx'
 

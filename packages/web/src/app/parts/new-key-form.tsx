@@ -1,4 +1,4 @@
-import { fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import { fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common/internal'
 import { accountOf } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'

@@ -1,4 +1,4 @@
-import type { ClosedGroup } from '@bcos-ts/protocol'
+import type { ClosedGroup } from '@bcos-ts/protocol/internal'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { useAccountRight } from '../state/closed-group.ts'

@@ -1,6 +1,6 @@
-import { bareHex } from '@bcos-ts/common'
-import { type Outcome, outcomeOf } from '@bcos-ts/protocol'
-import type { ReceiptSummary } from '@bcos-ts/sdk'
+import { bareHex } from '@bcos-ts/common/internal'
+import { type Outcome, outcomeOf } from '@bcos-ts/protocol/internal'
+import type { ReceiptSummary } from '@bcos-ts/sdk/internal'
 import { useText } from '../state/language.ts'
 import { Badge } from './layout.tsx'
 

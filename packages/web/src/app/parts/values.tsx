@@ -2,7 +2,7 @@
  * Decoded values and bytes. All of it is text that others have written.
  * @module
  */
-import { to0x, withoutBidi } from '@bcos-ts/common'
+import { to0x, withoutBidi } from '@bcos-ts/common/internal'
 import type { AbiParameter, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { useState } from 'preact/hooks'
 import { objectNumber } from '../state/contracts.ts'

@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
 import { askServer, callServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'

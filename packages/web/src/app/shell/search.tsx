@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { useEffect, useState } from 'preact/hooks'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { shortText } from '../parts/references.tsx'

@@ -1,10 +1,10 @@
-import { bareHex, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common'
+import { bareHex, fromHex, isBcosError, messageOf, toHex } from '@bcos-ts/common/internal'
 import {
   errorCodeOf,
   outcomeOf as outcomeOfReceipt,
   resultCodeMessage,
   Transaction,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { acceptOwner, isOutcomeUnknown, type SigningAccount } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'

@@ -1,5 +1,5 @@
-import { isBcosError, LruMap } from '@bcos-ts/common'
-import type { BlockHeaderView, ReceiptSummary } from '@bcos-ts/sdk'
+import { isBcosError, LruMap } from '@bcos-ts/common/internal'
+import type { BlockHeaderView, ReceiptSummary } from '@bcos-ts/sdk/internal'
 import type { Chain } from './chain.ts'
 
 /** What lists show about a block. */

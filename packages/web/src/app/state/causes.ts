@@ -2,7 +2,7 @@
  * The service words its causes in English, for the users of its commands. The pages recognise them by their words.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { InvoiceStop } from '@bcos-ts/service/internal'
 import { type Language, translatorOf } from './translator.ts'
 

@@ -2,7 +2,7 @@
  * The members of a closed group and the rights of accounts, as its chain has them.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import {
   type AccountRight,
   type ClosedGroup,
@@ -10,7 +10,7 @@ import {
   GROUP_MEMBERS_ADDRESS,
   refusalOfSender,
   rightsKey,
-} from '@bcos-ts/protocol'
+} from '@bcos-ts/protocol/internal'
 import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
 import { NativeContract } from '@bcos-ts/sdk'
 import { useChain } from './chain.ts'

@@ -2,9 +2,9 @@
  * What is known about the contract at an address, and values as text.
  * @module
  */
-import { type Clock, monotonicClock } from '@bcos-ts/common'
-import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
-import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/ports'
+import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
+import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
+import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
 import { useEffect, useState } from 'preact/hooks'
 import { type Chain, useChain } from './chain.ts'

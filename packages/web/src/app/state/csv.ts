@@ -1,1 +1,1 @@
-export { csvHead, csvLine } from '@bcos-ts/common'
+export { csvHead, csvLine } from '@bcos-ts/common/internal'

@@ -3,7 +3,7 @@
  * @module
  */
 import { equalBytes, fromHex, to0x } from '@bcos-ts/common'
-import { type CryptoSuite, ENABLE_EXTENSION } from '@bcos-ts/protocol'
+import { type CryptoSuite, ENABLE_EXTENSION } from '@bcos-ts/protocol/internal'
 import {
   type AbiItem,
   type AbiParameter,
@@ -13,8 +13,8 @@ import {
   selectorOf,
   signatureOf,
   TOKEN_ABIS,
-} from '@bcos-ts/protocol/abi'
-import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+} from '@bcos-ts/protocol/internal/abi'
+import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { AnyAbi, ReceiptLog } from '@bcos-ts/sdk'
 
 /** Values with their parameters. */

@@ -1,5 +1,5 @@
-import type { AllianceView, ParticipantView } from '@bcos-ts/alliance'
-import { recordOf } from '@bcos-ts/common'
+import type { AllianceView, ParticipantView } from '@bcos-ts/alliance/internal'
+import { recordOf } from '@bcos-ts/common/internal'
 import type { Chain } from './chain.ts'
 import type { TextName } from './language.ts'
 

@@ -1,4 +1,4 @@
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
 

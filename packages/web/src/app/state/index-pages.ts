@@ -4,7 +4,7 @@ import type { Client, TokenDetails } from '@bcos-ts/sdk'
  * Lists of the index, page by page.
  * @module
  */
-import { Audit, GapList } from '@bcos-ts/sdk/audit'
+import { Audit, GapList } from '@bcos-ts/sdk/internal/audit'
 import { useEffect, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'

@@ -2,7 +2,7 @@
  * Contracts that only this browser knows.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common/internal'
 import type { AnyAbi } from '@bcos-ts/sdk'
 import type { Chain } from './chain.ts'
 import { readStored, store } from './storage.ts'

@@ -2,7 +2,7 @@
  * The confirmed orders whose outcome the user has not seen. They outlast a reload and a closed tab.
  * @module
  */
-import { recordOf, toHex } from '@bcos-ts/common'
+import { recordOf, toHex } from '@bcos-ts/common/internal'
 import type { Draft, Order } from '../net/orders.ts'
 import { forget, readStored, store, storedNames } from './storage.ts'
 

@@ -12,7 +12,7 @@ import {
   openKeyFile,
   privateKeyToEncryptedPem,
   privateKeyToPem,
-} from '@bcos-ts/crypto/key-file'
+} from '@bcos-ts/crypto/internal/key-file'
 
 export function readKeyFile(bytes: Uint8Array, password: string, suite: SuiteName): Uint8Array {
   const wanted = curveOf(suite)

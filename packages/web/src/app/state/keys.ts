@@ -2,7 +2,7 @@
  * Keys of users. They are stored in this browser, encrypted with a passphrase, and never sent.
  * @module
  */
-import { fromHex, recordOf, toHex } from '@bcos-ts/common'
+import { fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { readStored, store } from './storage.ts'
 

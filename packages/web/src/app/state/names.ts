@@ -2,8 +2,8 @@
  * What groups, nodes and accounts are called.
  * @module
  */
-import type { NamedOrganisation } from '@bcos-ts/alliance'
-import { ownersIn } from '@bcos-ts/sdk/audit'
+import type { NamedOrganisation } from '@bcos-ts/alliance/internal'
+import { ownersIn } from '@bcos-ts/sdk/internal/audit'
 import type { Names } from '../../server/names.ts'
 import { callServer } from '../net/server.ts'
 import type { Translate } from './language.ts'

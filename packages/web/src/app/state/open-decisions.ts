@@ -2,7 +2,7 @@
  * Whether this organisation takes part in decisions.
  * @module
  */
-import type { AllianceView, RequestView } from '@bcos-ts/alliance'
+import type { AllianceView, RequestView } from '@bcos-ts/alliance/internal'
 
 /** An observer of the alliance does not invite, propose or vote. */
 export function isVoter({ members }: AllianceView): boolean {

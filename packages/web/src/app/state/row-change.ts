@@ -12,8 +12,8 @@ import {
   textToUtf8,
   utf8ToText,
 } from '@bcos-ts/common'
-import { resultCodeMessage } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { resultCodeMessage } from '@bcos-ts/protocol/internal'
 import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import { NativeAddress, type SigningAccount, type TableRow } from '@bcos-ts/sdk'
 import type { TableSource } from './table-rows.ts'

@@ -2,9 +2,9 @@
  * Finds a text in all groups of the node.
  * @module
  */
-import { bareHex, isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import type { Client } from '@bcos-ts/sdk'
-import { foldedName } from '@bcos-ts/sdk/audit'
+import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Chain } from './chain.ts'
 import { auditOf } from './index-pages.ts'
 import type { TextName } from './language.ts'

@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk'
+import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk/internal'
 
 /** `to` of a creation, and `contractAddress` of a call. */
 export const NO_ADDRESS = `0x${'0'.repeat(40)}`

@@ -2,7 +2,7 @@
  * Fills in texts. Tests in Node.js import this module, so it must not bring the types of the browser with it.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 
 export type Language = 'en' | 'zh'
 

@@ -2,7 +2,7 @@
  * The key that reads hidden amounts on all pages of this tab, until the logout.
  * @module
  */
-import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { type Client, everyItem } from '@bcos-ts/sdk'
 import { withHiddenAmounts } from '@bcos-ts/sdk/audit'
 import { type ComponentChildren, createContext } from 'preact'

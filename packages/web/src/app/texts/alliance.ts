@@ -1,4 +1,4 @@
-import type { HistoryAction, HistoryEvent } from '@bcos-ts/alliance'
+import type { HistoryAction, HistoryEvent } from '@bcos-ts/alliance/internal'
 
 /** Texts of the alliance, its set-up and findings. */
 export const en = {

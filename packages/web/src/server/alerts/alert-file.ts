@@ -3,8 +3,8 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { recordOf } from '@bcos-ts/common'
-import { UnreadableFileError } from '@bcos-ts/shell'
+import { recordOf } from '@bcos-ts/common/internal'
+import { UnreadableFileError } from '@bcos-ts/shell/internal'
 import { readJsonFile } from '../json-file.ts'
 import type { BusinessPosition, ChosenBusiness } from './business.ts'
 import type { ChosenEvent, EventPosition } from './events.ts'

@@ -7,12 +7,12 @@ import {
   every,
   messageOf,
   type RandomSource,
+  SerialQueue,
   type Timers,
   toHex,
-} from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
+} from '@bcos-ts/common/internal'
 import type { ServiceClient } from '@bcos-ts/service/internal'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { replacePrivateFile } from '../private-files.ts'
 import { type Alert, type AlertSettings, readAlerts } from './alert-file.ts'
 import { BUSINESS_KINDS, readBusiness } from './business.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Message, ServiceClient } from '@bcos-ts/service/internal'
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import { businessText } from './business-texts.ts'
 import { gapNews } from './gap.ts'
 import type { Language } from './texts.ts'

@@ -2,7 +2,7 @@
  * What a chat robot gets, and how often.
  * @module
  */
-import { type Clock, recordOf, utf8 } from '@bcos-ts/common'
+import { type Clock, recordOf, utf8 } from '@bcos-ts/common/internal'
 import { type Language, moreBusinessText, moreEventsText } from './texts.ts'
 import type { Message } from './webhook.ts'
 

@@ -2,7 +2,7 @@
  * Reads the events of contracts for an alert from the index of the node.
  * @module
  */
-import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { Client } from '@bcos-ts/sdk'
 import { type Bookmark, bookmarkAfter, continueFrom } from '@bcos-ts/sdk/internal'
 import type { NodeProxy } from '../node-proxy.ts'

@@ -1,4 +1,4 @@
-import { UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell/internal'
 import type { DeclaredRoute, Route } from '../caller.ts'
 import { type Exchange, sendJson } from '../exchange.ts'
 import { answerInput, type Input } from '../input.ts'

@@ -2,8 +2,8 @@
  * The sentences of alerts, in English and Chinese.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common'
-import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+import { withoutBidi } from '@bcos-ts/common/internal'
+import type { IndexedEvent } from '@bcos-ts/protocol/internal/ports'
 import type { Trouble } from './watcher.ts'
 
 export type Language = 'en' | 'zh'

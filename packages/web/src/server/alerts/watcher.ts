@@ -2,8 +2,8 @@
  * Finds the states about which alerts tell.
  * @module
  */
-import type { AllianceControl, AllianceView } from '@bcos-ts/alliance'
-import { recordOf } from '@bcos-ts/common'
+import type { AllianceControl, AllianceView } from '@bcos-ts/alliance/internal'
+import { recordOf } from '@bcos-ts/common/internal'
 import type { NodeProxy } from '../node-proxy.ts'
 import type { Problem } from '../problem.ts'
 

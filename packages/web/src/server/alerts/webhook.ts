@@ -3,8 +3,8 @@
  * @module
  */
 import { createHmac } from 'node:crypto'
-import { recordOf, systemTimers, type Timers } from '@bcos-ts/common'
-import { systemCodeOf } from '@bcos-ts/shell'
+import { recordOf, systemTimers, type Timers } from '@bcos-ts/common/internal'
+import { systemCodeOf } from '@bcos-ts/shell/internal'
 import { membersOf } from '../input.ts'
 
 const TIMEOUT_MS = 10_000

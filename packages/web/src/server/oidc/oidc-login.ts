@@ -6,11 +6,16 @@
  */
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
-import { type Clock, messageOf, type RandomSource, recordOf, toHex } from '@bcos-ts/common'
-import { rolesInClaim } from '@bcos-ts/common/internal'
+import {
+  type Clock,
+  messageOf,
+  type RandomSource,
+  recordOf,
+  rolesInClaim,
+  toHex,
+} from '@bcos-ts/common/internal'
 import { shareOf } from '@bcos-ts/secure-link/internal'
-import { UsageError } from '@bcos-ts/shell'
-import { LOGIN_NAMES } from '@bcos-ts/shell/internal'
+import { LOGIN_NAMES, UsageError } from '@bcos-ts/shell/internal'
 import type { Caller, DeclaredRoute } from '../caller.ts'
 import { readCookie, setCookie } from '../cookies.ts'
 import { type Exchange, sendJson } from '../exchange.ts'

@@ -4,9 +4,8 @@
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { recordOf } from '@bcos-ts/common'
-import { SerialQueue } from '@bcos-ts/common/internal'
-import { UnreadableFileError } from '@bcos-ts/shell'
+import { recordOf, SerialQueue } from '@bcos-ts/common/internal'
+import { UnreadableFileError } from '@bcos-ts/shell/internal'
 import { readJsonFile } from '../json-file.ts'
 import { replacePrivateFile } from '../private-files.ts'
 import { WEB_ROLES, type WebRole, type WebUser } from '../roles.ts'

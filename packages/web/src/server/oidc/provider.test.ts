@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { readBody, serveHttp } from '@bcos-ts/secure-link/http'
+import { readBody, serveHttp } from '@bcos-ts/secure-link/internal/http'
 import { expect, it, onTestFinished } from 'vitest'
 import { Provider } from './provider.ts'
 import { readOidcSettings } from './settings.ts'

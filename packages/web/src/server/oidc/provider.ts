@@ -2,8 +2,7 @@
  * Talks to the OpenID Connect provider: the authorization code flow with PKCE, state and nonce.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import { rolesInClaim } from '@bcos-ts/common/internal'
+import { recordOf, rolesInClaim } from '@bcos-ts/common/internal'
 import * as oidc from 'openid-client'
 import type { OidcSettings } from './settings.ts'
 

@@ -3,8 +3,8 @@
  * @module
  */
 import { dirname, resolve } from 'node:path'
-import { recordOf } from '@bcos-ts/common'
-import { readText, UnreadableFileError } from '@bcos-ts/shell'
+import { recordOf } from '@bcos-ts/common/internal'
+import { readText, UnreadableFileError } from '@bcos-ts/shell/internal'
 import { readJsonFile } from '../json-file.ts'
 import { isOwnHost } from '../origin-check.ts'
 

@@ -2,7 +2,7 @@
  * Shows what the service has refused, or warns of.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import { type Refusal, refusalOf } from '../../state/causes.ts'
 import { useHasRole } from '../../state/role.tsx'
 import { COMMAND_USER } from '../../state/session.ts'

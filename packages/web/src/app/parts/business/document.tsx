@@ -2,7 +2,7 @@
  * A document by its name. Another organisation has written it, so it is shown as plain text or saved, and never rendered.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import type { Document } from '@bcos-ts/service/internal'
 import { useState } from 'preact/hooks'
 import { fetchService, readService, serviceUrl } from '../../net/service.ts'

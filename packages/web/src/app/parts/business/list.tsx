@@ -1,4 +1,4 @@
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import type { Page } from '@bcos-ts/service/internal'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'

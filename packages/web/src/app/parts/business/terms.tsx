@@ -1,4 +1,4 @@
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import type { Asset, Receivable, Terms } from '@bcos-ts/service/internal'
 import type { ComponentChild } from 'preact'
 import type { Draft } from '../../net/orders.ts'

@@ -1,6 +1,6 @@
-import { bareHex, messageOf } from '@bcos-ts/common'
-import { errorCodeOf, outcomeOf, resultCodeMessage } from '@bcos-ts/protocol'
+import { bareHex, messageOf } from '@bcos-ts/common/internal'
 import { type AbiItem, signatureOf } from '@bcos-ts/protocol/abi'
+import { errorCodeOf, outcomeOf, resultCodeMessage } from '@bcos-ts/protocol/internal'
 import { Contract, type TransactionReceipt } from '@bcos-ts/sdk'
 import { assertPayableCall } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'

@@ -1,4 +1,4 @@
-import { parseJsonText, recordOf, textOfFile } from '@bcos-ts/common'
+import { parseJsonText, recordOf, textOfFile } from '@bcos-ts/common/internal'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { addressOf, type AnyAbi, registerContract } from '@bcos-ts/sdk'
 import { useRef } from 'preact/hooks'

@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common/internal'
 import { useMemo, useState } from 'preact/hooks'
 import type { Compiled } from '../../compiler/compile.ts'
 import { problemsIn } from '../../editor/problems.ts'

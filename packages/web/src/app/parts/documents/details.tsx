@@ -1,4 +1,4 @@
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import { Documents, type ListedDocument } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { type Outcome, outcomeOf, OutcomeText, useAction, useTask } from '../../state/action.tsx'

@@ -1,4 +1,4 @@
-import { csvParts, documentRows } from '@bcos-ts/sdk/audit'
+import { csvParts, documentRows } from '@bcos-ts/sdk/internal/audit'
 import { useState } from 'preact/hooks'
 import { type Outcome, useTask } from '../../state/action.tsx'
 import { useChain } from '../../state/chain.ts'

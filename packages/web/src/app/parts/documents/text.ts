@@ -1,4 +1,4 @@
-import { textOfFile, withoutBidi } from '@bcos-ts/common'
+import { textOfFile, withoutBidi } from '@bcos-ts/common/internal'
 
 export const SHOWN_BYTES_MAX = 262_144
 

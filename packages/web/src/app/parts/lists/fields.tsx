@@ -2,7 +2,7 @@
  * The fields that say how a file is read.
  * @module
  */
-import { withoutBidi } from '@bcos-ts/common'
+import { withoutBidi } from '@bcos-ts/common/internal'
 import type { ListRequest } from '@bcos-ts/service/internal'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { useService } from '../../state/service.ts'

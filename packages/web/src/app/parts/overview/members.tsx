@@ -1,4 +1,4 @@
-import type { AllianceView } from '@bcos-ts/alliance'
+import type { AllianceView } from '@bcos-ts/alliance/internal'
 import type { ComponentChildren } from 'preact'
 import { nodeName, useChain } from '../../state/chain.ts'
 import { memberColour } from '../../state/colours.ts'

@@ -1,4 +1,4 @@
-import type { ChainPosition, PageFilter } from '@bcos-ts/protocol/ports'
+import type { ChainPosition, PageFilter } from '@bcos-ts/protocol/internal/ports'
 import { type Query, useIndexPages } from '../../state/index-pages.ts'
 import { useText } from '../../state/language.ts'
 import { GapNotices } from '../gap-notices.tsx'

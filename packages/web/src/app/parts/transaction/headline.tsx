@@ -1,5 +1,5 @@
 import { to0x } from '@bcos-ts/common'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { NativeContract, type TransactionReceipt } from '@bcos-ts/sdk'
 import { useChain } from '../../state/chain.ts'
 import { useContract } from '../../state/contracts.ts'

@@ -1,4 +1,4 @@
-import type { TracedRow } from '@bcos-ts/protocol/ports'
+import type { TracedRow } from '@bcos-ts/protocol/internal/ports'
 import { useState } from 'preact/hooks'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'

@@ -2,10 +2,10 @@
  * What a transaction has done, in one sentence. It needs neither the service nor a key.
  * @module
  */
-import { bareHex, to0x } from '@bcos-ts/common'
-import { outcomeOf } from '@bcos-ts/protocol'
+import { bareHex, to0x } from '@bcos-ts/common/internal'
+import { outcomeOf } from '@bcos-ts/protocol/internal'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
-import type { IndexedTransfer } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import type { TransactionReceipt } from '@bcos-ts/sdk'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'

@@ -1,5 +1,5 @@
-import { messageOf } from '@bcos-ts/common'
-import type { TransactionTrace } from '@bcos-ts/sdk'
+import { messageOf } from '@bcos-ts/common/internal'
+import type { TransactionTrace } from '@bcos-ts/sdk/internal'
 import { useChain } from '../../state/chain.ts'
 import { useText } from '../../state/language.ts'
 import { type FoundTransaction, isUnknownMethod } from '../../state/transaction.ts'

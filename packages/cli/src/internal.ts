@@ -1,0 +1,6 @@
+/**
+ * `@bcos-ts/cli`, and what only sibling packages need of it. This entry promises nothing to other programs.
+ * @module
+ */
+export * from './index.ts'
+export { Terminal } from '@bcos-ts/shell/internal'

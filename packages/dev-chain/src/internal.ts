@@ -1,0 +1,6 @@
+/**
+ * `@bcos-ts/dev-chain`, and what only sibling packages need of it. This entry promises nothing to other programs.
+ * @module
+ */
+export * from './index.ts'
+export { DEV_CHAIN_ID } from './start-dev-chain.ts'

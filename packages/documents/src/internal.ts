@@ -1,0 +1,6 @@
+/**
+ * `@bcos-ts/documents`, and what only sibling packages need of it. This entry promises nothing to other programs.
+ * @module
+ */
+export * from './index.ts'
+export type { DocumentPlace } from './files/document-folder.ts'

@@ -1,0 +1,9 @@
+/**
+ * `@bcos-ts/network`, and what only sibling packages need of it. This entry promises nothing to other programs.
+ * @module
+ */
+export * from './index.ts'
+export { formatEndpoint, parseEndpoint } from './endpoint.ts'
+export { encodeFrame, FrameDecoder } from './frame.ts'
+export { networkErrorGuide } from './error-guide.ts'
+export { createFlowControl, type FlowControl } from './flow-control.ts'

@@ -1,0 +1,9 @@
+/**
+ * `@bcos-ts/storage-crud`, and what only sibling packages need of it. This entry promises nothing to other programs.
+ * @module
+ */
+export * from './index.ts'
+export type { CacheCounts } from './cache/cached.ts'
+export { readOnlyStorage } from './drivers/read-only-storage.ts'
+export { RowPrefetcher } from './prefetch/row-prefetcher.ts'
+export { storageErrorGuide } from './error-guide.ts'
