@@ -13,7 +13,7 @@ const PAGE = /^(?:docs\/(?!adr\/).*|README|SECURITY|packages\/[^/]+\/README|exam
 const EXAMPLE = /^examples\/.*\.(?:[cm]?[jt]s|tsx)$/
 const CODE = /```[^]*?```|`[^`\n]+`/g
 
-export const isInManual = (path: string): boolean => PAGE.test(path) || EXAMPLE.test(path)
+const isInManual = (path: string): boolean => PAGE.test(path) || EXAMPLE.test(path)
 
 export const readManual = (root: string): Manual =>
   new Map(

@@ -35,7 +35,7 @@ export function publicExports({ modules, program }: PublicSources): readonly Exp
 }
 
 /** What the declaration of a symbol names, apart from the types of the language. */
-export function namedBy(program: ts.Program, { declarations = [] }: ts.Symbol): ts.Symbol[] {
+function namedBy(program: ts.Program, { declarations = [] }: ts.Symbol): ts.Symbol[] {
   const checker = program.getTypeChecker()
   const named: ts.Symbol[] = []
   const visit = (node: ts.Node): void => {

@@ -7,7 +7,6 @@ import { join } from 'node:path'
 import { equalBytes, toHex } from '@bcos-ts/common'
 import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/internal/wire'
 import { type CryptoSuite, standardSuite } from '@bcos-ts/crypto'
-import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
 import { openBlockStore, OtherGenesisError } from '@bcos-ts/ledger/internal'
 import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
@@ -29,19 +28,10 @@ export function genesisHashOf(
 }
 
 /**
- * Height of the chain in a data folder; `undefined` when there is none. Throws `STORAGE_OPEN_FAILED` when a process
- * uses it, `STORAGE_UNKNOWN_DATA`, `LEDGER_OTHER_GENESIS`, and errors of damaged data.
+ * Height of the chain in a data folder, also in the data of a C++ node before their import; `undefined` when there is none.
+ * Throws `STORAGE_OPEN_FAILED` when a process uses it, `STORAGE_UNKNOWN_DATA`, `LEDGER_OTHER_GENESIS`, `NODE_OTHER_PARTS`,
+ * and errors of damaged data.
  */
-export function inspectData(
-  genesis: GenesisParameters,
-  dataFolder: string,
-  suite: CryptoSuite = standardSuite,
-  cipher?: EntryCipher,
-): Promise<number | undefined> {
-  return inspectGroup({ dataFolder, encryption: cipher && { entries: cipher } }, genesis, suite)
-}
-
-/** The same for any storage engine, and for the data of a C++ node before their import. Also throws `NODE_OTHER_PARTS`. */
 export async function inspectGroup(
   data: GroupData,
   genesis: GenesisParameters,

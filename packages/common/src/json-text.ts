@@ -25,9 +25,9 @@ export class JsonTextError extends BcosError<JsonCode, { readonly reason: string
 }
 
 /** Default of {@link JsonLimits.depthMax}. */
-export const JSON_DEPTH_MAX = 64
+const JSON_DEPTH_MAX = 64
 /** Default of {@link JsonLimits.valuesMax}. */
-export const JSON_VALUES_MAX = 250_000
+const JSON_VALUES_MAX = 250_000
 
 /**
  * Parses JSON from an untrusted source. Time grows linearly with the text, and the limits bound memory and recursion.

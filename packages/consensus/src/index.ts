@@ -56,7 +56,9 @@ export {
 } from './pbft/index.ts'
 export { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
 export {
+  assertRaftStep,
   createRaftEngine,
+  raftDeadlineMs,
   type RaftEffect,
   type RaftEvent,
   type RaftHost,

@@ -17,7 +17,7 @@ import { sm3 } from './sm3.ts'
 import type { BatchSuite, CryptoSuite } from './suite.ts'
 
 /** r (32), s (32), public key (64). SM2 signatures cannot recover the signer, so they include the key. */
-export const GUOMI_SIGNATURE_BYTES = 128
+const GUOMI_SIGNATURE_BYTES = 128
 
 /** The implementations that a suite of national cryptography is built from. */
 export interface GuomiEngines {

@@ -8,6 +8,7 @@ import * as x509 from '../src/internal/certificate.ts'
 import { encodeSpki } from '../src/key-file/ec-key.ts'
 import { nodePkcs7Engines } from '../src/node/index.ts'
 import * as pkcs7 from '../src/pkcs7/index.ts'
+import type { CertifiedKeys } from '../src/pkcs7/party.ts'
 import { signSm2Digest } from '../src/sm2.ts'
 import variants from '../vectors/sm-message-variants.json' with { type: 'json' }
 import vectors from '../vectors/sm-messages.json' with { type: 'json' }
@@ -44,7 +45,7 @@ const erin = certified('erin', [])
 const agencyWith = (...extensions: x509.Extension[]) =>
   certified('agency', [x509.basicConstraints(true), ...extensions], ca, 7)
 const critical = (oid: string, value = der.sequence()) => ({ oid, isCritical: true, value })
-const sign = (signer: pkcs7.CertifiedKeys, options: Partial<pkcs7.SignMessageOptions> = {}) =>
+const sign = (signer: CertifiedKeys, options: Partial<pkcs7.SignMessageOptions> = {}) =>
   signMessage(content, { signers: [signer], atMs, ...options })
 const seal = (options: Partial<pkcs7.SealEnvelopeOptions>) =>
   sealEnvelope(content, {

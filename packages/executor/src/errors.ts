@@ -2,10 +2,8 @@ import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 import type { Hazard, UnsafeTransaction, WorkExcess } from '@bcos-ts/protocol/internal/ports'
 import type { ExecutorErrorCode } from './error-guide.ts'
 
-export type { ExecutorErrorCode }
-
 /** Base class of the errors of this package. Tell them apart by `code`. */
-export class ExecutorError<
+class ExecutorError<
   TCode extends ExecutorErrorCode = ExecutorErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
 > extends BcosError<TCode, TDetails> {

@@ -2,7 +2,7 @@ import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 import type { IndexErrorCode } from './error-guide.ts'
 
 /** Base of all errors of this package. */
-export class IndexError<
+class IndexError<
   TCode extends IndexErrorCode = IndexErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
 > extends BcosError<TCode, TDetails> {

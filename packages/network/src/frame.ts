@@ -12,7 +12,7 @@ import { snappyCompress, snappyUncompress } from './snappy.ts'
 /** What precedes the payload of every P2P frame. */
 export const FRAME_HEADER_BYTES = 16
 /** Larger payloads are compressed. */
-export const COMPRESS_ABOVE_BYTES = 1024
+const COMPRESS_ABOVE_BYTES = 1024
 const COMPRESSED_FLAG = 0x8000
 
 /** One message between nodes, with its payload uncompressed. */

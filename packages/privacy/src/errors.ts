@@ -1,8 +1,6 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 import type { PrivacyErrorCode } from './error-guide.ts'
 
-export type { PrivacyErrorCode }
-
 /** Base of every error of this package. */
 export class PrivacyError<
   TCode extends PrivacyErrorCode = PrivacyErrorCode,

@@ -1,8 +1,6 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 import type { ProtocolErrorCode } from './guides/errors.ts'
 
-export type { ProtocolErrorCode }
-
 /** Base class of the errors of this package. Tell them apart by `code`. */
 export class ProtocolError<
   TCode extends ProtocolErrorCode = ProtocolErrorCode,

@@ -47,9 +47,6 @@ export const TransactionStatus = {
   overGroupMemoryLimit: 10_006,
 } as const
 
-/** One of the numbers of {@link TransactionStatus}. */
-export type StatusCode = (typeof TransactionStatus)[keyof typeof TransactionStatus]
-
 const MESSAGES: Readonly<Record<number, string>> = {
   0: 'None',
   2: 'BadRLP',

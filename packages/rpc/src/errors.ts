@@ -94,7 +94,7 @@ export class OwnMethodError extends RpcError {
 export type RpcServerErrorCode = 'RPC_LISTEN_FAILED' | 'RPC_INVALID_CERTIFICATE' | 'RPC_ACCESS_FILE'
 
 /** Base class of the errors that keep a server from starting. */
-export class RpcServerError<
+class RpcServerError<
   TCode extends RpcServerErrorCode = RpcServerErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
 > extends BcosError<TCode, TDetails> {

@@ -95,7 +95,7 @@ async function openIfFree(data: GroupData): Promise<OpenData | undefined> {
 }
 
 /** The same with open storages. */
-export async function compareStorages(
+async function compareStorages(
   difference: ExecutionDifference,
   { own, other }: { readonly own: Reader | undefined; readonly other: Reader },
   suite: CryptoSuite,

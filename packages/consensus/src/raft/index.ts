@@ -4,27 +4,10 @@
  */
 export { decodeRaftMessage, encodeRaftMessage } from './codec.ts'
 export { createRaftEngine } from './engine.ts'
-export { RaftDriver, type RaftDriverInit } from './raft-driver.ts'
-export { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
+export { RaftDriver } from './raft-driver.ts'
+export { type RaftHost, type RaftOptions } from './host.ts'
 export { assertRaftStep } from './invariants.ts'
-export {
-  type Heartbeat,
-  type HeartbeatResponse,
-  NO_HASH,
-  type RaftMessage,
-  RaftMessageType,
-  VoteFlag,
-  type VoteRequest,
-  type VoteResponse,
-} from './messages.ts'
-export {
-  type DurableRaft,
-  type Entry,
-  type RaftEffect,
-  type RaftEvent,
-  type RaftRole,
-  type RaftState,
-  type RaftTransition,
-} from './state.ts'
+export { NO_HASH, type RaftMessage, VoteFlag } from './messages.ts'
+export { type RaftEffect, type RaftEvent, type RaftState, type RaftTransition } from './state.ts'
 export { type RaftInit, raftQuorum, raftStep, startRaft } from './step.ts'
 export { raftDeadlineMs } from './timing.ts'

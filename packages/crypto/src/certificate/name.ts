@@ -9,7 +9,7 @@ import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
 
-export type { DistinguishedName, NameAttribute }
+export type { DistinguishedName }
 
 /** Subject of a new certificate. Attributes are written in this order, as the tools of 2.x do. */
 export interface NameInit {

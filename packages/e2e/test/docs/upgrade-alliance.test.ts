@@ -1,15 +1,17 @@
 // @module-tag long
 /** An alliance of an earlier release follows "Bring an alliance into production". */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'
 import { describe, expect, it } from 'vitest'
 import { buildEarlierRelease, hasEarlierRelease } from '../alliance/earlier-release.ts'
 import { COMMAND } from '../chain-kit.ts'
-import { blocksOf, commandsOf } from './blocks.ts'
+import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'
 import { Reader } from './reader.ts'
 
 const RELEASE = '9eb2a5cb'
+const PAGE = 'docs/operating/upgrade.md'
 const NAMES = ['bank-a', 'bank-b', 'bank-c', 'regulator']
 const KEY = 'alliance/keys/viewing.pem'
 const note = hasEarlierRelease
@@ -70,13 +72,17 @@ describe.skipIf(!hasEarlierRelease)(`an alliance of ${RELEASE}${note}`, () => {
     async (test) => {
       const members = new GuideMembers(await Reader.during(test), NAMES)
       await foundWith(members, buildEarlierRelease(members.path('backups'), RELEASE))
+      for (const name of NAMES) await members.type(name, 'sh alliance/stop_all.sh')
       for (const name of NAMES)
         writeFileSync(
           members.path(name, 'alliance/bcos-ts'),
           `#!/bin/sh\nexec '${process.execPath}' '${COMMAND}' "$@"\n`,
         )
+      await Promise.all(NAMES.map((name) => members.type(name, 'sh alliance/start_all.sh')))
+      const page = readFileSync(join(ROOT, PAGE), 'utf8')
       const [restart = [], proposals = [], [newKey = ''] = [], [terms = ''] = []] = blocksOf(
-        'docs/operating/upgrade.md',
+        PAGE,
+        page.slice(page.indexOf('## Bring an alliance into production')),
       ).map(commandsOf)
       for (const name of NAMES) {
         for (const command of restart) await members.type(name, command)

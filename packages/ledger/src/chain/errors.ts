@@ -8,7 +8,7 @@ export type ChainErrorCode =
   | 'LEDGER_BLOCK_PENDING'
 
 /** Base class of the errors of the block store. */
-export class ChainError<
+class ChainError<
   TCode extends ChainErrorCode = ChainErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
 > extends BcosError<TCode, TDetails> {

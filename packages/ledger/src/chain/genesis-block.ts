@@ -29,7 +29,7 @@ export interface GenesisTarget {
 }
 
 /** Block 0 and the rows written with it (protocol/blocks §7, protocol/system-tables §1). Throws `PROTOCOL_INVALID_GENESIS`. */
-export function genesisBatch(
+function genesisBatch(
   genesis: GenesisParameters,
   { suite, openTables }: Omit<GenesisTarget, 'storage'>,
 ): WriteBatch {

@@ -44,7 +44,7 @@ import { GENESIS_REQUEST } from './gossip/head-check.ts'
 import { GOSSIP_DEFAULTS } from './gossip/step.ts'
 import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
-import type { JoinInit, SynchronizerComponents, SynchronizerInit } from './init.ts'
+import type { SynchronizerComponents, SynchronizerInit } from './init.ts'
 import { decodeSyncPacket, encodeSyncPacket } from './packet.ts'
 import type { MembersPacket, NodeStatus, SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
@@ -62,7 +62,7 @@ const BLOCKS_TYPE = 3
 const CPP_REPORT_INTERVAL_MS = 2000
 const NO_TRANSACTION: HashText = '0'.repeat(64)
 
-export type { JoinInit, SynchronizerComponents, SynchronizerInit }
+export type { SynchronizerComponents, SynchronizerInit }
 
 /**
  * Synchronises blocks and transactions of a group over P2P module 9: requests, checks and commits missing blocks,

@@ -1,6 +1,4 @@
-import type { X509Certificate } from 'node:crypto'
-import { isBcosError } from '@bcos-ts/common'
-import { type Certificate, parseCertificate } from '@bcos-ts/crypto/certificate'
+import type { Certificate } from '@bcos-ts/crypto/certificate'
 import type { PeerIdentity } from '../transport.ts'
 
 /**
@@ -13,15 +11,5 @@ export function identityOf({ isCa, key, issuer, subject }: Certificate): PeerIde
     nodeId: key.nodeId,
     agency: issuer.commonName ?? '',
     nodeName: subject.commonName ?? '',
-  }
-}
-
-/** The same for an `X509Certificate` of Node.js. */
-export function identifyPeer(certificate: X509Certificate): PeerIdentity | undefined {
-  try {
-    return identityOf(parseCertificate(new Uint8Array(certificate.raw)))
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    return undefined
   }
 }

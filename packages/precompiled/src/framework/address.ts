@@ -4,7 +4,7 @@ import { addressOfNumber } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidDeclarationError } from '../errors.ts'
 
 /** Address range of custom contracts. */
-export const EXTENSION_ADDRESSES = { first: 0x5001, last: 0xffff } as const
+const EXTENSION_ADDRESSES = { first: 0x5001, last: 0xffff } as const
 
 export function assertCustomAddress(name: string, address: number): void {
   const { first, last } = EXTENSION_ADDRESSES

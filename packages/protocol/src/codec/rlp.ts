@@ -200,8 +200,3 @@ export function wrapList(payload: Uint8Array): Uint8Array {
   writer.list(payload)
   return writer.take()
 }
-
-/** The single byte 0xc0. */
-export const EMPTY_LIST: Uint8Array = encodeList([])
-/** The single byte 0x80, which is also the number 0. */
-export const EMPTY_STRING: Uint8Array = encodeBytes(EMPTY_BYTES)

@@ -23,7 +23,7 @@ export function withBlockingReads<T>(read: () => T): T {
 }
 
 /** The files of a group in a folder, in the order of their blocks. */
-export function archivesIn(folder: string, groupId: number): readonly ArchivedRange[] {
+function archivesIn(folder: string, groupId: number): readonly ArchivedRange[] {
   if (!existsSync(folder)) return []
   return archivesAmong(readdirSync(folder), groupId).map(({ path, first, last }) => ({
     path: join(folder, path),

@@ -25,7 +25,7 @@ export function anyHeader(): fc.Arbitrary<BlockHeader> {
 }
 
 /** A signature list with distinct indices and random signatures. */
-export function anySignatures(suite: CryptoSuite): fc.Arbitrary<BlockSignature[]> {
+function anySignatures(suite: CryptoSuite): fc.Arbitrary<BlockSignature[]> {
   const one = fc.record({ index: fc.nat({ max: 100 }), signature: anyBytes(suite.signatureBytes) })
   return fc.uniqueArray(one, { maxLength: 7, selector: ({ index }) => index })
 }

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { anyAddress, anyBytes, anyHash, anyUint } from './primitives.ts'
 
 /** With up to four topics and 100 bytes of data. */
-export function anyLogEntry(): fc.Arbitrary<LogEntry> {
+function anyLogEntry(): fc.Arbitrary<LogEntry> {
   return fc.record({
     address: anyAddress(),
     topics: fc.array(anyHash(), { maxLength: 4 }),

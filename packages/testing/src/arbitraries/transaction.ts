@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { anyAddress, anyBytes, anyUint } from './primitives.ts'
 
 /** Any ten signable fields: calls and creations, numbers up to 256 bits. */
-export function anyTransactionFields(): fc.Arbitrary<TransactionFields> {
+function anyTransactionFields(): fc.Arbitrary<TransactionFields> {
   return fc.record({
     nonce: anyUint(256),
     gasPrice: anyUint(256),
