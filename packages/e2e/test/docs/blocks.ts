@@ -46,10 +46,11 @@ export interface Block {
 export const PROMPT = /^(?:\$|\[group:\d+\]>) /
 const PART = /^( *)(?:```(\w*)\n(.*?)^\1```|<!-- (.*?)-->)/gms
 
-export function blocksOf(
-  page: string,
-  text: string = readFileSync(join(ROOT, page), 'utf8'),
-): readonly Block[] {
+export const blocksOf = (page: string): readonly Block[] =>
+  blocksIn(page, readFileSync(join(ROOT, page), 'utf8'))
+
+/** The blocks of a part of a page, or of another version of it. */
+export function blocksIn(page: string, text: string): readonly Block[] {
   const blocks: Block[] = []
   let marks = new Map<(typeof MARKS)[number], string>()
   let end = 0

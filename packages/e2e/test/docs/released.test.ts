@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type Block, blocksOf, ROOT } from './blocks.ts'
+import { type Block, blocksIn, blocksOf, ROOT } from './blocks.ts'
 import { QUICK_GUIDES } from './pages.ts'
 import { Reader } from './reader.ts'
 import { prepare } from './snippets.ts'
@@ -29,7 +29,7 @@ const codeOf = (blocks: readonly Block[]): string =>
 
 /** Other tests run the code of today's page, so the gate needs only the pages that have changed. */
 const hasChanged = (page: string): boolean =>
-  !existsSync(join(ROOT, page)) || codeOf(blocksOf(page, released(page))) !== codeOf(blocksOf(page))
+  !existsSync(join(ROOT, page)) || codeOf(blocksIn(page, released(page))) !== codeOf(blocksOf(page))
 
 it.skipIf(!hasRelease)(`the released examples compile${note}`, async (test) => {
   const reader = await Reader.during(test)
@@ -53,7 +53,7 @@ it.skipIf(!hasRelease)(`the released examples compile${note}`, async (test) => {
 for (const page of pages.filter((one) => QUICK_GUIDES.includes(one) && hasChanged(one))) {
   it(`follows the released ${page}`, async (test) => {
     const reader = await Reader.during(test)
-    await reader.follow(blocksOf(page, released(page)).filter(({ marks }) => !marks.has('slow')))
+    await reader.follow(blocksIn(page, released(page)).filter(({ marks }) => !marks.has('slow')))
   })
 }
 
@@ -66,7 +66,7 @@ describe.skipIf(!hasRelease)(`the released READMEs${note}`, () => {
   afterAll(() => reader.shell.close())
 
   for (const page of pages.filter((one) => /^(?:packages\/[^/]+\/)?README\.md$/.test(one))) {
-    const programs = blocksOf(page, released(page)).filter(({ language }) => language === 'ts')
+    const programs = blocksIn(page, released(page)).filter(({ language }) => language === 'ts')
     if (programs.length > 0)
       it(`runs ${page}`, { tags: hasChanged(page) ? [] : ['long'] }, () => reader.follow(programs))
   }

@@ -6,7 +6,7 @@ import { until } from '@bcos-ts/common/internal/testing'
 import { describe, expect, it } from 'vitest'
 import { buildEarlierRelease, hasEarlierRelease } from '../alliance/earlier-release.ts'
 import { COMMAND } from '../chain-kit.ts'
-import { blocksOf, commandsOf, ROOT } from './blocks.ts'
+import { blocksIn, commandsOf, ROOT } from './blocks.ts'
 import { GuideMembers, typistOf } from './guide-members.ts'
 import { Reader } from './reader.ts'
 
@@ -80,7 +80,7 @@ describe.skipIf(!hasEarlierRelease)(`an alliance of ${RELEASE}${note}`, () => {
         )
       await Promise.all(NAMES.map((name) => members.type(name, 'sh alliance/start_all.sh')))
       const page = readFileSync(join(ROOT, PAGE), 'utf8')
-      const [restart = [], proposals = [], [newKey = ''] = [], [terms = ''] = []] = blocksOf(
+      const [restart = [], proposals = [], [newKey = ''] = [], [terms = ''] = []] = blocksIn(
         PAGE,
         page.slice(page.indexOf('## Bring an alliance into production')),
       ).map(commandsOf)

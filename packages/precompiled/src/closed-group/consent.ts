@@ -85,8 +85,15 @@ function isInForce(mandates: Mandates, mandate: Mandate, isConsented: boolean): 
   return present !== undefined && encodeMandate(present) === encodeMandate(mandate)
 }
 
-/** Whether a mandate of another alliance has passed the office of a member's trustee to another key. */
-function hasForeignTrustee(mandates: Mandates, { alliance, trustee = '' }: Mandate): boolean {
+/** Whether a consent comes from a trustee whose office a mandate of another alliance has passed to another key. */
+function isOfForeignTrustee(
+  mandates: Mandates,
+  { former, member }: Mandate,
+  consenter: Address | undefined,
+): boolean {
+  const before = mandates.get(former ?? member)
+  if (before === undefined || consenter === before.recoveryKey) return false
+  const { alliance, trustee = '' } = before
   for (let one = mandates.get(trustee); one?.next !== undefined; one = mandates.get(one.next))
     if (one.alliance !== alliance) return true
   return false
@@ -106,6 +113,19 @@ function voteForText(
   return vote(call, groupOfSealer(call), { ...ballot, concerned: member })
 }
 
+/** Counts the vote that a mandate needs, and returns the result code of the call while the mandate is not accepted. */
+function voteForMandate(
+  call: NativeFrame,
+  { member, text }: { readonly member: Address; readonly text: string },
+  isConsented: boolean,
+): number | undefined {
+  const { tables, origin } = call
+  if (!isConsented && hasOwnMandates(tables)) return voteForText(call, 'mandate', { member, text })
+  if (!isConsented && entryOf(tables, member) !== undefined) return undefined
+  const ballot = { subject: text, proposal: String(isConsented), voters: [origin] }
+  return vote(call, groupOfSealer(call), ballot)
+}
+
 /** A member hands in its first mandate without a vote. Every later one needs a vote, so that a thief cannot bypass the log of the alliance. */
 function setMandate(
   call: NativeFrame,
@@ -114,7 +134,7 @@ function setMandate(
   consent: Uint8Array,
 ): number {
   requireMember(call)
-  const { tables, suite, origin } = call
+  const { tables, suite } = call
   const mandate = decodeMandate(text)
   if (mandate === undefined || !isPrepared(mandate))
     refuse('This is not a mandate that names a recovery key or a trustee.')
@@ -127,23 +147,22 @@ function setMandate(
     : undefined
   const next = withMandate(mandates, mandate, consenter)
   if (typeof next === 'string') refuse(`The mandate is refused: ${next}.`)
-  const [before, isStrict] = [
-    mandates.get(mandate.former ?? mandate.member),
-    hasOwnMandates(tables),
-  ]
-  const isByTrustee = isConsented && consenter !== before?.recoveryKey
-  if (isStrict && isByTrustee && before && hasForeignTrustee(mandates, before))
+  if (isConsented && hasOwnMandates(tables) && isOfForeignTrustee(mandates, mandate, consenter))
     refuse('The mandate is refused: its trustee was replaced in another alliance.')
-  if (isStrict && !isConsented) {
-    const code = voteForText(call, 'mandate', { member: mandate.member, text })
-    if (code !== undefined) return code
-  } else if (isConsented || entryOf(tables, mandate.member) === undefined) {
-    const ballot = { subject: text, proposal: String(isConsented), voters: [origin] }
-    const code = vote(call, groupOfSealer(call), ballot)
-    if (code !== undefined) return code
-  }
+  const code = voteForMandate(call, { member: mandate.member, text }, isConsented)
+  if (code !== undefined) return code
   writeValue(tables, MANDATES_KEY, encodeMandates(next))
   return DECIDED
+}
+
+/** A list of nodes replaces an older one, and one of another alliance than that of the member's mandate. */
+function replacesList(
+  number: number,
+  stored: ReturnType<typeof nodeListOf>,
+  ownAlliance: string | undefined,
+): boolean {
+  const isStoredForeign = ownAlliance !== undefined && stored?.alliance !== ownAlliance
+  return isStoredForeign || number > (stored?.number ?? 0)
 }
 
 function setNodes(call: NativeFrame, text: string, signature: Uint8Array): number {
@@ -158,8 +177,7 @@ function setNodes(call: NativeFrame, text: string, signature: Uint8Array): numbe
   const ownAlliance = isStrict ? readMandates(tables).get(member)?.alliance : undefined
   if (ownAlliance !== undefined && alliance !== ownAlliance)
     refuse('This list is for another alliance than the mandate of its member.')
-  const isStoredForeign = ownAlliance !== undefined && stored?.alliance !== ownAlliance
-  if (!isStoredForeign && number <= (stored?.number ?? 0)) return ResultCode.unchangedValue
+  if (!replacesList(number, stored, ownAlliance)) return ResultCode.unchangedValue
   const code = isStrict ? voteForText(call, 'nodes', { member, text }) : undefined
   if (code !== undefined) return code
   const others = row.split(',').filter((one) => one !== '' && !nodeListOf(one, member))

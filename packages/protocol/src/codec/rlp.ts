@@ -2,7 +2,7 @@
  * RLP (protocol/encodings §1): strict decoding by offsets into the input, and encoding of parts.
  * @module
  */
-import { bytesArgument, bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common/internal'
+import { bytesArgument, bytesToBigInt, rangeToHex } from '@bcos-ts/common/internal'
 import { InvalidRlpError } from '../errors.ts'
 import { RlpCursor } from './rlp-cursor.ts'
 import { RlpWriter } from './rlp-writer.ts'

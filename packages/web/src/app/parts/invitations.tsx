@@ -96,7 +96,7 @@ function createInvitation(view: AllianceView, text: FormValues['text']): Promise
     expected ?? [...STANDINGS].find(([key]) => key === role)?.[1] ?? {}
   if (memberKind !== undefined) return alliance.inviteAs({ name, hours, memberKind, isWitness })
   const isObserver = role === 'observer' && expected === undefined
-  return (isObserver ? alliance.inviteObserver : alliance.invite)({ name, hours })
+  return isObserver ? alliance.inviteObserver({ name, hours }) : alliance.invite({ name, hours })
 }
 
 function InvitationForm({
