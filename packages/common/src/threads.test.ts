@@ -18,7 +18,7 @@ interface Remote {
 /** Threads run the built code. */
 const built = (name: string): string => new URL(`../dist/${name}.js`, import.meta.url).href
 const PROGRAM = `
-  import { BcosError, moved } from '${built('index')}'
+  import { BcosError, moved } from '${built('internal')}'
   import { serveThread } from '${built('threads')}'
   const refuse = () => {
     throw new BcosError('FULL', 'no room', { details: { bytes: 7 }, cause: Object.assign(new Error('x'), { code: 'ENOSPC' }) })

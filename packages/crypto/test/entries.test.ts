@@ -27,7 +27,7 @@ for (const [path, target] of Object.entries(manifest.exports)) {
 }
 
 const filesOf = (entry: string): string[] =>
-  [...(entries.get(entry) ?? [])].filter((name) => name.endsWith('.ts')).toSorted()
+  [...(entries.get(entry) ?? [])].filter((name) => /^(?!entries\/).*\.ts$/.test(name)).toSorted()
 
 describe('entries of the package', () => {
   it('are portable, but for those of Node.js', () => {
@@ -35,7 +35,7 @@ describe('entries of the package', () => {
       const isPlatform = [...reached].some((name) => name.startsWith('node:'))
       expect([entry, isPlatform]).toEqual([
         entry,
-        ['./node', './pkcs11', './internal/native-points', './internal/new-key'].includes(entry),
+        /\/(?:node|pkcs11|native-points|new-key)$/.test(entry),
       ])
     }
   })

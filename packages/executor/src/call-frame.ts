@@ -3,20 +3,9 @@
  * (protocol/contract-creation §2, protocol/execution §3, §7, protocol/native-contracts §5, protocol/execution §16).
  * @module
  */
-import {
-  assert,
-  concatBytes,
-  EMPTY_BYTES,
-  fromHex,
-  bigIntToBytes,
-  toHex,
-} from '@bcos-ts/common/internal'
+import { assert, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
-  type CryptoSuite,
-  encodeBytes,
-  encodeInteger,
-  encodeList,
   type LogEntry,
   SystemTableName,
   TransactionStatus as Status,
@@ -33,6 +22,7 @@ import type {
   VmStatus,
   VmTransactionContext,
 } from '@bcos-ts/protocol/internal/ports'
+import { newAddress } from './new-address.ts'
 import { runPrecompiled } from './ownership.ts'
 import { type Mark, Substate } from './substate.ts'
 import { errorOutput, noteOfNativeCall, type World } from './world.ts'
@@ -448,21 +438,6 @@ export class CallFrames implements VmHost {
     this.#world.tracer?.destroy?.(address, beneficiary, 0n)
     this.substate.destroy(address)
   }
-}
-
-/** The address of a contract that CREATE or CREATE2 creates (protocol/contract-creation §1). */
-export function newAddress(message: VmMessage, nonce: bigint, suite: CryptoSuite): Address {
-  const sender = fromHex(message.sender)
-  const preimage =
-    message.salt === undefined
-      ? encodeList([encodeBytes(sender), encodeInteger(nonce)])
-      : concatBytes(
-          Uint8Array.of(0xff),
-          sender,
-          bigIntToBytes(message.salt, 32),
-          suite.hash(message.data),
-        )
-  return toHex(suite.hash(preimage).subarray(12))
 }
 
 /**

@@ -24,7 +24,7 @@ const built = (name: string): string => new URL(`../../${name}.js`, import.meta.
 const PROGRAM = `
   import { serveThread } from '${built('common/dist/threads')}'
   import { standardSuite as suite } from '${built('crypto/dist/index')}'
-  import { indexFolder, serveIndexThread } from '${built('indexer/dist/index')}'
+  import { indexFolder, serveIndexThread } from '${built('indexer/dist/internal')}'
   await serveThread(async (path, owner) => {
     const index = await serveIndexThread({ place: indexFolder(path), suite }, owner)
     return { ...index, address: (filter) => filter.address === 'end' ? process.exit(1) : index.address(filter) }

@@ -31,7 +31,7 @@ const OF_OTHERS = [
   // Malformed requests of programs
   /^(?:cursor|body|owner): |idempotency.key|^the body |^the path is not|the query has it twice|route|^a statement only reads/i,
   /^this needs a role|^only the web console of an organisation|^the request is not known|^the group has no such (?:batch|operation)/,
-  /^this key belongs to a row|must be ROLE=COLUMN/,
+  /^this key belongs to a row|^keys of this form belong|must be ROLE=COLUMN/,
   // Evidence, which the pages get from the console
   /^no block of this group has|^the transaction does not show exactly one/,
   // Votes, assets, accounts and links, which administrators manage
