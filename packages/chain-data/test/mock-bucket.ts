@@ -65,14 +65,12 @@ export class MockBucket {
   }
 
   #list(query: URLSearchParams): Answer {
-    const [tag, keys = []] = query.has('versions')
-      ? ['Version', this.versions]
-      : ['Contents', this.objects.keys()]
+    const [root, tag, keys = []] = query.has('versions')
+      ? ['ListVersionsResult', 'Version', this.versions]
+      : ['ListBucketResult', 'Contents', this.objects.keys()]
     const found = [...keys].filter((key) => key.startsWith(query.get('prefix') ?? ''))
-    return [
-      200,
-      found.map((key) => `<${tag}><Key>${key}</Key><VersionId>1</VersionId></${tag}>`).join(''),
-    ]
+    const items = found.map((key) => `<${tag}><Key>${key}</Key><VersionId>1</VersionId></${tag}>`)
+    return [200, `<${root}>${items.join('')}</${root}>`]
   }
 
   #read(key: string, range = ''): Answer {
