@@ -11,7 +11,8 @@ export type Manual = ReadonlyMap<string, string>
 
 const PAGE = /^(?:docs\/(?!adr\/).*|README|SECURITY|packages\/[^/]+\/README|examples\/.*)\.md$/
 const EXAMPLE = /^examples\/.*\.(?:[cm]?[jt]s|tsx)$/
-const CODE = /```[^]*?```|`[^`\n]+`/g
+/** A block, a span, or the hidden start of a program. */
+const CODE = /```[^]*?```|`[^`\n]+`|<!-- before[^]*?-->/g
 
 const isInManual = (path: string): boolean => PAGE.test(path) || EXAMPLE.test(path)
 

@@ -16,7 +16,7 @@
  * ```
  * @module
  */
-export { agentClient, controlClient } from './control/client.ts'
+export { controlClient as agentClient, controlClient } from './control/client.ts'
 export type { AllianceControl } from './control/control.ts'
 export type { Inbox, InboxAnswer, InboxItem, InboxOutcome, VoteCount } from './inbox/item.ts'
-export { decodeInvitation, qrCodeOf } from './invitation.ts'
+export { decodeInvitation, encodeInvitation, qrCodeOf } from './invitation.ts'

@@ -49,7 +49,6 @@ export {
   RefusedError,
   UntrustedError,
 } from './errors.ts'
-export { encodeInvitation } from './invitation.ts'
 export { applyAll } from './log/apply.ts'
 export type {
   Approvals,

@@ -210,7 +210,7 @@ it('shows that a group lacks the next node of a member, until its chain has the 
   const { log, c } = all
   const listInLog = () => consentOf(log.state).nodeLists.get(c.id)?.text
   const lacking = async (nodeLists: string | undefined) =>
-    (await all.at(c, { ...all.chain(), nodeLists }).view()).consent?.groupsWithoutNode
+    (await all.at(c, { ...all.chain(), nodeLists }).view()).consent.groupsWithoutNode
   const [old, { place }] = [listInLog(), c.organisation]
   expect(await lacking(old)).toEqual([])
   log.post(c, { kind: 'revoke', nodeId: place.nodeId })

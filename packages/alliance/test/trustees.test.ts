@@ -161,7 +161,7 @@ describe('a member without a recovery file', () => {
 
   it('needs none where no vote can replace it', async () => {
     const all = await started({ approvals: 1 })
-    expect((await all.at(all.b).view()).consent?.trustee).toBeUndefined()
+    expect((await all.at(all.b).view()).consent.trustee).toBeUndefined()
   })
 })
 

@@ -10,11 +10,9 @@ const CHECK = 'consent to a new root key'
 /** `ownKey` is the recovery key in the present recovery file of the organisation. */
 export function checkConsent(
   folder: string,
-  consent: ConsentView | undefined,
+  consent: ConsentView,
   ownKey: string | undefined,
 ): Finding {
-  if (consent === undefined)
-    return warning(CHECK, 'the agent runs an earlier release', 'Restart node and agent.')
   const problem = problemOfRules(consent) ?? problemOfMandate(folder, consent, ownKey)
   if (problem !== undefined) return problem
   if (consent.isBeingReplaced === true)

@@ -21,7 +21,7 @@ export async function openKeys(
   assertUsable(files)
   const node = { ...files.node, tokenKey: tokenKeyOf(files.node.key) }
   if (node.tokenKey?.curve === 'secp256k1') {
-    logger.warn('The key is in a PKCS#11 token: C++ nodes and older releases refuse this node')
+    logger.warn('The key is in a PKCS#11 token: C++ nodes refuse this node')
   }
   const channel = files.channel === files.node ? node : files.channel
   return { files: { ...files, node, channel }, encryption }

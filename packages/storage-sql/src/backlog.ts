@@ -20,7 +20,7 @@ export interface PostponedTable {
 
 /** The work of one transaction. */
 export interface BacklogPortion {
-  /** The last block when it was written. An earlier release may have added blocks and records since. */
+  /** The last block when it was written. The database can have later blocks and records. */
   readonly block: number
   readonly tables: readonly PostponedTable[]
 }

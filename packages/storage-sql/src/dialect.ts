@@ -49,7 +49,7 @@ export interface Column {
   readonly sql: string
   readonly holds: 'bytes' | 'utf8' | 'ascii'
   readonly bytesMax: number
-  /** Bytes as text with the prefix `0x`, as in databases of older releases. */
+  /** Whether the column holds bytes as text with the prefix `0x`. */
   readonly isHex: boolean
 }
 

@@ -17,7 +17,7 @@ const TABLES_PER_QUERY = 500
 /** No server takes more, and longer statements could exceed its packets. */
 const COLUMNS_MAX = 1600
 const IMPLICIT: ReadonlySet<string> = new Set(['_id_', '_num_', '_status_', '_hash_'])
-/** Tables whose text columns contain hexadecimal digits in databases of older releases. */
+/** Tables whose columns hold bytes as hexadecimal digits, if a stored database has them as text. */
 const BLOCK_DATA: ReadonlySet<string> = new Set([Name.hashToBlock, Name.blockToNonces])
 
 /** The rows of a table in the catalogue. */

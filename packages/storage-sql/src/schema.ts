@@ -57,7 +57,7 @@ export async function createTables(
   }
 }
 
-/** Creates the system tables, and gives the tables of earlier releases and of C++ nodes what they lack. */
+/** Creates the system tables, and adds what existing tables lack, also those of C++ nodes. */
 export async function prepareTables(parts: SchemaParts): Promise<void> {
   const { tables, traits, writer, rules, events, assertLease } = parts
   const { dialect } = tables

@@ -16,6 +16,16 @@ const VIEW: AllianceView = {
   requests: [],
   invitations: [],
   groups: [],
+  consent: {
+    recoveryKey: undefined,
+    trustee: undefined,
+    waiting: undefined,
+    isNewKey: false,
+    formerRecoveryKey: undefined,
+    obstacle: undefined,
+    groupsWithoutRule: [],
+    groupsBehind: [],
+  },
 }
 
 const calls: unknown[] = []

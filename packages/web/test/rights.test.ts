@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { agentClient, type AllianceControl } from '@bcos-ts/alliance'
+import { controlClient, type AllianceControl } from '@bcos-ts/alliance'
 import { methods } from '@bcos-ts/rpc/internal'
 import {
   type HttpListener,
@@ -24,7 +24,7 @@ const ADMINISTRATORS = 'administrator'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-rights-'))
 const cookies = new Map([['stranger', '']])
-const agentMethods = Object.keys(agentClient({ url: '', token: '', noAnswer: () => new Error() }))
+const agentMethods = Object.keys(controlClient({ url: '', token: '', noAnswer: () => new Error() }))
 const agentCalls = new Map<string, unknown>()
 const agent = Object.fromEntries(
   agentMethods.map((name) => [name, async (input = {}) => void agentCalls.set(name, input)]),

@@ -15,11 +15,6 @@ export interface ControlTarget {
 
 /** Creates a client for a running agent's control interface. Its methods rethrow the agent's errors. */
 export function controlClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
-  return agentClient({ url, token, noAnswer })
-}
-
-/** Creates a client as {@link controlClient} does, typed so that all methods are present. */
-export function agentClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
   return controlOf(async (method, input = {}) => {
     const target = { url: `${url}/${method}`, authorization: `Bearer ${token}` }
     const { status, body } = await callLoopback(target, input).catch((error: unknown) => {

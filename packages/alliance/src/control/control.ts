@@ -73,9 +73,8 @@ export interface Holdings {
   readonly items: readonly Holding[]
   /**
    * The accounts opened in hidden assets. Their balances are encrypted, and may be zero. `token` is the asset's name.
-   * An agent of an earlier release omits this list.
    */
-  readonly hidden?: readonly Omit<Holding, 'amount'>[]
+  readonly hidden: readonly Omit<Holding, 'amount'>[]
   /** Names of the groups whose index has not answered. */
   readonly unknown: readonly string[]
 }

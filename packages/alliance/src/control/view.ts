@@ -188,8 +188,8 @@ export interface AllianceView {
   readonly groups: readonly GroupView[]
   /** Group 1, which contains the log. */
   readonly ledger?: RunningView
-  /** The organisation's recovery key and trustee. Agents before revision 8 omit it. */
-  readonly consent?: ConsentView
+  /** The organisation's recovery key and trustee. */
+  readonly consent: ConsentView
 }
 
 export type ListsView = Pick<

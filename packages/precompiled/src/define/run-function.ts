@@ -3,6 +3,7 @@
  * receipts: never change a released one.
  * @module
  */
+import { assert } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { assertGas, assertSynchronous } from '../custom/check-values.ts'
@@ -81,8 +82,7 @@ export function definedFunction(
     charges: [],
     criticalFields: criticalFields && (([data]) => keysOf(data)),
     run(given, [data]) {
-      // An earlier release ignores `abi`, and passes no data.
-      if (!(data instanceof Uint8Array)) refuse(`${place} needs a later release of the node`)
+      assert(data instanceof Uint8Array, 'a function with an ABI gets its data')
       const frame = withWorkLimit(given)
       let isRunning = true
       const toRead = (): NativeFrame => {

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { agentClient, type AllianceControl, NoAgentError } from '@bcos-ts/alliance/internal'
+import { controlClient, type AllianceControl, NoAgentError } from '@bcos-ts/alliance/internal'
 import type { ControlAddress } from '@bcos-ts/alliance/internal/agent'
 import { filesOf, readJson } from './settings.ts'
 
@@ -8,7 +8,7 @@ export function connectAgent(folder: string): AllianceControl {
   const { control } = filesOf(folder)
   if (!existsSync(control) || readFileSync(control, 'utf8') === '') throw new NoAgentError(folder)
   const { port, token } = readJson<ControlAddress>(control)
-  return agentClient({
+  return controlClient({
     url: `http://127.0.0.1:${port}`,
     token,
     noAnswer: (cause) => new NoAgentError(folder, cause),

@@ -2,7 +2,7 @@
  * The commands with which a member consents to its new root key, and changes its recovery key or its trustee.
  * @module
  */
-import { type AllianceView, type ConsentView, RefusedError } from '@bcos-ts/alliance/internal'
+import { type AllianceView, type ConsentView } from '@bcos-ts/alliance/internal'
 import { isBcosError } from '@bcos-ts/common'
 import { decodeMandate } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/internal/organisation'
@@ -28,7 +28,7 @@ export async function consentToNewKey(
     (view) => view.problem !== undefined && report({ ...view, phrase: undefined }),
   )
   terminal.clearStatus()
-  if (consent?.isNewKey !== true) {
+  if (consent.isNewKey !== true) {
     if (named !== undefined && phase !== 'declined')
       throw new UsageError(
         '--former-recovery-file',
@@ -119,14 +119,14 @@ async function signChange(
 ): Promise<ConsentView> {
   const control = connectAgent(folder)
   const { recoveryKeyOf } = await import('@bcos-ts/recovery/internal')
-  const { recoveryKey } = consentIn(await control.view())
+  const { recoveryKey } = (await control.view()).consent
   const keepsRecoveryKey = file !== undefined && recoveryKeyOf(file.keys.file) === recoveryKey
   await control.proposeMandate({ trustee, keepsRecoveryKey })
-  const consent = consentIn(await control.view())
+  const consent = (await control.view()).consent
   // The thief of the root key can have asked for a trustee, so the recovery key signs only one that this command names.
   if (trustee !== undefined || consent.waiting?.newTrustee === undefined)
     await signWith(file, { folder, consent }, terminal)
-  return consentIn(await control.view())
+  return (await control.view()).consent
 }
 
 /** Also says what the change still waits for. */
@@ -146,11 +146,6 @@ export async function completeTrusteeAnswer(
   const consent = await signChange({ folder, trustee, file }, output)
   printMandate(output, consent)
   return consent.waiting === undefined || (trustee !== '' && consent.waiting.hasConsent)
-}
-
-function consentIn({ consent }: AllianceView): ConsentView {
-  if (consent !== undefined) return consent
-  throw new RefusedError('the agent runs an earlier release; restart it')
 }
 
 const keyText = (key: string | undefined): string => (key === undefined ? 'none' : `0x${key}`)
@@ -256,7 +251,7 @@ async function openFileInForce(
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
   const given = { folder, formerRecoveryFile: recoveryFile, passphraseFile, encoding }
-  const { recoveryKey } = consentIn(view)
+  const { recoveryKey } = view.consent
   const named = await openNamedFile(given, view.self, terminal)
   return (
     named ?? (recoveryKey === undefined ? undefined : openFoundFile(given, recoveryKey, terminal))
@@ -272,7 +267,7 @@ async function changeTrustee(
   if (name === '' || (name !== undefined && none === true))
     throw new UsageError('member', 'name either a member or --none')
   const view = await connectAgent(folder).view()
-  const [trustee, consent] = [none === true ? '' : name, consentIn(view)]
+  const [trustee, consent] = [none === true ? '' : name, view.consent]
   if ((trustee ?? recoveryFile ?? passphraseFile) !== undefined) {
     const file = await openFileInForce(flags, view, terminal)
     return changeMandate({ folder, trustee, file }, terminal)

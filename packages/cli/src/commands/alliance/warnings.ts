@@ -95,23 +95,22 @@ export async function warnOfAssets(
     const rows = items.map(({ group, account, token, amount }) => [group, account, token, amount])
     terminal.say(tableOf(terminal, ['group', 'account', 'token', 'smallest units'], rows))
   }
-  const { hidden } = found
-  const hasHidden = warnOfHiddenAssets(terminal, hidden?.filter(isConcerned))
-  terminal.say(uncheckedText(unknown, hidden !== undefined))
+  const hasHidden = warnOfHiddenAssets(terminal, found.hidden.filter(isConcerned))
+  terminal.say(uncheckedText(unknown))
   return items.length > 0 || hasHidden
 }
 
-function uncheckedText(groups: readonly string[], knowsHidden: boolean): string {
+function uncheckedText(groups: readonly string[]): string {
   const others =
     groups.length === 0 ? '' : `, and ${groups.join(', ')}, where no index has answered`
-  return `Not checked: ${knowsHidden ? '' : 'hidden assets, '}claims in contracts${others}.`
+  return `Not checked: claims in contracts${others}.`
 }
 
 function warnOfHiddenAssets(
   terminal: Terminal,
-  hidden: readonly Omit<Holding, 'amount'>[] | undefined,
+  hidden: readonly Omit<Holding, 'amount'>[],
 ): boolean {
-  if (hidden === undefined || hidden.length === 0) return false
+  if (hidden.length === 0) return false
   terminal.say(
     'Warning: hidden money in these assets cannot move while its account may not write. Check it with getHiddenBalance:',
   )

@@ -131,7 +131,7 @@ async function reportTrustee(
   const isOpen = outcome.status === 'counted'
   const isFine = !isOpen || (await session.signTrustee(key ?? '', tell))
   if (!isOpen) tell(isApproved ? `${name} is your trustee.` : `${name} is not your trustee.`)
-  const isRemoved = !isApproved && (await control.view()).consent?.trustee === undefined
+  const isRemoved = !isApproved && (await control.view()).consent.trustee === undefined
   if (isJson)
     terminal.print(JSON.stringify(isRemoved ? { ...outcome, status: 'declined' } : outcome))
   return isFine

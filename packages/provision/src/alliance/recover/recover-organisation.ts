@@ -328,7 +328,7 @@ async function untilInGroups(
     try {
       const view = await connectAgent(folder).view()
       reason = reasonToWait(view, revoked)
-      const group = view.consent?.groupsWithoutNode?.[0]
+      const group = view.consent.groupsWithoutNode?.[0]
       if (reason === undefined && group !== undefined) {
         listingUntilMs ??= clock.nowMs() + LISTING_MS
         if (clock.nowMs() < listingUntilMs) reason = `group ${group} lists the node for documents`
