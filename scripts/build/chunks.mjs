@@ -66,8 +66,11 @@ function nameChunks(src, modules, entries) {
 export async function chunksOf(folder) {
   const [src, sources] = [join(folder, 'src'), sourcesIn(folder)]
   const files = sources.map((path) => join(src, path))
-  const entryFiles = Object.values(readJson(join(folder, 'package.json')).exports)
-    .flatMap((entry) => entry['@bcos-ts/source'] ?? [])
+  const { exports } = readJson(join(folder, 'package.json'))
+  // A public entry shares the chunks of its internal one. Separate chunks would slow every start, which loads both.
+  const entryFiles = Object.entries(exports)
+    .filter(([path]) => !(`./internal${path.slice(1)}` in exports))
+    .flatMap(([, entry]) => entry['@bcos-ts/source'] ?? [])
     .map((path) => join(folder, path))
   let names
   const chunkOf = (file, graph) => {
