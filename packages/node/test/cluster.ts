@@ -89,11 +89,23 @@ export class ClusterNode {
     return toHex(this.running.service.group(groupId)?.chain.hashOf(number) ?? new Uint8Array(0))
   }
 
-  /** A transaction of a signer that nobody knows; each has a nonce of its own. */
+  /** Gives a new transaction to the pool of a group on the main thread. */
   submit(groupId: number, to: string, data: Uint8Array): ImportResult {
+    const transaction = this.#sign(groupId, to, data)
+    return this.running.service.group(groupId)!.pool.submit(transaction)
+  }
+
+  /** The same for a group on any thread. */
+  async submitAtEntrance(groupId: number, to: string, data: Uint8Array): Promise<void> {
+    const transaction = this.#sign(groupId, to, data)
+    await this.running.entrance(groupId)!.submit([{ transaction }])
+  }
+
+  /** A transaction of a signer that nobody knows; each has a nonce of its own. */
+  #sign(groupId: number, to: string, data: Uint8Array): ReturnType<typeof signTransaction> {
     const group = this.running.service.group(groupId)
     if (group === undefined) throw new Error(`group ${groupId} does not run`)
-    const signed = signTransaction(
+    return signTransaction(
       {
         nonce: BigInt(`0x${toHex(systemRandom.bytes(16))}`),
         gasPrice: 1n,
@@ -109,7 +121,6 @@ export class ClusterNode {
       SIGNER,
       suites.standard,
     )
-    return group.pool.submit(signed)
   }
 
   submitRaw(groupId: number, raw: string): ImportResult {

@@ -29,7 +29,7 @@ it.each([
   const { service } = first!.running
   expect(service.group(1)?.consensus.type).toBe(row.engine)
   expect(healthOf(service).groups[0]?.stall).toBeUndefined()
-  first!.submit(1, TRANSFER, new Uint8Array(4))
+  await first!.submitAtEntrance(1, TRANSFER, new Uint8Array(4))
   await expect
     .poll(() => healthOf(service))
     .toMatchObject({ isReady: false, groups: [{ block: 0, stall: { cause: 'quorum' } }] })
@@ -48,7 +48,7 @@ it('a group whose own thread is blocked reports a stall until its block comes', 
   const node = cluster.nodes[0]!
   const gate = join(node.folder, 'gate')
   const health = () => healthOf(node.running.service)
-  node.submit(1, TROUBLE, troubleCall('waitFor', gate))
+  await node.submitAtEntrance(1, TROUBLE, troubleCall('waitFor', gate))
   await expect.poll(health).toMatchObject({ groups: [{ stall: { cause: 'leader' } }] })
   writeFileSync(gate, '')
   await expect.poll(health).toMatchObject({ isReady: true, groups: [{ block: 1 }] })

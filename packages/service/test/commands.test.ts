@@ -119,14 +119,15 @@ describe('a list', { concurrent: false }, () => {
     expect(await received()).toBe(25.5)
     const rent = '\u00B7\u00BF\u00D7\u00E2;$10,00;BANK-B\r\n'
     const changed = Buffer.from(`Memo;Amount;Payee\r\n7;5,50;bank-b\r\n${rent.repeat(3)}`, 'latin1')
-    const { text } = await payList(changed)
+    const encoding = 'gbk'
+    const { text } = await payList(changed, { encoding })
     expect(text).toMatch(/^Line 2, 5.50 usd to bank-b, was paid on 2\d{3}-/)
     expect(text).toContain('4 rows: 1 paid, 3 paid before.')
     expect(await received()).toBe(10)
-    const asked = await payList(changed, { batch: 'February' })
+    const asked = await payList(changed, { encoding, batch: 'February' })
     expect(await received()).toBe(0)
     const [, batch] = /--batch (\d{4}-\S+\d)/.exec(asked.text) ?? []
-    for (let round = 0; round < 2; round++) await payList(changed, { batch })
+    for (let round = 0; round < 2; round++) await payList(changed, { encoding, batch })
     expect(await received()).toBe(35.5)
   })
 
