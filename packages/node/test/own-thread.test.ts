@@ -37,7 +37,7 @@ describe('a node with two groups on their own threads', () => {
 
   async function mine(groupId: number): Promise<void> {
     const next = node!.heightOf(groupId) + 1
-    node!.submit(groupId, DAG_TRANSFER, utf8('\0\0\0\0'))
+    await node!.submitAtEntrance(groupId, DAG_TRANSFER, utf8('\0\0\0\0'))
     await cluster.allReach(groupId, next)
   }
 

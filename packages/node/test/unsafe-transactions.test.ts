@@ -155,7 +155,9 @@ async function start(type: string, size: number, setting: string) {
     return signTransaction({ ...fields, to, data }, by, suite)
   }
   const submit = (one: Transaction): Promise<SubmissionOutcome> =>
-    new Promise((resolve) => void nodes[0]!.running.service.group(1)!.pool.submit(one, resolve))
+    new Promise(
+      (onOutcome) => void nodes[0]!.running.entrance(1)!.submit([{ transaction: one, onOutcome }]),
+    )
   const [created] = await Promise.all([
     submit(signed(undefined, deployer(`${WRITE} ${CREATE}`))),
     submit(signed(PERMISSION, RESTRICT)),

@@ -213,6 +213,8 @@ it('casts a vote of the member only after two people of the rule have allowed it
     }),
     decide: async (answer: unknown) => void cast.push(answer),
     accounts: async () => [],
+    register: async () => [],
+    ownerToAccept: async () => ({}),
     directory: async () => ({
       groups: [],
       organisations: [{ isSelf: true, accounts: [{ address: stolen, group: 2, label: 'main' }] }],
