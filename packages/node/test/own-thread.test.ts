@@ -43,7 +43,7 @@ describe('a node with two groups on their own threads', () => {
 
   it('makes blocks in one while the other executes an expensive contract', async () => {
     const gate = join(folder, 'gate')
-    node.submit(2, TROUBLE, troubleCall('waitFor', gate))
+    await node.submitAtEntrance(2, TROUBLE, troubleCall('waitFor', gate))
     for (let i = 0; i < 3; i++) await mine(1)
     expect(await node.result('getBlockNumber', 1)).toBe('0x3')
     expect(node.heightOf(2)).toBe(0)
@@ -60,7 +60,7 @@ describe('a node with two groups on their own threads', () => {
     let health: Health | undefined
     node.running.service.onGroupChange(() => (health ??= healthOf(node.running.service, 2)))
     const file = join(folder, 'ended')
-    node.submit(2, TROUBLE, troubleCall('endThread', file))
+    await node.submitAtEntrance(2, TROUBLE, troubleCall('endThread', file))
     await until('the thread has ended', () => existsSync(file))
     await until('group 2 is closed', () => changes.length > 0)
     expect(health).toMatchObject({
