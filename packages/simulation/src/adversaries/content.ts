@@ -20,9 +20,13 @@ function smuggling(
   host: PbftHost,
   extra: (honest: readonly Transaction[]) => Transaction | undefined,
 ): PbftHost {
-  const { pool } = host
+  const { pool, executor } = host
   return {
     ...host,
+    // With a limit of work, the adversary would refuse its own block instead of proposing it.
+    executor: {
+      execute: (block, options) => executor.execute(block, { ...options, isWorkLimited: false }),
+    },
     pool: {
       get: (hash) => pool.get(hash),
       import: (transaction, from) => pool.import(transaction, from),
