@@ -21,8 +21,6 @@ const LISTS = [
   utf8('sep=;\nMarch;2026-03-31\nPayee name;Amount (CNY);Note\nbank-b;1.250,50;="007"\n'),
   utf8('bank-b,12.50,cny,"two\nlines"\nbank-c,3\n'),
   Buffer.from('\uFEFF收款人\t金额（元）\t备注\n乙银行\t￥１２．５０\t货款\n', 'utf16le'),
-  // 成员,金额 in GBK.
-  concatBytes(fromHex('b3c9d4b12cbdf0b6ee'), utf8('\nbank-b,5\n')),
 ]
 
 const RECOVERY_FILES = ['standard', 'guomi'].map((suite) =>
@@ -54,6 +52,14 @@ export const MEMBER_PARSERS: readonly Parser[] = [
     slowMs: 2500,
     read: (bytes) =>
       readList('list.csv', bytes).rows.map((row) => typedUnits(row.amount, CNY, 'amount')),
+  },
+  {
+    name: 'payment list in GBK',
+    kind: 'ini',
+    // 成员,金额
+    samples: [concatBytes(fromHex('b3c9d4b12cbdf0b6ee'), utf8('\nbank-b,5\n'))],
+    slowMs: 2500,
+    read: (bytes) => readList('list.csv', bytes, { encoding: 'gbk' }),
   },
   {
     name: 'typed amount',
