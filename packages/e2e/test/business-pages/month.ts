@@ -207,16 +207,18 @@ export async function chooseColumns(month: Month): Promise<void> {
 export async function chooseEncoding(month: Month): Promise<void> {
   const { clerk } = month.people
   const inGbk = Buffer.from('supplier,12.5,cny,\u00B7\u00BF\u00D7\u00E2\n', 'latin1')
+  // The folded menus for columns show the first row too.
+  const rows = month.panel(clerk, ['The rows as they were read', '读取到的各行'])
   await month.openLists()
   await month.choose('rent.csv', inGbk)
   await month.sees(clerk, ['This file is not UTF-8 text', '此文件不是 UTF-8 编码的文本'])
   await clerk.locator('[name=encoding]').selectOption('gbk')
   await month.press(clerk, ['Check again', '重新检查'])
-  await sees(clerk, '房租')
+  await sees(rows, '房租')
 
   await clerk.reload()
   await month.choose('next rent.csv', inGbk)
-  await sees(clerk, '房租')
+  await sees(rows, '房租')
   await month.choose('other.csv', 'supplier,12.5,cny,房租\n')
   await month.sees(clerk, ['does not fit this file', '所选的字符编码与此文件不符'])
   await clerk.locator('[name=encoding]').selectOption('utf-8')
