@@ -110,7 +110,7 @@ export class Alliance {
   }
 
   async shown() {
-    return (await this.at(this.c).view()).consent!
+    return (await this.at(this.c).view()).consent
   }
 
   async doctor(actual?: ActualRoles, one = this.c): Promise<string> {

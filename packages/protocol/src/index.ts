@@ -14,7 +14,14 @@ export {
   hashHeader,
 } from './codec/block.ts'
 export { decodeReceipt, encodeReceipt, hashReceipt } from './codec/receipt.ts'
-export { decodeList, decodeSequence, RlpList } from './codec/rlp.ts'
+export {
+  decodeList,
+  decodeSequence,
+  encodeBytes,
+  encodeInteger,
+  encodeList,
+  RlpList,
+} from './codec/rlp.ts'
 export { RlpWriter } from './codec/rlp-writer.ts'
 export { decodeTransactionList, splitTransactionList } from './codec/transaction-list.ts'
 export {

@@ -19,7 +19,7 @@ export {
   rightsKey,
 } from './closed-group.ts'
 export { decodeSignatures, encodeHeader, encodeSignatures } from './codec/block.ts'
-export { encodeBytes, encodeHexList, encodeInteger, encodeList, wrapList } from './codec/rlp.ts'
+export { encodeHexList, wrapList } from './codec/rlp.ts'
 export { countTransactionList, encodeTransactionList } from './codec/transaction-list.ts'
 export { InvalidGenesisError, NewerDataError } from './errors.ts'
 export {

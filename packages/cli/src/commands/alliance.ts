@@ -356,9 +356,7 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
         printPlaces(terminal, folder, readSettings(folder))
         if (groups.some(({ isWaitingForSelf }) => isWaitingForSelf))
           terminal.print(`Next, run: bcos-ts approve${folderHint(folder)}`)
-        return consent.isNewKey === true
-          ? afterNewRootKey({ terminal, clock }, flags, former)
-          : EXIT_OK
+        return consent.isNewKey ? afterNewRootKey({ terminal, clock }, flags, former) : EXIT_OK
       }),
     )
 }

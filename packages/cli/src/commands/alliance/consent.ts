@@ -28,7 +28,7 @@ export async function consentToNewKey(
     (view) => view.problem !== undefined && report({ ...view, phrase: undefined }),
   )
   terminal.clearStatus()
-  if (consent.isNewKey !== true) {
+  if (!consent.isNewKey) {
     if (named !== undefined && phase !== 'declined')
       throw new UsageError(
         '--former-recovery-file',
