@@ -1,5 +1,5 @@
 # The command bcos-ts, for the nodes of `bcos-ts build-chain -d`: docker build -t bcos-ts .
-ARG BASE=node:24-bookworm-slim
+ARG BASE=node:26-bookworm-slim
 
 FROM ${BASE} AS build
 WORKDIR /source

@@ -23,21 +23,6 @@ const excluded = ['**/node_modules/**', ...(selection?.leftOut ?? [])]
 const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
 
-/**
- * Node.js 20 would spend a quarter of a run on optimising code that a test soon leaves. Later releases have a cheaper
- * compiler for such code, and lack the first option. Benchmarks keep the defaults.
- */
-const LATE_OPTIMISATION =
-  isBuilt && process.version.startsWith('v20.')
-    ? [
-        '--interrupt-budget=200000',
-        '--wasm-tiering-budget=50000000',
-        '--max-inlined-bytecode-size-cumulative=300',
-        '--no-flush-bytecode',
-        '--wasm-lazy-validation',
-      ]
-    : []
-
 /** All cores are busy, so further threads of the collector only add work. A larger young generation saves collections. */
 const COLLECTOR = [
   '--max-semi-space-size=64',
@@ -134,12 +119,8 @@ export default defineConfig({
     // One more than two cores, because tests with processes often wait.
     maxWorkers: 3,
     sequence: { sequencer: SlowestFirst },
-    execArgv: [...COLLECTOR, ...LATE_OPTIMISATION],
-    setupFiles: [
-      'scripts/test-run/equal-bytes.ts',
-      'scripts/test-run/async-hooks.ts',
-      'packages/common/test/property-seed.ts',
-    ],
+    execArgv: COLLECTOR,
+    setupFiles: ['scripts/test-run/equal-bytes.ts', 'packages/common/test/property-seed.ts'],
     // `start.sh` would give up on a node after 30 s, which a busy machine can need.
     env: { BCOS_TS_START_SECONDS: String(HANG_MS / 1000) },
     // These limits only end a test that hangs. A wait ends first, because it can say what it has waited for.

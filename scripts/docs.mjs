@@ -4,7 +4,6 @@ import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
 const SITE = join(ROOT, 'site')
 const node = (...args) => run(process.execPath, args)
-const script = (...args) => node('--import', 'tsx', ...args)
 
 function step(what, perform) {
   console.log(`${what} …`)
@@ -16,7 +15,7 @@ function step(what, perform) {
 
 ensureBuilt()
 step('Installing the generator', () => pnpm(['install', '--frozen-lockfile'], { cwd: SITE }))
-step('Collecting the pages', () => script('scripts/site/write-pages.ts'))
+step('Collecting the pages', () => node('scripts/site/write-pages.ts'))
 step('Building the site', () => node('site/node_modules/vitepress/bin/vitepress.js', 'build', SITE))
-step('Writing the API reference', () => script('scripts/write-api-reference.ts'))
+step('Writing the API reference', () => node('scripts/write-api-reference.ts'))
 console.log('The site is in site/dist. `npm run docs:serve` shows it.')

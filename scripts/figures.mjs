@@ -2,6 +2,5 @@
 import { ensureBuilt } from './workspace.mjs'
 
 ensureBuilt()
-// The loader exists only after the installation.
-await import('tsx')
+// Its imports exist only after the installation.
 await import('./figures/main.ts')

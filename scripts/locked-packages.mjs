@@ -26,8 +26,11 @@ const DATA_PACKAGES = new Set(['@scure/bip39'])
 
 function readLockFile() {
   // The parser exists only after the installation.
-  const { parse } = createRequire(join(ROOT, 'tools', 'package.json'))('yaml')
-  return parse(readFileSync(join(ROOT, 'pnpm-lock.yaml'), 'utf8'))
+  const { parseAllDocuments } = createRequire(join(ROOT, 'tools', 'package.json'))('yaml')
+  // The first document of the file locks pnpm itself.
+  return parseAllDocuments(readFileSync(join(ROOT, 'pnpm-lock.yaml'), 'utf8'))
+    .at(-1)
+    .toJS()
 }
 
 /** A reference is `VERSION`, or `NAME@VERSION` for an alias. Its peers follow in brackets. */

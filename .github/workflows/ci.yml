@@ -19,16 +19,11 @@ concurrency:
 
 jobs:
   readme:
-    name: npm start and npm test on ${{ matrix.os }} with Node.js ${{ matrix.node }}
+    name: npm start and npm test on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: ubuntu-latest, node: '20.19' }
-          - { os: ubuntu-latest, node: '24' }
-          - { os: ubuntu-latest, node: '26' }
-          - { os: macos-latest, node: '24' }
-          - { os: windows-latest, node: '24' }
+        os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -37,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
           package-manager-cache: false
       # PowerShell would drop the two hyphens without the quotes.
       - run: npm start '--' --once
@@ -64,7 +59,7 @@ jobs:
     timeout-minutes: 45
     # .ci/run installs Debian packages, so it needs Debian and root. This image has both.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Tests kill processes, which an init process must reap. Chromium needs more shared memory than the default.
       # Tests mount small disks and create network namespaces.
       options: --init --shm-size=1g --cap-add=SYS_ADMIN --cap-add=NET_ADMIN --security-opt=apparmor=unconfined
@@ -109,7 +104,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: '24'
+          node-version-file: .nvmrc
           package-manager-cache: false
       # It installs and builds.
       - run: npm start -- --once

@@ -25,8 +25,8 @@ const TOOLS = Object.fromEntries(
 
 const STRICT: ts.CompilerOptions = {
   module: ts.ModuleKind.NodeNext,
-  target: ts.ScriptTarget.ES2023,
-  lib: ['lib.es2023.d.ts'],
+  target: ts.ScriptTarget.ES2025,
+  lib: ['lib.es2025.d.ts'],
   types: ['node'],
   strict: true,
   exactOptionalPropertyTypes: true,

@@ -5,9 +5,9 @@ import ts from 'typescript'
 import type { PublicModule } from './modules.ts'
 
 const OPTIONS: ts.CompilerOptions = {
-  target: ts.ScriptTarget.ES2022,
+  target: ts.ScriptTarget.ES2025,
   module: ts.ModuleKind.ESNext,
-  lib: ['lib.es2023.d.ts'],
+  lib: ['lib.es2025.d.ts'],
   types: [],
   strict: true,
   exactOptionalPropertyTypes: true,
@@ -31,7 +31,7 @@ export function sourceProgram(
     ...ts.createCompilerHost(OPTIONS),
     getSourceFile: (path) =>
       ts.createSourceFile(path, read(path), {
-        languageVersion: ts.ScriptTarget.ES2022,
+        languageVersion: ts.ScriptTarget.ES2025,
         jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
       }),
     resolveModuleNameLiterals: (specifiers, from) =>

@@ -83,7 +83,7 @@ export async function chunksOf(folder) {
     input: Object.fromEntries(sources.map((path, at) => [stemOf(path), files[at]])),
     platform: 'node',
     tsconfig: false,
-    transform: { target: 'es2022' },
+    transform: { target: 'es2025' },
     external: (id) => !isAbsolute(id) && !id.startsWith('.'),
     treeshake: { moduleSideEffects: 'no-external' },
     preserveEntrySignatures: 'allow-extension',

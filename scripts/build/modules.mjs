@@ -5,7 +5,7 @@ import { isolatedDeclarationSync, transformSync } from 'oxc-transform'
 import { pathBetween, sourcesIn, stemOf } from './outputs.mjs'
 
 const OPTIONS = {
-  target: 'es2022',
+  target: 'es2025',
   sourcemap: true,
   typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
 }

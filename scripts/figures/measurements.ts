@@ -27,7 +27,7 @@ export const commandOf = ({ command }: Run, isSmoke: boolean): string =>
 const script = (folder: string, name: string, words: string): string =>
   `npm run --silent --prefix packages/${folder} ${name} -- ${words}`
 
-const BENCH = 'node --import tsx scripts/figures/report-bench.ts'
+const BENCH = 'node scripts/figures/report-bench.ts'
 const THREADS = `${BENCH} -n 1 -t {40000|300} --warm-up {20000|0}`
 const ONE_NODE = `${THREADS} -w`
 const START = 'node --import ./scripts/figures/report-exit.mjs'

@@ -3,8 +3,8 @@ import './node-version.js'
 import { existsSync } from 'node:fs'
 import module from 'node:module'
 
-// From Node.js 22.8 on, the second start of a command need not compile its code again.
-module.enableCompileCache?.()
+// The second start of a command need not compile its code again.
+module.enableCompileCache()
 
 if (existsSync(new URL('../dist/run-process.js', import.meta.url))) {
   const { runProcess } = await import('../dist/run-process.js')

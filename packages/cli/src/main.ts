@@ -66,20 +66,18 @@ export async function main(
 }
 
 function createProgram(terminal: Terminal): Command {
-  return (
-    new Command('bcos-ts')
-      .description('Create, run and inspect BCOS chains.')
-      .version(versionText(), '-v, --version', 'show the release')
-      .helpOption('-h, --help', 'show help')
-      // Options after a command belong to it: -v of build-chain differs from -v of bcos-ts.
-      .enablePositionalOptions()
-      .showHelpAfterError('(add --help for help)')
-      .exitOverride()
-      .configureOutput({
-        writeOut: (text) => terminal.output.write(text),
-        writeErr: (text) => terminal.errors.write(text),
-      })
-  )
+  return new Command('bcos-ts')
+    .description('Create, run and inspect BCOS chains.')
+    .version(versionText(), '-v, --version', 'show the release')
+    .helpOption('-h, --help', 'show help')
+    // Options after a command belong to it: -v of build-chain differs from -v of bcos-ts.
+    .enablePositionalOptions()
+    .showHelpAfterError('(add --help for help)')
+    .exitOverride()
+    .configureOutput({
+      writeOut: (text) => terminal.output.write(text),
+      writeErr: (text) => terminal.errors.write(text),
+    })
 }
 
 /** An option of every command, at any position. */

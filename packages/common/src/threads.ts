@@ -15,7 +15,6 @@ import {
   workerData,
 } from 'node:worker_threads'
 import { type Clock, monotonicClock } from './clock.ts'
-import { quotaCores } from './cpu-quota.ts'
 import type { ErrorGuide } from './error-guide.ts'
 import { BcosError, messageOf } from './errors.ts'
 import { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
@@ -88,7 +87,7 @@ export class InvalidCoresError extends BcosError<
  */
 export function plannedCores(value: string = process.env['BCOS_TS_CORES'] ?? ''): number {
   const text = value.trim().toLowerCase()
-  if (text === '' || text === 'all') return Math.min(availableParallelism(), quotaCores())
+  if (text === '' || text === 'all') return availableParallelism()
   const cores = /^\d+$/.test(text) ? Number(text) : 0
   if (cores < 1 || cores > CORES_MAX) throw new InvalidCoresError(value)
   return cores

@@ -33,14 +33,14 @@ static int read_buffers(napi_env env, napi_callback_info info, void **buffers, i
   napi_value values[ARGUMENTS];
   size_t given = ARGUMENTS, count = 0, length = 0;
   napi_typedarray_type type;
-  bool is_good = napi_get_cb_info(env, info, &given, values, NULL, NULL) == napi_ok;
+  bool is_good = napi_get_cb_info(env, info, &given, values, nullptr, nullptr) == napi_ok;
   for (int i = 0; is_good && i <= last; i++) {
-    is_good = napi_get_typedarray_info(env, values[i], &type, &length, &buffers[i], NULL, NULL) == napi_ok;
+    is_good = napi_get_typedarray_info(env, values[i], &type, &length, &buffers[i], nullptr, nullptr) == napi_ok;
     if (i == VALID) count = length;
     is_good = is_good && type == napi_uint8_array && count <= count_max && length == count * BYTES_EACH[i];
   }
   if (is_good) return count;
-  napi_throw_range_error(env, NULL, "the buffers hold different numbers of signatures, or too many");
+  napi_throw_range_error(env, nullptr, "the buffers hold different numbers of signatures, or too many");
   return -1;
 }
 
@@ -55,7 +55,7 @@ static napi_value call_recover(napi_env env, napi_callback_info info) {
     Batch part = part_of(at, i, least(count - i, RECOVER_MAX));
     recover(&part);
   }
-  return NULL;
+  return nullptr;
 }
 
 // Returns the number of signatures that needed the complete formulas. Without it, tests could not tell lanes that
@@ -63,12 +63,12 @@ static napi_value call_recover(napi_env env, napi_callback_info info) {
 static napi_value call_wide(napi_env env, napi_callback_info info, int run(const Batch *)) {
   void *at[ARGUMENTS];
   int count = read_buffers(env, info, at, KEYS, COUNT_MAX), without_lane = 0;
-  if (count < 0) return NULL;
+  if (count < 0) return nullptr;
   for (int i = 0; i < count; i += WIDE_MAX) {
     Batch part = part_of(at, i, least(count - i, WIDE_MAX));
     without_lane += run(&part);
   }
-  napi_value result = NULL;
+  napi_value result = nullptr;
   napi_create_int32(env, without_lane, &result);
   return result;
 }
@@ -79,9 +79,9 @@ static napi_value call_verify_wide(napi_env env, napi_callback_info info) { retu
 static napi_value call_verify_together(napi_env env, napi_callback_info info) {
   void *at[ARGUMENTS];
   int count = read_buffers(env, info, at, RANDOM, TOGETHER_MAX);
-  if (count < 0) return NULL;
+  if (count < 0) return nullptr;
   Batch batch = part_of(at, 0, count);
-  napi_value result = NULL;
+  napi_value result = nullptr;
   napi_get_boolean(env, verify_together(&batch, at[RANDOM]), &result);
   return result;
 }
@@ -92,9 +92,9 @@ static bool read_arrays(napi_env env, napi_callback_info info, int count, const 
   napi_value values[ARGUMENTS];
   size_t given = ARGUMENTS;
   napi_typedarray_type type;
-  bool is_good = napi_get_cb_info(env, info, &given, values, NULL, NULL) == napi_ok;
+  bool is_good = napi_get_cb_info(env, info, &given, values, nullptr, nullptr) == napi_ok;
   for (int i = 0; is_good && i < count; i++) {
-    is_good = napi_get_typedarray_info(env, values[i], &type, &length[i], &at[i], NULL, NULL) == napi_ok;
+    is_good = napi_get_typedarray_info(env, values[i], &type, &length[i], &at[i], nullptr, nullptr) == napi_ok;
     is_good = is_good && type == types[i];
   }
   return is_good;
@@ -107,8 +107,8 @@ static napi_value call_hash(napi_env env, napi_callback_info info, void hash(Mes
   size_t length[3];
   bool is_good = read_arrays(env, info, 3, TYPES, at, length) && length[2] == DIGEST_BYTES * length[1];
   if (is_good) hash((Messages){at[0], length[0], at[1], length[1], at[2]});
-  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of messages");
-  return NULL;
+  else napi_throw_range_error(env, nullptr, "the buffers hold different numbers of messages");
+  return nullptr;
 }
 
 // One message has no use for lanes.
@@ -134,8 +134,8 @@ static napi_value call_verify_sm2(napi_env env, napi_callback_info info) {
   bool is_good = read_arrays(env, info, 4, TYPES, at, length) && length[DIGESTS] == 32 * length[VALID] &&
                  length[SIGNATURES] == 128 * length[VALID] && 8 * length[3] == SM2_TABLES_BYTES;
   if (is_good) sm2_verify(at[3], length[VALID], at[DIGESTS], at[SIGNATURES], at[VALID]);
-  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of signatures");
-  return NULL;
+  else napi_throw_range_error(env, nullptr, "the buffers hold different numbers of signatures");
+  return nullptr;
 }
 
 // The arguments are slots and their points. For a sum, which has `add`, they are slots, their factors, and room for the result.
@@ -143,25 +143,25 @@ static napi_value call_with_slots(napi_env env, napi_callback_info info, AddTabl
   static const napi_typedarray_type TYPES[3] = {napi_biguint64_array, napi_uint8_array, napi_uint8_array};
   void *at[3];
   size_t length[3] = {0};
-  bool is_sum = add != NULL;
+  bool is_sum = add != nullptr;
   bool is_good = read_arrays(env, info, is_sum ? 3 : 2, TYPES, at, length);
   size_t count = 8 * length[0] / sizeof(Slot);
   is_good = is_good && count <= SLOTS_MAX && length[1] == count * (is_sum ? 32 : POINT_BYTES);
-  napi_value result = NULL;
+  napi_value result = nullptr;
   if (is_good && !is_sum) napi_get_boolean(env, read_points(at[0], at[1], count), &result);
   else if (is_good && length[2] == POINT_BYTES) napi_get_boolean(env, sum_points(at[2], at[0], at[1], count, add), &result);
-  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of points, or too many");
+  else napi_throw_range_error(env, nullptr, "the buffers hold different numbers of points, or too many");
   return result;
 }
 
-static napi_value call_read_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, NULL); }
+static napi_value call_read_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, nullptr); }
 static napi_value call_sum_points(napi_env env, napi_callback_info info) { return call_with_slots(env, info, add_tables); }
 static napi_value call_sum_wide(napi_env env, napi_callback_info info) { return call_with_slots(env, info, add_tables_wide); }
 
 NAPI_MODULE_INIT() {
   // A test compares it with the sources.
   __attribute__((used)) static const char digest[] = SOURCES_DIGEST;
-  napi_value tables_bytes = NULL, slot_bytes = NULL;
+  napi_value tables_bytes = nullptr, slot_bytes = nullptr;
   napi_create_uint32(env, sizeof(Slot), &slot_bytes);
   napi_create_uint32(env, SM2_TABLES_BYTES, &tables_bytes);
   const napi_property_descriptor functions[] = {
@@ -180,6 +180,6 @@ NAPI_MODULE_INIT() {
       {.utf8name = "sumPointsWide", .method = call_sum_wide},
   };
   if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 13 : are_hashes_supported ? 9 : 7, functions);
-  else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
+  else napi_throw_error(env, nullptr, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

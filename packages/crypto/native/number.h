@@ -1,6 +1,5 @@
 // Numbers of 256 bits as four words, lowest first.
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,7 +1,6 @@
 // Which instructions this processor can run.
 #pragma once
 #include <cpuid.h>
-#include <stdbool.h>
 
 static bool has_features(unsigned wanted) {
   unsigned a, features, c, d;

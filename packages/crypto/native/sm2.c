@@ -62,7 +62,7 @@ static const Point *find_comb(Sm2Tables *tables, const uint8_t *key) {
     tables->known[i].used_at = ++tables->now;
     return tables->combs[i];
   }
-  return NULL;
+  return nullptr;
 }
 
 // Counts a valid signature of a key that has no comb.
@@ -101,11 +101,11 @@ static Sum nonce_of(const Sm2Tables *tables, Number s, Number t, const Point *co
   write_digits(of_generator, s, GENERATOR_WIDTH);
   write_digits(of_key, t, KEY_WIDTH);
   Sum sum = INFINITE, multiples[KEY_POINTS];
-  if (comb == NULL) odd_multiples(multiples, sum_of(key), KEY_POINTS);
-  for (int place = (comb == NULL ? PLACES : STEPS) - 1; place >= 0; place--) {
+  if (comb == nullptr) odd_multiples(multiples, sum_of(key), KEY_POINTS);
+  for (int place = (comb == nullptr ? PLACES : STEPS) - 1; place >= 0; place--) {
     if (!is_infinite(&sum)) double_sum(&sum);
     if (place < STEPS) add_teeth(&sum, tables->generator, GENERATOR_POINTS, of_generator + place);
-    if (comb != NULL) {
+    if (comb != nullptr) {
       add_teeth(&sum, comb, KEY_POINTS, of_key + place);
     } else if (of_key[place] != 0) {
       Sum term = multiples[__builtin_abs(of_key[place]) / 2];
@@ -142,14 +142,14 @@ static bool is_valid(Sm2Tables *tables, const uint8_t *digest, const uint8_t *si
   const uint8_t *key = signature + 64;
   const Point *comb = find_comb(tables, key);
   Point point;
-  if (comb == NULL && !read_key(&point, key)) return false;
+  if (comb == nullptr && !read_key(&point, key)) return false;
   Sum nonce = nonce_of(tables, s, t, comb, &point);
   if (is_infinite(&nonce)) return false;
   if (!is_less(&e, &ORDER)) subtract(&e, &e, &ORDER);
   if (subtract(&x, &r, &e)) add(&x, &x, &ORDER);
   // n is below p, so two coordinates can have this remainder.
   if (!has_x(&nonce, x) && (add(&x, &x, &ORDER) || !is_less(&x, &PRIME) || !has_x(&nonce, x))) return false;
-  if (comb == NULL) note_signer(tables, key, &point);
+  if (comb == nullptr) note_signer(tables, key, &point);
   return true;
 }
 

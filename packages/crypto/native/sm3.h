@@ -82,7 +82,7 @@ AVX2 void sm3_eight(Messages all) {
   bool is_last[SM3_LANES] = {0};
   for (size_t left = all.count; left > 0;) {
     for (int lane = 0; lane < SM3_LANES; lane++) {
-      if (readers[lane].message.digest == NULL) {
+      if (readers[lane].message.digest == nullptr) {
         if (all.count == 0) continue;
         readers[lane] = (Sm3Reader){next_message(&all), 0};
         for (int i = 0; i < SM3_WORDS; i++) state[i][lane] = SM3_START[i];
@@ -91,9 +91,9 @@ AVX2 void sm3_eight(Messages all) {
     }
     COMPRESS(state, block)
     for (int lane = 0; lane < SM3_LANES; lane++) {
-      if (readers[lane].message.digest == NULL || !is_last[lane]) continue;
+      if (readers[lane].message.digest == nullptr || !is_last[lane]) continue;
       write_sm3_digest(readers[lane].message.digest, (uint32_t *)state + lane, SM3_LANES);
-      readers[lane].message.digest = NULL;
+      readers[lane].message.digest = nullptr;
       left--;
     }
   }

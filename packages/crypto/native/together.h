@@ -61,13 +61,13 @@ typedef struct {
   Number factors[TOGETHER_MAX + 1];
 } Signers;
 
-// Returns NULL if the key is not a point of the curve.
+// Returns nullptr if the key is not a point of the curve.
 static Number *factor_of(Signers *signers, const Point *key) {
   for (int i = 0; i < signers->count; i++) {
     const Point *known = &signers->points[i];
     if (is_equal(&known->x, &key->x) && is_equal(&known->y, &key->y)) return &signers->factors[i];
   }
-  if (!is_less(&key->x, &PRIME) || !is_less(&key->y, &PRIME) || !is_on_curve(key)) return NULL;
+  if (!is_less(&key->x, &PRIME) || !is_less(&key->y, &PRIME) || !is_on_curve(key)) return nullptr;
   signers->points[signers->count] = *key;
   signers->factors[signers->count] = ZERO;
   return &signers->factors[signers->count++];
@@ -94,7 +94,7 @@ static bool verify_together(const Batch *batch, const uint8_t *random) {
     const Signature *signature = &signatures[i];
     const uint8_t *key = batch->keys + 64 * signature->index;
     Number *of_key = factor_of(&signers, &(Point){number_of(key), number_of(key + 32)});
-    if (of_key == NULL) continue;
+    if (of_key == nullptr) continue;
     batch->valid[signature->index] = 1;
     Number factor = ZERO;
     __builtin_memcpy(&factor, random + FACTOR_BYTES * i, FACTOR_BYTES);

@@ -11,8 +11,8 @@
 // A vector costs the same however many lanes are used. One signature is cheaper without it.
 #define LANES_MIN 2
 
-_Static_assert(TOP_PLACE % NONCE_BITS == 0 && GENERATOR_BITS % NONCE_BITS == 0, "digits share their places");
-_Static_assert(TOP_PLACE % GENERATOR_BITS < GENERATOR_BITS - 1, "the top digit of G is never negative");
+static_assert(TOP_PLACE % NONCE_BITS == 0 && GENERATOR_BITS % NONCE_BITS == 0, "digits share their places");
+static_assert(TOP_PLACE % GENERATOR_BITS < GENERATOR_BITS - 1, "the top digit of G is never negative");
 
 typedef struct {
   Sums sums;

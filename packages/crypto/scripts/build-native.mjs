@@ -9,9 +9,10 @@ import { join } from 'node:path'
 
 const SOURCES = join(import.meta.dirname, '..', 'native')
 const BINARY = join(SOURCES, '..', 'prebuilds', 'linux-x64.node')
-/** The compiler of the committed binary: that of Debian 12. */
-const GCC = '12.2.0'
+/** The compiler of the committed binary: that of conda-forge. */
+const GCC = '16.2.0'
 const FLAGS = [
+  '-std=gnu23',
   '-O3',
   // Vector loads of words that were just stored one by one stall the processor.
   '-fno-tree-vectorize',
@@ -25,6 +26,8 @@ const FLAGS = [
   // The binary names no C library, so it does not depend on the version of one.
   '-nostdlib',
   '-s',
+  // The binary does not name the build of its compiler.
+  '-fno-ident',
   '-DNAPI_VERSION=8',
 ]
 
@@ -61,6 +64,7 @@ if (!readFileSync(BINARY).includes(digest)) {
 }
 if (isCheck) {
   const version = spawnSync('gcc', ['-dumpfullversion'], { encoding: 'utf8' }).stdout?.trim()
-  if (version !== GCC) fail(`the comparison needs gcc ${GCC} of Debian 12; --check-digest does not`)
+  if (version !== GCC)
+    fail(`the comparison needs gcc ${GCC} of conda-forge; --check-digest does not`)
   if (!isReproduced()) fail(`${BINARY} differs from what gcc ${GCC} compiles from its sources`)
 }

@@ -24,6 +24,6 @@ export const WITHOUT_GCC: string = noteUnless(
   'gcc is missing: apt-get install gcc libc6-dev',
 )
 export const WITHOUT_SAME_GCC: string = noteUnless(
-  isLinuxX64 && String(spawnSync('gcc', ['-dumpfullversion']).stdout).trim() === '12.2.0',
-  'needs Linux x64 with gcc 12.2.0 of Debian 12',
+  isLinuxX64 && String(spawnSync('gcc', ['-dumpfullversion']).stdout).trim() === '16.2.0',
+  'needs Linux x64 with gcc 16.2.0 of conda-forge',
 )

@@ -58,7 +58,7 @@ const TEXTS = {
   groupEngine: 'group {group}: storage engine',
   levelDbLarge: 'LevelDB has {size} GiB of rows, which makes each transaction slower',
   levelDbRemedy:
-    'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb" with Node.js 22.18 or later.',
+    'Stop the node, and run "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb".',
   groupArchive: 'group {group}: archive',
   archivedUpTo: 'has {last} of {height} blocks',
   archiveLost: 'block {block} has left the database, and {place} has no intact file with it',

@@ -7,11 +7,8 @@ const read = (path: string): string =>
   readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 
 it('mentions a release from the day after its maintenance', () => {
-  expect(noteOn('20.19.0', '2026-04-30T23:59:59Z')).toBeUndefined()
-  expect(noteOn('20.19.0', '2026-05-01')).toContain('Node.js 20 ended on 2026-04-30')
-  expect(noteOn('25.1.0', '2027-01-03')).toContain('Node.js 25 ended on 2026-06-01')
-  expect(noteOn('24.1.0', '2027-01-03')).toBeUndefined()
-  expect(noteOn('24.1.0', '2028-05-01')).toContain('Node.js 24 ended')
+  expect(noteOn('26.1.0', '2029-04-30T23:59:59Z')).toBeUndefined()
+  expect(noteOn('26.1.0', '2029-05-01')).toContain('Node.js 26 ended on 2029-04-30')
 })
 
 it('says that it does not know a later release', () => {

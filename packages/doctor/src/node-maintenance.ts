@@ -6,17 +6,11 @@ const SCHEDULE = 'https://github.com/nodejs/Release'
 
 /** The last day of maintenance, by major version. */
 const LAST_DAYS: ReadonlyMap<number, string> = new Map([
-  [20, '2026-04-30'],
-  [21, '2024-06-01'],
-  [22, '2027-04-30'],
-  [23, '2025-06-01'],
-  [24, '2028-04-30'],
-  [25, '2026-06-01'],
   [26, '2029-04-30'],
   [27, '2030-04-30'],
 ])
 
-/** A note on a release such as `20.19.0`, unless it is known to be maintained. */
+/** A note on a release such as `26.1.0`, unless it is known to be maintained. */
 export function maintenanceNote(version: string, nowMs: number): string | undefined {
   const major = Number.parseInt(version, 10)
   const lastDay = LAST_DAYS.get(major)

@@ -77,10 +77,6 @@ it('serves only its own commands after close-ports', async () => {
   )
   const doctor = await bank.run('doctor', 'alliance', '--production')
   expect(doctor).toMatchObject({ exitCode: 1, out: expect.stringContaining('OK ports') })
-  // The maintenance of Node.js 20 has ended. That is a note at the top, and none of the reasons.
-  if (process.versions.node.startsWith('20.'))
-    expect(doctor.out).toMatch(/^bcos-ts .*\nNote: the maintenance of Node\.js 20 ended/)
-  expect(doctor.out.split('Not ready for production')[1]).not.toContain('maintenance of Node.js')
 })
 
 it('takes names of members and assets, and the successor of a retired key', async () => {

@@ -2,8 +2,8 @@
  * Four sealers under steady payments, for hours. Three of them are killed in turn; node0 never is, so that leaks show.
  * Needs Linux and a built command:
  *
- *     pnpm --filter @bcos-ts/e2e exec tsx test/run-soak.ts        two hours
- *     pnpm --filter @bcos-ts/e2e exec tsx test/run-soak.ts --minutes 10 --kill-seconds 60 --batch 500
+ *     pnpm --filter @bcos-ts/e2e exec node test/run-soak.ts        two hours
+ *     pnpm --filter @bcos-ts/e2e exec node test/run-soak.ts --minutes 10 --kill-seconds 60 --batch 500
  *
  * It sends `--batch` payments every three seconds, and prints a line of JSON every `--sample-seconds`. The exit code is 1
  * when a payment is lost or doubled, blocks differ, a node logs an error, or node0 uses more and more.

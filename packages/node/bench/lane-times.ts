@@ -2,7 +2,7 @@
  * Cheap transfers on four lanes against one thread, by the processor time of each thread. The lanes run one after the
  * other, so two cores are enough. Needs Linux and a build.
  *
- *     pnpm --filter @bcos-ts/node exec node --import tsx bench/lane-times.ts [workload] [transfers of a block]
+ *     pnpm --filter @bcos-ts/node exec node bench/lane-times.ts [workload] [transfers of a block]
  */
 import { deepStrictEqual, equal } from 'node:assert'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'

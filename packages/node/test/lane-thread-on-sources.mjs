@@ -1,6 +1,4 @@
 /** The thread of a lane on the sources of the packages, as the tests themselves run. */
-import { register } from 'tsx/esm/api'
+import { serveLane } from '../src/threads/serve-lane.ts'
 
-register()
-const { serveLane } = await import('../src/threads/serve-lane.ts')
 await serveLane()

@@ -114,12 +114,7 @@ export function startRelay(chains: readonly TestChain[]): ChildProcess {
   }))
   return spawn(
     process.execPath,
-    [
-      '--import',
-      'tsx',
-      fileURLToPath(new URL('./relay-process.ts', import.meta.url)),
-      JSON.stringify(settings),
-    ],
+    [fileURLToPath(new URL('./relay-process.ts', import.meta.url)), JSON.stringify(settings)],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   )
 }

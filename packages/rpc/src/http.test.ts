@@ -172,12 +172,10 @@ describe('HTTP', () => {
     const first = `POST / HTTP/1.1\r\nHost: a\r\n${offer}Content-Length: ${body.length}\r\n\r\n${body}`
     const last = first.replace(offer, 'Connection: close\r\n')
     const socket = connect(server.port, '127.0.0.1').setEncoding('utf8')
-    // Java waits for each answer. Up to Node.js 24, a client need not.
-    if (Number.parseInt(process.versions.node, 10) > 24) {
-      socket.write(first)
-      await once(socket, 'readable')
-      socket.write(last)
-    } else socket.write(first + last)
+    // Java waits for each answer.
+    socket.write(first)
+    await once(socket, 'readable')
+    socket.write(last)
     const received = (await socket.toArray()).join('')
     expect(received.match(/HTTP\/1\.1 200/g)).toHaveLength(2)
     expect(received.match(/"result":"0x1a2"/g)).toHaveLength(2)

@@ -1,4 +1,4 @@
-/** Writes a fixture for `stored-members.test.ts`: node --conditions=@bcos-ts/source --import tsx test/record-members.ts FILE */
+/** Writes a fixture for `stored-members.test.ts`: node --conditions=@bcos-ts/source test/record-members.ts FILE */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@bcos-ts/common/internal/testing'

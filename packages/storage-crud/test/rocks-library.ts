@@ -1,4 +1,4 @@
-/** RocksDB is an optional dependency, which npm leaves out before Node.js 22. */
+/** RocksDB is an optional dependency, which some systems lack. */
 import { createRequire } from 'node:module'
 
 export const hasRocksDb = ((): boolean => {
@@ -13,4 +13,4 @@ export const hasRocksDb = ((): boolean => {
 /** For the title of a test that needs it. */
 export const rocksDbNote = hasRocksDb
   ? ''
-  : ' (skipped: RocksDB is missing: use Node.js 22, or name a folder with @harperfast/rocksdb-js in NODE_PATH)'
+  : ' (skipped: RocksDB is missing: this system has no binary of @harperfast/rocksdb-js)'

@@ -28,7 +28,7 @@ await build({
   build: {
     outDir: OUTPUT,
     emptyOutDir: true,
-    target: 'es2022',
+    target: 'es2025',
     assetsInlineLimit: 0,
     // test/app-size.test.ts has the limits.
     chunkSizeWarningLimit: Infinity,

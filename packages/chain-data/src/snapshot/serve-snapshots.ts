@@ -46,7 +46,7 @@ export function serveSnapshots(
       yield* first
       yield* (
         view.scanInOrder?.(BLOCK_TABLES) ??
-          sortedRows(scanWithout(view, BLOCK_TABLES), { folder: `${folder}.sorting`, cipher })
+        sortedRows(scanWithout(view, BLOCK_TABLES), { folder: `${folder}.sorting`, cipher })
       )
     }
     const piecesOf = (first: Iterable<RowsOfKey>): AsyncIterable<Uint8Array> =>

@@ -1,7 +1,6 @@
 // Loads a module of the bundle beside this file. The first run of each program leaves its bytecode for the next ones.
 const { existsSync, readFileSync, renameSync, writeFileSync } = require('node:fs')
 const path = require('node:path')
-const { setFlagsFromString } = require('node:v8')
 const { Script } = require('node:vm')
 const { isMainThread, threadId } = require('node:worker_threads')
 
@@ -9,10 +8,6 @@ const { isMainThread, threadId } = require('node:worker_threads')
 const OPTIONS_HASH = [12, 16]
 /** A thread is terminated without an event. By this time it has run most of its code. */
 const THREAD_WARM_MS = 500
-
-// Most of these processes end before optimised code would pay for its compilation.
-if (isMainThread && process.version.startsWith('v20.'))
-  setFlagsFromString('--interrupt-budget=1000000 --wasm-tiering-budget=50000000')
 
 const script = require.main === undefined ? 'program' : path.basename(require.main.filename)
 const command =

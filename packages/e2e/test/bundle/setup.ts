@@ -1,5 +1,5 @@
 /**
- * Bundles the built packages into one file for a test run. Node.js 20 needs more than a second to load their thousand
+ * Bundles the built packages into one file for a test run. Each start would otherwise load hundreds of
  * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
  * `docs/installation.test.ts` run the code as built.
  * @module

@@ -29,7 +29,7 @@ for (const name of names) {
   it(`example ${name} runs to its end`, options, async () => {
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
-      name === BUILT ? ['dist/main.js'] : ['--import', 'tsx', 'src/main.ts'],
+      [name === BUILT ? 'dist/main.js' : 'src/main.ts'],
       { cwd: join(EXAMPLES, name), timeout: 300_000 },
     )
     expect(stderr).toBe('')

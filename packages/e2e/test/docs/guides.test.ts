@@ -19,19 +19,12 @@ describe.concurrent('guides', () => {
     await (await Reader.during(test)).follow(slowBlocksOf(page))
   })
 
-  const releases = process.env['BCOS_TS_NODE_RELEASES']
-  it.skipIf(releases === undefined)(
-    `follows ${ETHEREUM}${releases === undefined ? ' (skipped: BCOS_TS_NODE_RELEASES names no folder with releases of Node.js; .ci/run downloads them)' : ''}`,
-    { ...IN_ORDER, tags: 'platform' },
-    async (test) => {
-      const reader = await Reader.during(test)
-      const programs = `${releases}/22/bin:${reader.shell.root}/token/node_modules/.bin`
-      // npm looks for the settings of the machine beside the Node.js that runs it.
-      await reader.type('export npm_config_globalconfig="$(npm config get globalconfig)"')
-      await reader.type(`export PATH="${programs}:$PATH" HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=no`)
-      await reader.follow(blocksOf(ETHEREUM))
-    },
-  )
+  it(`follows ${ETHEREUM}`, { ...IN_ORDER, tags: 'platform' }, async (test) => {
+    const reader = await Reader.during(test)
+    const programs = `${reader.shell.root}/token/node_modules/.bin`
+    await reader.type(`export PATH="${programs}:$PATH" HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=no`)
+    await reader.follow(blocksOf(ETHEREUM))
+  })
 
   for (const system of ['mysql', 'postgres'] as const) {
     const reason = whyNoDatabaseServer(system)

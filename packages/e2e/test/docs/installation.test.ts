@@ -49,13 +49,13 @@ const YARN_4 = [
   `ca="$(npm config get cafile)"; [ "$ca" = null ] || export YARN_HTTPS_CA_FILE_PATH="$ca"`,
   'export YARN_NPM_REGISTRY_SERVER="$(npm config get registry)"',
   'export YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0',
-  'npm exec --yes --package @yarnpkg/cli-dist@4.10.3 -- yarn',
+  'npm exec --yes --package @yarnpkg/cli-dist@4.19.0 -- yarn',
 ].join('\n')
 
 /** Versions of the package managers that the machine need not have. */
 const withVersions = (command: string): string =>
   command
-    .replace(/^pnpm/, 'npm exec --yes --package pnpm@10.34.9 -- pnpm')
+    .replace(/^pnpm/, 'npm exec --yes --package pnpm@12.31.0 -- pnpm')
     .replace(
       /yarn add/,
       'npm exec --yes --package yarn@1.22.22 -- $& --registry "$(npm config get registry)"',
@@ -67,7 +67,7 @@ const DUPLICATES = `find node_modules -type f -path '*/@bcos-ts/*/package.json' 
 const IMPORT_SDK = `node --input-type=module -e "import { generateAccount } from '@bcos-ts/sdk'; import '@bcos-ts/sdk/channel'; console.log(typeof generateAccount)"`
 
 /** The workspace compiles with TypeScript 6, and a new project gets 7. */
-const TYPESCRIPT_7 = 'typescript@7.1.2 @types/node@24'
+const TYPESCRIPT_7 = 'typescript@7.1.2 @types/node@26'
 
 /** The public entries with types of the packages in a folder. */
 const entriesIn = (scope: string): readonly string[] =>

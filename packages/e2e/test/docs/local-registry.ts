@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import type { Shell } from './shell.ts'
 
-/** The last release for Node.js 20. It is no dependency, because it would add 300 packages to every clone. */
-const VERDACCIO = 'verdaccio@6.8.0'
+/** Verdaccio is no dependency, because it would add 300 packages to every clone. */
+const VERDACCIO = 'verdaccio@6.10.4'
 
 export interface LocalRegistry {
   readonly url: string

@@ -20,7 +20,7 @@ export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 /** Runs in `between-groups.test.ts`. */
 export const BETWEEN_GROUPS: string = guide('between-groups')
 
-/** Needs Node.js 22, which `guides.test.ts` provides. */
+/** Installs Hardhat, and runs in `guides.test.ts`. */
 export const ETHEREUM = guide('ethereum')
 
 /** Run in `supply-chain.test.ts`. */

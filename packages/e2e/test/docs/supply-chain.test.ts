@@ -102,7 +102,7 @@ describe('supply-chain finance', () => {
 
   it('works as the example says', async () => {
     expect(readFileSync(join(EXAMPLE, 'alliance.sh'), 'utf8')).toBe(blocks[0]!.code)
-    const printed = await reader.shell.run(`tsx '${EXAMPLE}/src/trade.ts'`)
+    const printed = await reader.shell.run(`node '${EXAMPLE}/src/trade.ts'`)
     expect(readFileSync(join(EXAMPLE, 'README.md'), 'utf8')).toContain(`text\n${printed}\`\`\``)
   })
 

@@ -14,12 +14,12 @@ import { installArchives } from '../install-archives.ts'
 const HERE = import.meta.dirname
 const ROOT = join(HERE, '..', '..', '..', '..')
 const WITH_COMMONJS = ['common', 'crypto', 'protocol', 'light-client', 'secure-link', 'sdk']
-const JEST = 'jest@30.2.0'
+const JEST = 'jest@30.5.2'
 
 /** Hashes and signs with each suite, and sends a transaction. `main` resolves with {@link RESULT}. */
 function programFor({ platform, format }: BuildOptions): string {
   const isBrowser = platform === 'browser'
-  // Node.js 20 lacks the WebSocket of browsers, and esbuild cannot put `ws` into an ES module.
+  // esbuild cannot put `ws` into an ES module.
   const transport =
     format === 'esm'
       ? 'sdk.httpTransport({ url })'

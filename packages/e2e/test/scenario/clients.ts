@@ -214,11 +214,10 @@ export async function exchangeMessages(network: Network): Promise<void> {
 /** The example of a running chain, as its first line tells to start it; what it prints. */
 export async function runEventsExample({ members }: Network): Promise<string> {
   const ports = members.slice(0, 2).map(({ ports: { rpc } }) => String(rpc))
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ['--import', 'tsx', 'src/main.ts', ...ports],
-    { cwd: EVENTS_EXAMPLE, timeout: 60_000 },
-  )
+  const { stdout } = await promisify(execFile)(process.execPath, ['src/main.ts', ...ports], {
+    cwd: EVENTS_EXAMPLE,
+    timeout: 60_000,
+  })
   return stdout
 }
 

@@ -198,9 +198,8 @@ type ArgumentOfType<
 > = TType extends `${infer TItem}[${string}]${infer TDimensions}`
   ? readonly ArgumentOfType<`${TItem}${TDimensions}`, TParts>[]
   : TType extends 'tuple'
-    ?
-        | ArgumentsOf<TParts>
-        | { readonly [TPart in TParts[number] as TPart['name']]: ArgumentOf<TPart> }
+    ? | ArgumentsOf<TParts>
+      | { readonly [TPart in TParts[number] as TPart['name']]: ArgumentOf<TPart> }
     : TType extends `${'u' | ''}int${string}`
       ? bigint | number
       : TType extends 'bool'

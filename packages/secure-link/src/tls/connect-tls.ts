@@ -6,8 +6,8 @@ import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls'
  */
 export function connectTls(options: ConnectionOptions): TLSSocket {
   const socket = connect({ ...options, checkServerIdentity: () => undefined })
-  // `tls.connect` requests the certificate in its old form before it calls checkServerIdentity. From Node.js 24 on,
-  // that crashes the process when the certificate's key is on secp256k1.
+  // `tls.connect` requests the certificate in its old form before it calls checkServerIdentity.
+  // That crashes the process when the certificate's key is on secp256k1.
   Object.defineProperty(socket, 'getPeerCertificate', { value: () => ({}) })
   // With Nagle's algorithm, a vote would wait up to a round trip for the acknowledgement of the message before it.
   return socket.setNoDelay(true)

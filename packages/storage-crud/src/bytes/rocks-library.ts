@@ -1,6 +1,6 @@
 /**
- * Loads `@harperfast/rocksdb-js`. It is an optional dependency, because it needs Node.js 22. Its types are not installed
- * on Node.js 20 either, so this file declares the part that is used.
+ * Loads `@harperfast/rocksdb-js`. It is an optional dependency, because not every system has a binary of it.
+ * Its types can therefore be missing, so this file declares the part that is used.
  * @module
  */
 import { createRequire } from 'node:module'
@@ -66,6 +66,6 @@ export function whyNoRocks(error: unknown): string {
   const text = `${messageOf(error)}\n${error instanceof Error ? messageOf(error.cause) : ''}`
   const [version] = /\b(?:GLIBC|GLIBCXX|CXXABI)_[\d.]*\d/.exec(text) ?? []
   return version === undefined
-    ? `RocksDB is not installed (${text.split('\n')[0]}); install bcos-ts again with Node.js 22.18 or later, and with optional dependencies`
+    ? `RocksDB is not installed (${text.split('\n')[0]}); install bcos-ts again with optional dependencies`
     : `this Linux is too old for RocksDB, because it lacks ${version}; use the Docker image or a system such as Ubuntu 22.04 or Debian 12, or stay with LevelDB`
 }

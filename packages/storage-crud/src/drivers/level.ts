@@ -51,7 +51,7 @@ export {
 export interface LevelStorageInit
   extends Omit<LevelByteStoreInit, 'isSecondary'>, Pick<StoragePlace, 'writer'> {
   /**
-   * RocksDB needs Node.js 22.18, and ignores the sizes of caches and buffers. A database keeps the library that has created it.
+   * RocksDB ignores the sizes of caches and buffers. A database keeps the library that has created it.
    * @default 'leveldb'
    */
   readonly library?: 'leveldb' | 'rocksdb'
@@ -86,7 +86,7 @@ export function createLevelStorage(init: LevelStorageInit): LevelStorage {
 /** The embedded database, which a node uses by default. */
 export const levelEngine: StorageEngine = /* @__PURE__ */ embeddedEngine('leveldb')
 
-/** The embedded database for large states. It needs Node.js 22.18. */
+/** The embedded database for large states. */
 export const rocksEngine: StorageEngine = /* @__PURE__ */ embeddedEngine('rocksdb')
 
 function embeddedEngine(library: EmbeddedLibrary): StorageEngine {

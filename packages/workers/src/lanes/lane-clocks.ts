@@ -10,7 +10,7 @@ function ofProcess(): number {
 }
 
 /**
- * The clocks by which an executor decides on lanes, µs. Node.js 20 does not tell the processor time of one thread.
+ * The clocks by which an executor decides on lanes, µs. The processor time of one thread advances only every few milliseconds.
  * Elapsed time is too high on a busy machine, and the time of the process while its other threads work. So the smaller
  * step counts.
  */

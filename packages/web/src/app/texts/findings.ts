@@ -51,7 +51,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   groupEngine: '群组 {group}：存储引擎',
   levelDbLarge: 'LevelDB 中的数据行已达 {size} GiB，每笔交易因此变慢',
   levelDbRemedy:
-    '请停止节点，并用 Node.js 22.18 或更高版本运行 "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb"。',
+    '请停止节点，并运行 "bcos-ts move FOLDER -g {group} --to embedded --engine rocksdb"。',
   groupArchive: '群组 {group}：归档',
   archivedUpTo: '共 {height} 个区块，已归档 {last} 个',
   archiveLost: '区块 {block} 已移出数据库，但 {place} 中没有包含它的完好文件',
