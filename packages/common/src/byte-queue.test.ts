@@ -4,10 +4,10 @@ import { ByteQueue } from './byte-queue.ts'
 import { concatBytes } from './bytes.ts'
 
 describe('ByteQueue', () => {
-  it('gives back what was pushed, however it was cut', () => {
+  it('gives back what was pushed, however it was cut', async () => {
     const pieces = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 20 })
     const takes = fc.array(fc.nat(50), { maxLength: 40 })
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, takes, (pushed, taken) => {
         const queue = new ByteQueue()
         const out: Uint8Array[] = []

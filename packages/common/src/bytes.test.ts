@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   bigIntToBytes,
@@ -15,8 +15,8 @@ const slowHex = (bytes: Uint8Array) =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
 
 describe('hexadecimal text', () => {
-  it('is that of each byte, and is read back from either case', () => {
-    fc.assert(
+  it('is that of each byte, and is read back from either case', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         const text = slowHex(bytes)
         expect(toHex(bytes)).toBe(text)
@@ -42,8 +42,8 @@ describe('hexadecimal text', () => {
 })
 
 describe('integers', () => {
-  it('are the same as bytes and as text', () => {
-    fc.assert(
+  it('are the same as bytes and as text', async () => {
+    await fc.assert(
       fc.property(anyBytes, (bytes) => {
         const value = bytes.length === 0 ? 0n : BigInt(`0x${slowHex(bytes)}`)
         expect(bytesToBigInt(bytes)).toBe(value)

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseJsonText } from './json-text.ts'
 
 const lenient = { isLenient: true }
 
 describe('parseJsonText', () => {
-  it('reads what JSON.stringify writes, as JSON.parse does', () => {
-    fc.assert(
+  it('reads what JSON.stringify writes, as JSON.parse does', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 8 }), (text) => {
         expect(parseJsonText(text)).toEqual(JSON.parse(text))
         expect(parseJsonText(text, lenient)).toEqual(JSON.parse(text))
@@ -14,10 +14,10 @@ describe('parseJsonText', () => {
     )
   })
 
-  it('takes and refuses the texts that JSON.parse takes and refuses', () => {
+  it('takes and refuses the texts that JSON.parse takes and refuses', async () => {
     const marks = fc.constantFrom(...'[]{},:"\\ \n'.split(''), '1', 'true', '"a"', '/', '-', 'e')
     const text = fc.array(marks, { maxLength: 12 }).map((parts) => parts.join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(text, (one) => {
         expect(outcome(() => parseJsonText(one))).toEqual(outcome(() => JSON.parse(one)))
       }),

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { LruMap } from './lru.ts'
 
 describe('a map that forgets', () => {
-  it('gives the newest value of a key, and keeps those that were used last', () => {
+  it('gives the newest value of a key, and keeps those that were used last', async () => {
     const step = fc.tuple(fc.constantFrom('set', 'get', 'delete'), fc.nat(12))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 200 }),
         fc.integer({ min: 2, max: 16 }),

@@ -16,10 +16,11 @@ type Alteration = readonly [name: string, value: unknown]
 /** Chooses a number below `count`. */
 type Pick = (count: number) => number
 
+const NUMBERS = await fc.sample(fc.noBias(fc.nat()), { numRuns: 1009 })
+
 function seededPick(): Pick {
-  const numbers = fc.sample(fc.noBias(fc.nat()), 1009)
   let at = 0
-  return (count) => (numbers[at++ % numbers.length] ?? 0) % count
+  return (count) => (NUMBERS[at++ % NUMBERS.length] ?? 0) % count
 }
 
 function* ofBytes(bytes: Uint8Array, pick: Pick): Generator<Alteration> {

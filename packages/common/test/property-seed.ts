@@ -3,6 +3,6 @@
  * @module
  */
 import { env } from 'node:process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(env['BCOS_TS_SEED'] ?? 30) })

@@ -1,5 +1,5 @@
 import { decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodedToJson, parseAbiValues } from './abi-value.ts'
 import { Arguments } from './arguments.ts'
@@ -189,8 +189,8 @@ describe('values of calls', () => {
     )
   })
 
-  it('of lists come back as they were typed', () => {
-    fc.assert(
+  it('of lists come back as they were typed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string()), (items) => {
         const text = `[${items.map((item) => `"${item.replaceAll(/["\\]/g, '\\$&')}"`).join(', ')}]`
         expect(read('string[]', text)).toEqual(items)
@@ -198,9 +198,9 @@ describe('values of calls', () => {
     )
   })
 
-  it('end in a value or a typed error, whatever is typed', () => {
+  it('end in a value or a typed error, whatever is typed', async () => {
     const piece = fc.constantFrom('[', ']', '(', ')', ',', '"a"', '1', ' ', '0x', '-', '"')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const word = { text: pieces.join(''), isQuoted: false, start: 0 }
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitAtCommas, splitCommands, splitWords } from './line.ts'
 
@@ -73,8 +73,8 @@ describe('words of a command', () => {
     )
   })
 
-  it('come back from quotes as they were', () => {
-    fc.assert(
+  it('come back from quotes as they were', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string()), (words) => {
         const quoted = words.map((word) => `"${word.replaceAll(/["\\]/g, '\\$&')}"`)
         expect(texts(quoted.join(' '))).toEqual(words)
@@ -82,8 +82,8 @@ describe('words of a command', () => {
     )
   })
 
-  it('end in words or in an error with a place, whatever is typed', () => {
-    fc.assert(
+  it('end in words or in an error with a place, whatever is typed', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...'ab "\'\\[](){};#\n'.split('')) }),
         (line) => {

@@ -2,7 +2,7 @@ import { concatBytes, toHex } from '@bcos-ts/common'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import smCrypto from 'sm-crypto'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import { createStandardSuite, guomiSuite, portableEcdsa, sm3, standardSuite } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
@@ -118,7 +118,7 @@ function cost(run: () => unknown): number {
   return spent / calls
 }
 
-/** Microseconds of ours and of the yardstick, which is what {@link compare} was given. */
+/** Microseconds of ours and of the yardstick, which is what {@link rowOf} was given. */
 interface Row {
   readonly what: string
   readonly micros: string
@@ -128,7 +128,7 @@ interface Row {
 }
 
 /** The best of alternating runs of both: other load of the machine only ever adds. */
-function compare(what: string, run: () => unknown, yardstick: () => unknown): Row {
+function rowOf(what: string, run: () => unknown, yardstick: () => unknown): Row {
   const runs = [0, 1, 2].map(() => [cost(run), cost(yardstick)] as const)
   const ours = Math.min(...runs.map(([micros]) => micros))
   const theirs = Math.min(...runs.map(([, micros]) => micros))
@@ -170,21 +170,21 @@ function tableOfRatios(): Row[] {
   }
   const smCryptoOnce = () => smCryptoVerify(eachGuomi())
   const rows = [
-    compare('recover, engine in use', recoverWith(standard), noble),
+    rowOf('recover, engine in use', recoverWith(standard), noble),
     perSignature(
-      compare('recover, engine in use, batch', () => standard.recoverMany(batch), noble),
+      rowOf('recover, engine in use, batch', () => standard.recoverMany(batch), noble),
       batch.count,
     ),
-    compare('recover, libsecp256k1', recoverWith(native), noble),
-    compare('recover, WebAssembly', recoverWith(ecdsa), noble),
+    rowOf('recover, libsecp256k1', recoverWith(native), noble),
+    rowOf('recover, WebAssembly', recoverWith(ecdsa), noble),
     perSignature(
-      compare('recover, WebAssembly, batch', () => wasm.standard.recoverMany(batch), noble),
+      rowOf('recover, WebAssembly, batch', () => wasm.standard.recoverMany(batch), noble),
       batch.count,
     ),
-    compare('secp256k1 verify, known signer', verifyKnown, noble),
-    compare('SM2 verify, unknown signer', unknownSigners(), smCryptoOnce),
-    compare('SM2 verify, known signer', known, smCryptoOnce),
-    compare('SM2 verify, node:crypto', byOpenssl, smCryptoOnce),
+    rowOf('secp256k1 verify, known signer', verifyKnown, noble),
+    rowOf('SM2 verify, unknown signer', unknownSigners(), smCryptoOnce),
+    rowOf('SM2 verify, known signer', known, smCryptoOnce),
+    rowOf('SM2 verify, node:crypto', byOpenssl, smCryptoOnce),
   ]
   return [...rows, ...tableOfClaims(), ...tableOfHashes()]
 }
@@ -194,7 +194,7 @@ function rowOfClaims(count: number, signers: number): Row {
   const batch = claimed(count, signers)
   const ofSigners =
     signers === count ? 'all different' : `${signers} signer${signers > 1 ? 's' : ''}`
-  const row = compare(
+  const row = rowOf(
     `verifyMany of ${count}, ${ofSigners}`,
     () => standard.verifyMany(batch),
     () => withoutLanes.recoverMany(batch),
@@ -218,7 +218,7 @@ function tableOfHashes(): Row[] {
     const many = new Uint8Array(64 * size).fill(7)
     const lengths = new Uint32Array(64).fill(size)
     const theirs = () => smCrypto.sm3(numbers)
-    const batch = compare(
+    const batch = rowOf(
       `keccak256 of 64 times ${size} bytes`,
       () => keccak.hashMany?.(many, lengths),
       () => {
@@ -226,14 +226,14 @@ function tableOfHashes(): Row[] {
       },
     )
     return [
-      compare(
+      rowOf(
         `keccak256 of ${size} bytes`,
         () => keccak.hash(message),
         () => keccak_256(message),
       ),
       batch,
-      compare(`SM3 of ${size} bytes`, () => inWasm?.hash(message), theirs),
-      compare(`SM3 of ${size} bytes, node:crypto`, () => openssl?.hash(message), theirs),
+      rowOf(`SM3 of ${size} bytes`, () => inWasm?.hash(message), theirs),
+      rowOf(`SM3 of ${size} bytes, node:crypto`, () => openssl?.hash(message), theirs),
     ]
   })
 }
@@ -249,48 +249,68 @@ for (const { what, micros, yardstick, ratio, target } of tableOfRatios()) {
   process.stdout.write(`${columns.join('')} ${promise}\n`)
 }
 
-describe('secp256k1 recover', () => {
-  const each = inTurn(signed)
-  for (const [name, suite] of [
-    [standard.engines['secp256k1']!, standard],
-    ['wasm', wasm.standard],
-    ['@noble/curves (yardstick)', standardSuite],
-  ] as const) {
-    const recover = () => {
+compare(
+  'secp256k1 recover',
+  (bench) => {
+    const each = inTurn(signed)
+    for (const [name, suite] of [
+      [standard.engines['secp256k1']!, standard],
+      ['wasm', wasm.standard],
+      ['@noble/curves (yardstick)', standardSuite],
+    ] as const) {
+      const recover = () => {
+        const { digest, signature } = each()
+        suite.recover(signature, digest)
+      }
+      bench(name, recover)
+    }
+  },
+  options,
+)
+
+compare(
+  '256 signatures of 8 signers',
+  (bench) => {
+    const batch = claimed(256, 8)
+    bench('verifyMany', () => void standard.verifyMany(batch))
+    bench('recoverMany (yardstick)', () => void standard.recoverMany(batch))
+  },
+  options,
+)
+
+compare(
+  'SM2 verify',
+  (bench) => {
+    const each = inTurn(guomiSigned)
+    const recover = (suite: typeof guomi) => () => {
       const { digest, signature } = each()
       suite.recover(signature, digest)
     }
-    bench(name, recover, options)
-  }
-})
-
-describe('256 signatures of 8 signers', () => {
-  const batch = claimed(256, 8)
-  bench('verifyMany', () => void standard.verifyMany(batch), options)
-  bench('recoverMany (yardstick)', () => void standard.recoverMany(batch), options)
-})
-
-describe('SM2 verify', () => {
-  const each = inTurn(guomiSigned)
-  const recover = (suite: typeof guomi) => () => {
-    const { digest, signature } = each()
-    suite.recover(signature, digest)
-  }
-  bench('wasm, known signer', recover(guomi), options)
-  bench('wasm, unknown signer', unknownSigners(), options)
-  bench('@noble/curves', recover(guomiSuite), options)
-  bench('sm-crypto (yardstick)', () => void smCryptoVerify(each()), options)
-})
+    bench('wasm, known signer', recover(guomi))
+    bench('wasm, unknown signer', unknownSigners())
+    bench('@noble/curves', recover(guomiSuite))
+    bench('sm-crypto (yardstick)', () => void smCryptoVerify(each()))
+  },
+  options,
+)
 
 for (const size of [32, 200, 4096]) {
   const message = new Uint8Array(size).fill(7)
-  describe(`keccak256 of ${size} bytes`, () => {
-    bench(standard.engines['keccak256']!, () => void standard.hash(message), options)
-    bench('@noble/hashes (yardstick)', () => void keccak_256(message), options)
-  })
-  describe(`SM3 of ${size} bytes`, () => {
-    bench(guomi.engines['sm3']!, () => void guomi.hash(message), options)
-    bench('portable', () => void sm3(message), options)
-    bench('sm-crypto (yardstick)', () => void smCrypto.sm3([...message]), options)
-  })
+  compare(
+    `keccak256 of ${size} bytes`,
+    (bench) => {
+      bench(standard.engines['keccak256']!, () => void standard.hash(message))
+      bench('@noble/hashes (yardstick)', () => void keccak_256(message))
+    },
+    options,
+  )
+  compare(
+    `SM3 of ${size} bytes`,
+    (bench) => {
+      bench(guomi.engines['sm3']!, () => void guomi.hash(message))
+      bench('portable', () => void sm3(message))
+      bench('sm-crypto (yardstick)', () => void smCrypto.sm3([...message]))
+    },
+    options,
+  )
 }

@@ -1,5 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import { sha256 } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
@@ -24,37 +24,53 @@ function signedBy(signers: number, count: number): SignedBatch {
   }
 }
 
-describe.runIf(engines.length > 0).each([50, 1000])('recover %i signatures', (count) => {
-  for (const { engine, recoverMany } of engines) {
-    const batch = signedBy(count, count)
-    const room = roomForSigners(count)
-    bench(engine, () => recoverMany(batch, room), options)
-  }
-})
+for (const count of [50, 1000])
+  compare(
+    `recover ${count} signatures`,
+    (bench) => {
+      for (const { engine, recoverMany } of engines) {
+        const batch = signedBy(count, count)
+        const room = roomForSigners(count)
+        bench(engine, () => recoverMany(batch, room))
+      }
+    },
+    options,
+  )
 
-describe.runIf(engines.length > 0).each([
+for (const [count, signers] of [
   [50, 8],
   [50, 50],
   [256, 8],
   [256, 256],
-])('verify %i signatures of %i signers', (count, signers) => {
-  for (const one of engines) {
-    const batch = signedBy(signers, count)
-    const valid = new Uint8Array(count)
-    bench(one.engine, () => void one.verifyTogether(batch, valid), options)
-  }
-})
+] as const)
+  compare(
+    `verify ${count} signatures of ${signers} signers`,
+    (bench) => {
+      for (const one of engines) {
+        const batch = signedBy(signers, count)
+        const valid = new Uint8Array(count)
+        bench(one.engine, () => void one.verifyTogether(batch, valid))
+      }
+    },
+    options,
+  )
 
-describe('verify 50 SM2 signatures of 16 signers', () => {
-  const digests = Array.from({ length: 50 }, (_, i) => sha256(Uint8Array.of(i)))
-  const signatures = digests.map((digest, i) => guomi.sign(digest, guomi.keyPair(digests[i % 16]!)))
-  const batch = {
-    count: digests.length,
-    digests: concatBytes(...digests),
-    signatures: concatBytes(...signatures),
-  }
-  const room = roomForSigners(batch.count)
-  const wasm = wasmSm2()
-  bench('the suite of a node', () => void guomi.recoverMany(batch, room), options)
-  bench('wasm', () => wasm?.verifyMany?.(batch, room.valid), options)
-})
+compare(
+  'verify 50 SM2 signatures of 16 signers',
+  (bench) => {
+    const digests = Array.from({ length: 50 }, (_, i) => sha256(Uint8Array.of(i)))
+    const signatures = digests.map((digest, i) =>
+      guomi.sign(digest, guomi.keyPair(digests[i % 16]!)),
+    )
+    const batch = {
+      count: digests.length,
+      digests: concatBytes(...digests),
+      signatures: concatBytes(...signatures),
+    }
+    const room = roomForSigners(batch.count)
+    const wasm = wasmSm2()
+    bench('the suite of a node', () => void guomi.recoverMany(batch, room))
+    bench('wasm', () => wasm?.verifyMany?.(batch, room.valid))
+  },
+  options,
+)

@@ -45,14 +45,14 @@ describe('F of BLAKE2b', () => {
     expect(input && toHex(blake2F(input))).toBe(expected)
   })
 
-  it('with twelve rounds is the hash function', () => {
+  it('with twelve rounds is the hash function', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 128 }), (message) => {
       const m = concatBytes(message, new Uint8Array(128 - message.length))
       const t = concatBytes(Uint8Array.of(message.length), new Uint8Array(15))
       const digest = blake2F({ rounds: 12, h: fromHex(H), m, t, isFinal: true })
       expect(digest).toEqual(blake2b(message))
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 
   it('has no use for inputs of another form', () => {

@@ -65,22 +65,22 @@ describe('multiplication (EIP-196)', () => {
     expect(bn254Multiply(words(1n, 3n, 5n))).toBeUndefined()
   })
 
-  it('is repeated addition', () => {
+  it('is repeated addition', async () => {
     const property = fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 2n }), (scalar) => {
       const sum = bn254Add(concatBytes(g1(scalar), G1))
       expect(sum).toEqual(g1(scalar + 1n))
     })
-    fc.assert(property, { numRuns: 20 })
+    await fc.assert(property, { numRuns: 20 })
   })
 
-  it('is the same for other points', () => {
+  it('is the same for other points', async () => {
     const scalar = fc.bigInt({ min: 0n, max: 2n ** 256n - 1n })
     const edges = fc.constantFrom(0n, 1n, 2n, bn254.fields.Fr.ORDER - 1n, 2n ** 128n)
     const property = fc.property(scalar, fc.oneof(edges, scalar), (first, second) => {
       const product = (first * second) % bn254.fields.Fr.ORDER
       expect(bn254Multiply(concatBytes(g1(first), word(second)))).toEqual(g1(product))
     })
-    fc.assert(property, { numRuns: 60 })
+    await fc.assert(property, { numRuns: 60 })
   })
 })
 

@@ -28,7 +28,7 @@ describe('the VRF of rPBFT', () => {
     expect(toHex(vrfProofToHash(fixed.proof) ?? new Uint8Array(0))).toBe(fixed.hash)
   })
 
-  it('gives one value for one text, with many proofs', () => {
+  it('gives one value for one text, with many proofs', async () => {
     const form = fc.constantFrom('text', 'bytes')
     const property = fc.property(fc.string(), fc.string(), form, (secret, alpha, inForm) => {
       const publicKey = vrfPublicKey(secret)
@@ -38,7 +38,7 @@ describe('the VRF of rPBFT', () => {
       expect(proofs[0]).not.toBe(proofs[1])
       expect(vrfProofToHash(proofs[0] ?? '')).toEqual(vrfProofToHash(proofs[1] ?? ''))
     })
-    fc.assert(property, { numRuns: 10 })
+    await fc.assert(property, { numRuns: 10 })
   })
 
   it('refuses another text, another key, and a changed proof', () => {

@@ -161,7 +161,7 @@ describe.each([
   const verdicts = pool.map((item) => (isGood(item) ? 1 : 0))
   const some = fc.nat(pool.length - 1)
 
-  it('answers as recovery does, for any mixture of any size', () => {
+  it('answers as recovery does, for any mixture of any size', async () => {
     const sizes = fc.oneof(fc.integer({ min: 0, max: 40 }), fc.integer({ min: 41, max: 300 }))
     const property = fc.property(
       sizes.chain((size) => fc.array(some, { minLength: size, maxLength: size })),
@@ -170,10 +170,10 @@ describe.each([
         expect([...answers]).toEqual(chosen.map((i) => verdicts[i]))
       },
     )
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 
-  it('answers as recovery does where most are good, and some the same', () => {
+  it('answers as recovery does where most are good, and some the same', async () => {
     const good = pool.flatMap((_item, i) => (verdicts[i] === 1 ? [i] : []))
     const property = fc.property(
       fc.array(fc.constantFrom(...good), { minLength: 16, maxLength: 300 }),
@@ -184,7 +184,7 @@ describe.each([
         expect([...answers]).toEqual(all.map((i) => verdicts[i]))
       },
     )
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 
   it.each([
@@ -322,7 +322,7 @@ describe.each(ENGINES)('the factors of a batch in $engine', (engine) => {
     }
   })
 
-  it('are different numbers for different bytes', () => {
+  it('are different numbers for different bytes', async () => {
     // Errors of opposite sign cancel for equal factors only.
     const items = cancelling()
     const bytes = fc.uint8Array({ minLength: 16, maxLength: 16 })
@@ -333,10 +333,10 @@ describe.each(ENGINES)('the factors of a batch in $engine', (engine) => {
       const areEqual = equalBytes(factors[0], factors[1])
       expect(verdict(items, (i) => factors[i]!)).toBe(areEqual)
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 
-  it('bring points together in every way, without harm', () => {
+  it('bring points together in every way, without harm', async () => {
     const item = signed(5n, 6n, 7n)
     const choices = [item, mirrored(item), signed(6n, 5n, 8n), signed(1n, 6n, 9n), regulars[9]!]
     const few = fc.constantFrom(0x00, 0x01, 0x0f, 0x10, 0x11, 0xf0, 0xff, 0x22, 0x08, 0x80, 0x88)
@@ -352,7 +352,7 @@ describe.each(ENGINES)('the factors of a batch in $engine', (engine) => {
       const spoilt = [{ ...items[0]!, digest: word(99n) }, ...items.slice(1)]
       expect(verdict(spoilt, (i) => factors[i]!)).toBe(factors[0]!.every((byte) => byte === 0))
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 })
 

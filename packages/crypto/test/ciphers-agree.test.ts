@@ -38,7 +38,7 @@ describe.each(ENGINES)('%s', (name, cbc) => {
   const key = bytes(cbc.keyBytes)
   const iv = bytes(cbc.blockBytes)
 
-  it('is what OpenSSL computes, and comes back', () => {
+  it('is what OpenSSL computes, and comes back', async () => {
     const property = fc.property(key, iv, anyMessage, (k, v, message) => {
       const openssl = createCipheriv(name, k, v)
       const expected = openssl.update(message, undefined, 'hex') + openssl.final('hex')
@@ -46,7 +46,7 @@ describe.each(ENGINES)('%s', (name, cbc) => {
       expect(toHex(encrypted)).toBe(expected)
       expect(cbc.decrypt(k, v, encrypted)).toEqual(message)
     })
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 
   it('gives back bytes or CRYPTO_CIPHER for anything it is asked to decrypt', () => {
@@ -65,13 +65,13 @@ describe.each(ENGINES)('%s', (name, cbc) => {
 })
 
 describe('sm4-cbc', () => {
-  it('is what sm-crypto computes', () => {
+  it('is what sm-crypto computes', async () => {
     const property = fc.property(bytes(16), bytes(16), anyMessage, (key, iv, message) => {
       const options = { mode: 'cbc', iv: toHex(iv), output: 'array' } as const
       const theirs = smCryptoSm4.encrypt([...message], toHex(key), options)
       expect(Uint8Array.from(theirs)).toEqual(portableSm4Cbc.encrypt(key, iv, message))
     })
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 })
 
@@ -95,14 +95,14 @@ describe.each([
 ] as const)('%s sm4-%s without padding', (_, mode, engine, padded) => {
   const zeros = new Uint8Array(16)
 
-  it('agrees with OpenSSL and sm-crypto, both ways', () => {
+  it('agrees with OpenSSL and sm-crypto, both ways', async () => {
     const blocks = fc.nat(5).chain((count) => bytes(16 * count))
     const options = {
       padding: 'none',
       output: 'array',
       ...(mode === 'cbc' && { mode, iv: toHex(IV) }),
     } as const
-    fc.assert(
+    await fc.assert(
       fc.property(bytes(16), blocks, (key, plain) => {
         const ours = engine.encrypt(key, plain)
         const openssl = createCipheriv(`sm4-${mode}`, key, mode === 'cbc' ? IV : null)

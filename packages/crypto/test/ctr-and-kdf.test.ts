@@ -40,12 +40,12 @@ describe.each([portableSm4Ctr, opensslSm4Ctr()!])('SM4-CTR in $engine', (ctr) =>
     expect(ctr.decrypt(...given, fromHex(vectors.ctr))).toEqual(utf8(vectors.content))
   })
 
-  it('writes what the other engine reads', () => {
+  it('writes what the other engine reads', async () => {
     const other = ctr === portableSm4Ctr ? opensslSm4Ctr()! : portableSm4Ctr
     const property = fc.property(block, block, bytes, (k, iv, plain) => {
       expect(other.decrypt(k, iv, ctr.encrypt(k, iv, plain))).toEqual(plain)
     })
-    fc.assert(property, { seed: 1, numRuns: 40 })
+    await fc.assert(property, { seed: 1, numRuns: 40 })
   })
 
   it('refuses a nonce in the place of the IV', () => {
@@ -56,7 +56,7 @@ describe.each([portableSm4Ctr, opensslSm4Ctr()!])('SM4-CTR in $engine', (ctr) =>
 describe.each([portableSm3Kdf, nodeSm3Kdf()])(
   'key derivation in $engine',
   ({ hmac, hkdf, kdf }) => {
-    it('agrees with OpenSSL and sm-crypto-v2', () => {
+    it('agrees with OpenSSL and sm-crypto-v2', async () => {
       const property = fc.property(
         block,
         bytes,
@@ -70,7 +70,7 @@ describe.each([portableSm3Kdf, nodeSm3Kdf()])(
           expect(toHex(hmac(secret, info))).toBe(smCryptoV2.sm3(info, { key: secret }))
         },
       )
-      fc.assert(property, { seed: 1, numRuns: 30 })
+      await fc.assert(property, { seed: 1, numRuns: 30 })
     })
 
     it('refuses more than HKDF can give', () => {

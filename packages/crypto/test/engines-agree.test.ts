@@ -59,7 +59,7 @@ it('chooses the fast engines where they run, and says so', async () => {
 })
 
 describe('secp256k1: native, WebAssembly and portable', () => {
-  it('make the same keys and the same signatures', () => {
+  it('make the same keys and the same signatures', async () => {
     const property = fc.property(scalar(SECP256K1_ORDER - 1n), oddWord, (secretKey, digest) => {
       expect(native.publicKey(secretKey)).toEqual(portableEcdsa.publicKey(secretKey))
       const signature = native.sign(digest, secretKey)
@@ -71,22 +71,22 @@ describe('secp256k1: native, WebAssembly and portable', () => {
       expect(portableEcdsa.sign(digest, secretKey)).toEqual(signature)
       expect(signingInWasm.sign(digest, secretKey)).toEqual(signature)
     })
-    fc.assert(property, { numRuns: 60 })
+    await fc.assert(property, { numRuns: 60 })
   })
 
-  it('recover the same signer, or none, from anything', () => {
+  it('recover the same signer, or none, from anything', async () => {
     const property = fc.property(oddWord, oddWord, fc.nat(5), oddWord, (r, s, v, digest) => {
       const signature = concatBytes(r, s, Uint8Array.of(v))
       const signer = portableEcdsa.recover(signature, digest)
       expect(native.recover(signature, digest)).toEqual(signer)
       expect(ecdsaInWasm.recover(signature, digest)).toEqual(signer)
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 })
 
 describe('SM2: OpenSSL, WebAssembly, portable and sm-crypto', () => {
-  it('verify what each of the others signed', () => {
+  it('verify what each of the others signed', async () => {
     const property = fc.property(scalar(SM2_ORDER - 2n), message, (secretKey, text) => {
       const publicKey = openssl.publicKey(secretKey)
       const keys = { secretKey, publicKey }
@@ -108,10 +108,10 @@ describe('SM2: OpenSSL, WebAssembly, portable and sm-crypto', () => {
         expect(theirs).toBe(true)
       }
     })
-    fc.assert(property, { numRuns: 15 })
+    await fc.assert(property, { numRuns: 15 })
   })
 
-  it('agree about what is not a signature', () => {
+  it('agree about what is not a signature', async () => {
     const key = portableSm2.publicKey(bigIntToBytes(5n, 32))
     const publicKeys = fc.oneof(
       fc.constant(key),
@@ -130,7 +130,7 @@ describe('SM2: OpenSSL, WebAssembly, portable and sm-crypto', () => {
         expect(isGood).toBe(false)
       },
     )
-    fc.assert(property, { numRuns: 100 })
+    await fc.assert(property, { numRuns: 100 })
   })
 
   it('sign the same message twice in the same way in portable code: its nonce is derived', () => {
@@ -149,14 +149,14 @@ describe('hashes: every engine', () => {
   const sm3InWasm = wasmSm3() ?? portableSm3
   const opensslHash = opensslSm3() ?? portableSm3
 
-  it('gives the same digests', () => {
+  it('gives the same digests', async () => {
     const property = fc.property(message, (text) => {
       expect(keccak.hash(text)).toEqual(keccak256(text))
       expect(sm3InWasm.hash(text)).toEqual(sm3(text))
       expect(opensslHash.hash(text)).toEqual(sm3(text))
       expect(smCrypto.sm3([...text])).toBe(toHex(sm3(text)))
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 
   it('gives the same digests of every length around its blocks, and of long messages', () => {
@@ -187,7 +187,7 @@ describe('hashes: every engine', () => {
         expect(digests).toEqual(concatBytes(...parts.map((part) => suite.hash(part))))
       }
     })
-    fc.assert(property, { numRuns: 10 })
+    await fc.assert(property, { numRuns: 10 })
     const lengths = new Uint32Array(3000).fill(1)
     const digests = standard.hashMany(new Uint8Array(3000).fill(9), lengths)
     expect(digests.subarray(32 * 2999)).toEqual(keccak256(Uint8Array.of(9)))

@@ -231,7 +231,7 @@ it('names the remedy for a wrong certificate or message', () => {
   expect(() => verifyMessage(detached, byCa)).toThrow('pass the option content')
 })
 
-it('gives the signed content or a typed error for a damaged message', () => {
+it('gives the signed content or a typed error for a damaged message', async () => {
   const message = signMessage(content, { signers: [alice], atMs })
   const envelope = sealEnvelope(content, { recipients, random: repeating(7) })
   const property = fc.property(fc.nat(9999), fc.nat(255), (at, byte) => {
@@ -243,7 +243,7 @@ it('gives the signed content or a typed error for a damaged message', () => {
     for (const error of errors.filter(Boolean))
       expect(error).toHaveProperty('code', expect.stringMatching(/^CRYPTO_/))
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  await fc.assert(property, { seed: 1, numRuns: 300 })
 })
 
 it('reads megabytes in PEM, and content in 150,000 pieces', () => {

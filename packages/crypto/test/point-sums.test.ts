@@ -44,13 +44,13 @@ it.skipIf(nativeEcdsa() === undefined)(
 
 /** Points that are used often get tables. */
 function testTables(open: () => PointSums): void {
-  it('stays right for points that are used often, or replaced', () => {
+  it('stays right for points that are used often, or replaced', async () => {
     const sums = open()
     const scalar = fc.oneof(
       fc.constantFrom(0n, ...EXTREME),
       fc.bigInt({ min: 0n, max: ORDER - 1n }),
     )
-    const lists = fc.sample(fc.array(scalar, { minLength: 40, maxLength: 40 }), {
+    const lists = await fc.sample(fc.array(scalar, { minLength: 40, maxLength: 40 }), {
       numRuns: 60,
       seed: 1,
     })
@@ -64,7 +64,7 @@ function testTables(open: () => PointSums): void {
     }
   })
 
-  it('adds many equal and opposite points that are used often', () => {
+  it('adds many equal and opposite points that are used often', async () => {
     const sums = open()
     const numbers = Array.from(
       { length: POINT_SLOTS },
@@ -72,7 +72,7 @@ function testTables(open: () => PointSums): void {
     )
     sums.read(0, concatBytes(...numbers.map(pointOf)))
     const factor = fc.constantFrom(0n, ...EXTREME)
-    const lists = fc.sample(fc.array(factor, { minLength: 1, maxLength: 7 }), {
+    const lists = await fc.sample(fc.array(factor, { minLength: 1, maxLength: 7 }), {
       numRuns: 60,
       seed: 1,
     })
@@ -90,7 +90,7 @@ describe.each(engines.slice(1))('$engine', (sums) => {
 describeWide('sums in eight lanes', (addon) => testTables(() => x64PointSums(addon())!))
 
 describe.each(engines)('sums of points by $engine', (sums) => {
-  it('are those of the multiples, with equal, opposite and infinite points', () => {
+  it('are those of the multiples, with equal, opposite and infinite points', async () => {
     const some = fc.constantFrom(0n, 1n, 2n, 3n, ORDER - 1n, ORDER - 2n)
     const scalar = fc.oneof(some, fc.bigInt({ min: 0n, max: ORDER - 1n }))
     const terms = fc.array(fc.tuple(scalar, scalar), { minLength: 1, maxLength: 6 })
@@ -100,7 +100,7 @@ describe.each(engines)('sums of points by $engine', (sums) => {
       const expected = all.reduce((total, [k, factor]) => total + k * factor, 0n) % ORDER
       expect(toHex(sum ?? INFINITY)).toBe(toHex(pointOf(expected)))
     })
-    fc.assert(property, { numRuns: 100, seed: 1 })
+    await fc.assert(property, { numRuns: 100, seed: 1 })
   })
 
   it('use every slot', () => {

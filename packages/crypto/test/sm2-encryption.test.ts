@@ -63,14 +63,14 @@ describe('a precomputed multiplier', () => {
   const multiplier = precomputedSm2Multiplier(overwritten)
   overwritten.fill(0)
 
-  it('gives the products of the portable one', () => {
+  it('gives the products of the portable one', async () => {
     const property = fc.property(fc.bigInt(1n, SM2_ORDER - 2n), (number) => {
       const secret = bigIntToBytes(number, 32)
       expect(multiplier.multiply(publicKey, secret)).toEqual(
         portableSm2Multiplier.multiply(publicKey, secret),
       )
     })
-    fc.assert(property, { seed: 1, numRuns: 30, examples: [[1n], [SM2_ORDER - 2n]] })
+    await fc.assert(property, { seed: 1, numRuns: 30, examples: [[1n], [SM2_ORDER - 2n]] })
   })
 
   it('encrypts for its recipient, and for others too', () => {
@@ -109,10 +109,10 @@ it('derives keys of every length', () => {
 describe('multiplication by OpenSSL', () => {
   const openssl = opensslSm2Multiplier() ?? portableSm2Multiplier
 
-  it('equals portable code, also for the generator and its opposite', () => {
+  it('equals portable code, also for the generator and its opposite', async () => {
     const point = fc.uint8Array({ minLength: 32, maxLength: 32 }).filter((key) => key[0]! < 255)
     const secrets = point.filter((key) => key.some((byte) => byte !== 0))
-    fc.assert(
+    await fc.assert(
       fc.property(secrets, secrets, (a, b) => {
         const key = portableSm2.publicKey(a)
         expect(openssl.publicKey(a)).toEqual(key)

@@ -33,9 +33,9 @@ describe.each(engines)('SM4-GCM of %s', (_, engine) => {
     expect(toHex(cipher.open(nonce, fromHex(VECTOR.sealed), associated))).toBe(VECTOR.plain)
   })
 
-  it('equals portable code for messages of every length', () => {
+  it('equals portable code for messages of every length', async () => {
     const text = fc.uint8Array({ maxLength: 100 })
-    fc.assert(
+    await fc.assert(
       fc.property(bytes(16), bytes(12), text, text, (key, nonce, plain, associated) => {
         const expected = portableSm4Gcm.withKey(key).seal(nonce, plain, associated)
         expect(toHex(engine.withKey(key).seal(nonce, plain, associated))).toBe(toHex(expected))

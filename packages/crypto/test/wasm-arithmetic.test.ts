@@ -67,12 +67,12 @@ describe('secp256k1 in WebAssembly', () => {
 
   it.each([wasm, x64Ecdsa() ?? wasm])(
     '$engine recovers where points double and cancel',
-    (engine) => {
+    async (engine) => {
       const property = fc.property(scalar, scalar, scalar, (k, u1, u2) => {
         const [signature, digest] = signatureOf(k, u1, u2)
         expect(engine.recover(signature, digest)).toEqual(portableEcdsa.recover(signature, digest))
       })
-      fc.assert(property, { numRuns: 400 })
+      await fc.assert(property, { numRuns: 400 })
       for (const k of [1n, 2n, 3n, 77n, LAMBDA]) {
         const [infinite, digest] = signatureOf(k, mod(-5n * k, N), 5n)
         expect(engine.recover(infinite, digest)).toBeUndefined()
@@ -82,7 +82,7 @@ describe('secp256k1 in WebAssembly', () => {
     },
   )
 
-  it('knows signers where points double and cancel', () => {
+  it('knows signers where points double and cancel', async () => {
     const property = fc.property(scalar, scalar, scalar, (k, u1, u2) => {
       const [signature, digest] = signatureOf(k, u1, u2)
       const signer = portableEcdsa.recover(signature, digest)
@@ -93,10 +93,10 @@ describe('secp256k1 in WebAssembly', () => {
       other[64] = (other[64] ?? 0) ^ 1
       expect(wasm.verifyKnown(other, digest, signer)).toBe(false)
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 
-  it('judges known signers by what recovery gives', () => {
+  it('judges known signers by what recovery gives', async () => {
     const signer = portableEcdsa.publicKey(word(0x1234n))
     know(signer)
     const odd = fc.oneof(scalar, fc.constantFrom(0n, N, N + 1n, (1n << 256n) - 1n)).map(word)
@@ -108,7 +108,7 @@ describe('secp256k1 in WebAssembly', () => {
       know(recovered)
       expect(wasm.verifyKnown(signature, digest, recovered)).toBe(true)
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
     // n + 2 is the x of a point, and below p: what recovery ids 2 and 3 are for.
     for (const v of [2, 3]) {
       const signature = concatBytes(word(2n), word(9n), Uint8Array.of(v))
@@ -194,7 +194,7 @@ describe.each([
   const verify = (r: bigint, s: bigint, e: bigint, publicKey: Uint8Array): boolean =>
     verifyDigest(word(e), concatBytes(word(r), word(s), publicKey))
 
-  it('verifies where points double and cancel, unknown and known signers', () => {
+  it('verifies where points double and cancel, unknown and known signers', async () => {
     const property = fc.property(scalar, scalar, scalar, (d, s, t) => {
       const r = mod(t - s, N)
       const secret = d === N - 1n ? 1n : d
@@ -210,7 +210,7 @@ describe.each([
       const opposite = mod(k + 1n + secret, N) === N - k && s !== N - 1n && t !== N - 1n
       expect(verify(r, mod(s + 1n, N), e, publicKey)).toBe(opposite)
     })
-    fc.assert(property, { numRuns: 250, examples: [[1n, 1n, N - 2n]] })
+    await fc.assert(property, { numRuns: 250, examples: [[1n, 1n, N - 2n]] })
   })
 
   it('refuses a sum at infinity, unknown and known signers', () => {

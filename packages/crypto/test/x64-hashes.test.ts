@@ -1,6 +1,6 @@
 import { concatBytes } from '@bcos-ts/common'
 import { keccak_256 } from '@noble/hashes/sha3.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { HashFunction } from '../src/hash.ts'
 import { loadAddon, type NativeHash } from '../src/node/x64-ecdsa.ts'
@@ -24,10 +24,10 @@ function testHash(native: () => NativeHash, reference: HashFunction): void {
     for (const message of messages) expectDigests([message])
   })
 
-  it('hashes any number of messages of mixed lengths', () => {
+  it('hashes any number of messages of mixed lengths', async () => {
     const message = fc.uint8Array({ maxLength: 700, size: 'max' })
     const batch = fc.array(fc.oneof(message, fc.uint8Array()), { maxLength: 26, size: 'max' })
-    fc.assert(fc.property(batch, expectDigests), { seed: 256, numRuns: 60 })
+    await fc.assert(fc.property(batch, expectDigests), { seed: 256, numRuns: 60 })
     expectDigests([])
     expectDigests([new Uint8Array(0)])
   })

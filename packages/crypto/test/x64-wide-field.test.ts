@@ -73,14 +73,14 @@ function compute(cases: readonly (readonly Limbs[])[], compile: Compile): Limbs[
 const isRight = (limbs: Limbs, value: bigint, max: Limbs): boolean =>
   (valueOf(limbs) - value) % P === 0n && limbs.every((limb, i) => limb <= max[i]!)
 
-function expectRightLimbs(compile: Compile): void {
+async function expectRightLimbs(compile: Compile): Promise<void> {
   const examples = [SUM_MAX, -SUM_MAX].map((limb): [Limbs, Limbs, Limbs] => [
     ELEMENT_MAX,
     ELEMENT_MAX,
     PLACES.map(() => limb),
   ])
   const triple = fc.tuple<[Limbs, Limbs, Limbs]>(element, element, sum)
-  const cases = fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
+  const cases = await fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
   const results = compute(cases, compile)
   const wrong = cases.filter((operands, at) => {
     const [a = 0n, b = 0n, total = 0n] = operands.map(valueOf)

@@ -80,22 +80,26 @@ describe.skipIf(WITHOUT_ADX)(
   () => {
     const engine = x64Ecdsa()!
 
-    it.skipIf(WITHOUT_GCC)(`computes like bigints where carries are extreme${WITHOUT_GCC}`, () => {
-      // In every third pair the product is extreme, which makes the last step of the reduction overflow.
-      const pairs = fc
-        .sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
-        .map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
-      const output = computed('x64-arithmetic.c', pairs)
-      for (const [i, [a, b]] of pairs.entries()) {
-        const result = (k: number) => bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
-        const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
-        expect([0, 1, 2, 3, 5, 6].map(result)).toEqual([...expected, Fn.add(a, b), Fn.mul(a, b)])
-        expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
-        expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
-      }
-    })
+    it.skipIf(WITHOUT_GCC)(
+      `computes like bigints where carries are extreme${WITHOUT_GCC}`,
+      async () => {
+        // In every third pair the product is extreme, which makes the last step of the reduction overflow.
+        const pairs = (
+          await fc.sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
+        ).map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
+        const output = computed('x64-arithmetic.c', pairs)
+        for (const [i, [a, b]] of pairs.entries()) {
+          const result = (k: number) =>
+            bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
+          const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
+          expect([0, 1, 2, 3, 5, 6].map(result)).toEqual([...expected, Fn.add(a, b), Fn.mul(a, b)])
+          expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
+          expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
+        }
+      },
+    )
 
-    it.skipIf(WITHOUT_GCC)(`does so in the field of SM2${WITHOUT_GCC}`, () => {
+    it.skipIf(WITHOUT_GCC)(`does so in the field of SM2${WITHOUT_GCC}`, async () => {
       const field = Sm2Point.Fp
       const inverseOfR = field.inv(field.create(2n ** 256n))
       const half = fc.constantFrom<bigint>(0n, 0n, 1n, 0xffff_fffen, 0xffff_ffffn, 0xffff_ffffn)
@@ -106,7 +110,7 @@ describe.skipIf(WITHOUT_ADX)(
           .array(half, { minLength: 8, maxLength: 8 })
           .map((halves) => halves.reduce((all, one) => (all << 32n) | one)),
       )
-      const pairs = fc.sample(fc.tuple(number, number), { numRuns: 8000, seed: 2 })
+      const pairs = await fc.sample(fc.tuple(number, number), { numRuns: 8000, seed: 2 })
       const output = computed('x64-sm2-arithmetic.c', pairs)
       const wrong = pairs.filter(([a, b], i) =>
         [a + b, a - b, a * b * inverseOfR, a * a * inverseOfR].some((value, k) => {
@@ -137,7 +141,7 @@ describe.skipIf(WITHOUT_ADX)(
       expect(() => addon.sumPoints(slots(1), factor, factor)).toThrow(RangeError)
     })
 
-    it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {
+    it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', async () => {
       const reference = nativeEcdsa()!
       const number = fc.oneof(
         extreme.map(word),
@@ -160,7 +164,7 @@ describe.skipIf(WITHOUT_ADX)(
         expect(engine.verifyTogether({ ...batch, publicKeys }, again)).toBe(true)
         expect(again).toEqual(valid)
       })
-      fc.assert(property, { numRuns: 150, seed: 1 })
+      await fc.assert(property, { numRuns: 150, seed: 1 })
     })
 
     it('refuses buffers that are too short', () => {

@@ -1,4 +1,4 @@
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import { CASES, type Prepared, prepareOracle, prepareOurs } from './cases.ts'
 
 /** Runs until V8 and the compiler have nothing left to do. */
@@ -12,7 +12,7 @@ for (const one of CASES) {
   const compiled = warmUp(await prepareOurs(one))
   const interpreted = warmUp(await prepareOurs(one, Infinity))
   const oracle = await prepareOracle(one)
-  describe(`${one.name}: ${compiled.gas} gas`, () => {
+  compare(`${one.name}: ${compiled.gas} gas`, (bench) => {
     bench('bcos-ts, compiled', () => void compiled.call())
     bench('bcos-ts, interpreted', () => void interpreted.call())
     bench('@ethereumjs/evm (yardstick)', () => oracle.call())

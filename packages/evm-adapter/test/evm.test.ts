@@ -11,7 +11,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { Common, Hardfork, Mainnet } from '@ethereumjs/common'
 import { createEVM } from '@ethereumjs/evm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 const SELF = '11'.repeat(20)
@@ -156,7 +156,7 @@ describe('a program with enough gas', async () => {
 
   it('ends as in the reference engine, with the same output and gas', async () => {
     await fc.assert(
-      fc.asyncProperty(program, fc.uint8Array({ maxLength: 100 }), async (code, data) => {
+      fc.property(program, fc.uint8Array({ maxLength: 100 }), async (code, data) => {
         const theirs = await evm.runCode({ code: fromHex(code), data, gasLimit: 10_000_000n })
         const ours = runInterpreted(code, { data, gas: 10_000_000 })
         const failure = theirs.exceptionError?.error

@@ -1,6 +1,6 @@
 import { createTxPool, type RunningTxPool } from '@bcos-ts/ledger/internal'
 import { Transaction } from '@bcos-ts/protocol'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import {
   CHAIN_ID,
   GROUP_ID,
@@ -40,7 +40,7 @@ function filledPool(): RunningTxPool {
   return pool
 }
 
-describe('1000 transactions', () => {
+compare('1000 transactions', (bench) => {
   bench('import, senders known', () => void filledPool())
   bench('import and fetch, senders known', () => void filledPool().fetch(1000, new Set()))
   bench('decode (yardstick)', () => {
@@ -51,7 +51,7 @@ describe('1000 transactions', () => {
   })
 })
 
-describe('a block of 1000 transactions', async () => {
+compare('a block of 1000 transactions', async (bench) => {
   const { block, hash } = await mine(chain, nodes, known)
   bench('import and take out, senders known', () => filledPool().removeMined(block, hash))
 })

@@ -10,7 +10,7 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol/internal'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
@@ -324,7 +324,7 @@ describe('packets of transactions', () => {
         bytes[place % bytes.length] = byte
         return bytes
       })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), spoilt), (payload) => {
         self.network.deliver({ ...packetOf([]), payload }, at(nodes, 1).id)
       }),

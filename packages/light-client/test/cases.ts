@@ -339,9 +339,13 @@ function verdictOf(known: string, listed: string, signers: readonly string[]): s
  * Random changes of sealers, signatures of some of them and of former ones, other chains, replays and changed proofs. The
  * seed gives the package and the contract the same cases.
  */
-export function randomCases(suite: CryptoSuite, numRuns = 20, seed = 1): readonly LightCase[] {
+export async function randomCases(
+  suite: CryptoSuite,
+  numRuns = 20,
+  seed = 1,
+): Promise<readonly LightCase[]> {
   const maker = new Maker(suite)
-  return fc.sample(STORY, { numRuns, seed, unbiased: true }).map(({ first, turns }, number) => {
+  return (await fc.sample(fc.noBias(STORY), { numRuns, seed })).map(({ first, turns }, number) => {
     let known = first
     let parent = maker.first(first)
     const trusted = maker.trust(parent)

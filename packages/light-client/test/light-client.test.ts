@@ -77,8 +77,8 @@ describe('step', () => {
     (_, one) => runCase(one, guomiSuite),
   )
 
-  it('follows the rules in random cases, which contain every refusal', () => {
-    const cases = randomCases(standardSuite)
+  it('follows the rules in random cases, which contain every refusal', async () => {
+    const cases = await randomCases(standardSuite)
     for (const one of cases) runCase(one, standardSuite)
     const verdicts = cases.flatMap(({ updates }) => updates.map(({ refused }) => refused))
     expect(new Set(verdicts).size).toBe(5)
@@ -105,7 +105,7 @@ describe('step', () => {
     expect(isIncluded(claim, standardSuite)).toBe(false)
   })
 
-  it('makes no other block final, whatever is changed', () => {
+  it('makes no other block final, whatever is changed', async () => {
     const updates = vectors[0]?.updates ?? []
     const honest = new Set<string>()
     const trusted = { ...vectors[0]!.trusted, hash: fromHex(vectors[0]!.trusted.hash) }
@@ -139,7 +139,7 @@ describe('step', () => {
       const chosen = signers.flatMap((index) => signatures[index] ?? [])
       for (const hash of finalOf(headers, chosen)) expect(honest).toContain(hash)
     }
-    fc.assert(fc.property(changes, survive), { numRuns: 500 })
+    await fc.assert(fc.property(changes, survive), { numRuns: 500 })
   })
 
   it('needs a quorum of the known sealers for a new list, on request', () => {

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { connect, createServer } from 'node:tls'
 import { createAuthority, issueIdentity, startPeer } from '@bcos-ts/network/peer'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 
 /** Sends a message `count` times, and resolves when all have arrived. Both ends share one thread. */
 type Burst = (message: Uint8Array, count: number) => Promise<void>
@@ -76,10 +76,14 @@ for (const [count, size] of [
   [1000, 100],
   [4, 1_048_576],
 ] as const) {
-  describe(`${count} × ${size} bytes`, () => {
-    const message = new Uint8Array(size).fill(7)
-    for (const [name, burst] of Object.entries(bursts)) {
-      bench(name, () => burst(message, count), { time: 1500 })
-    }
-  })
+  compare(
+    `${count} × ${size} bytes`,
+    (bench) => {
+      const message = new Uint8Array(size).fill(7)
+      for (const [name, burst] of Object.entries(bursts)) {
+        bench(name, () => burst(message, count))
+      }
+    },
+    { time: 1500 },
+  )
 }

@@ -91,7 +91,7 @@ describe('FrameDecoder', () => {
     expect(outcomeOf(frame)).toBe('NETWORK_INVALID_FRAME')
   })
 
-  it('has frames or a typed error for any bytes', () => {
+  it('has frames or a typed error for any bytes', async () => {
     const anyFrame = fc.tuple(fc.uint8Array({ maxLength: 200 }), fc.boolean(), fc.nat(0xffff))
     const framed = anyFrame.map(([payload, isCompressed, packetType]) => {
       const frame = { protocolId: 65_545, packetType, seq: 1, payload }
@@ -100,17 +100,17 @@ describe('FrameDecoder', () => {
       return bytes
     })
     const bytes = fc.oneof(fc.uint8Array({ maxLength: 300 }), framed)
-    fc.assert(fc.property(bytes, isKnownOutcome), { numRuns: 5000 })
+    await fc.assert(fc.property(bytes, isKnownOutcome), { numRuns: 5000 })
   })
 
-  it('reads back every frame it writes', () => {
+  it('reads back every frame it writes', async () => {
     const frame = fc.record({
       protocolId: fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff }),
       packetType: fc.nat(0xffff),
       seq: fc.nat(0xffff_ffff),
       payload: fc.uint8Array({ maxLength: 5000, size: 'max' }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(frame, fc.boolean(), (one, isCompressing) => {
         expect(decodeAll(encodeFrame(one, { isCompressing }))).toEqual([one])
       }),

@@ -50,8 +50,8 @@ describe('topics of a neighbour', () => {
     expect(withTopicList(NO_TOPICS, utf8(`1${'\ta'.repeat(65_537)}`))).toBeUndefined()
   })
 
-  it('read any bytes as a list or not at all', () => {
-    fc.assert(
+  it('read any bytes as a list or not at all', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (payload) => {
         const list = withTopicList(NO_TOPICS, payload)
         expect(list === undefined || Number.isInteger(list.seq)).toBe(true)

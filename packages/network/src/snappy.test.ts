@@ -8,20 +8,20 @@ import { snappyCompress, snappyUncompress } from './snappy.ts'
 const LIMIT = 1 << 20
 
 describe('snappy blocks', () => {
-  it('come back whole, repetitive or not', () => {
+  it('come back whole, repetitive or not', async () => {
     const words = fc.array(fc.constantFrom('abcd', 'efghijkl', 'zz', '0123456789'), {
       maxLength: 600,
       size: 'max',
     })
     const text = words.map((parts) => new TextEncoder().encode(parts.join('')))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(text, fc.uint8Array({ maxLength: 3000, size: 'max' })), (bytes) => {
         expect(equalBytes(snappyUncompress(snappyCompress(bytes), LIMIT), bytes)).toBe(true)
       }),
     )
   })
 
-  it('are read by the library, and read those of the library, with literals and distances of all sizes', () => {
+  it('are read by the library, and read those of the library, with literals and distances of all sizes', async () => {
     const noise = createHash('shake128', { outputLength: 70_000 }).digest()
     const length = fc.oneof(
       fc.nat(70),
@@ -33,7 +33,7 @@ describe('snappy blocks', () => {
       .map(([bytes, period]) =>
         period === 0 ? noise.subarray(0, bytes) : new Uint8Array(bytes).map((_, i) => i % period),
       )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { minLength: 1 }), (parts) => {
         const bytes = concatBytes(...parts)
         expect(equalBytes(uncompress(snappyCompress(bytes)), bytes)).toBe(true)
@@ -50,9 +50,9 @@ describe('snappy blocks', () => {
     expect(new TextDecoder().decode(snappyUncompress(block, LIMIT))).toBe('abcd'.repeat(5))
   })
 
-  it('agree with the library on whatever the library reads to its end', () => {
+  it('agree with the library on whatever the library reads to its end', async () => {
     const compressed = fc.uint8Array({ minLength: 1, maxLength: 300, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(compressed, fc.nat(400), fc.nat(255), (bytes, at, value) => {
         const block = snappyCompress(bytes)
         block[at % block.length] = value

@@ -17,7 +17,7 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { withEachDatabase } from '../../storage-sql/test/databases.ts'
 import {
@@ -312,7 +312,10 @@ it('a closed group gives the same blocks in lanes as serially', async () => {
     fc.nat(3).map((user): Call => [native('5002'), 'userSave(string,uint256)', `u${user}`, 1]),
   )
   const act = fc.tuple(fc.shuffledSubarray(everybody, { minLength: 1, maxLength: 3 }), call)
-  const blocks = fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), { numRuns: 16, seed: 7 })
+  const blocks = await fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), {
+    numRuns: 16,
+    seed: 7,
+  })
   const { standard: suite } = suites
   const storage = createMemoryStorage()
   await storage.start()

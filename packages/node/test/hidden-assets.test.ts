@@ -314,7 +314,7 @@ async function expectConserved(seed: number, steps: number): Promise<void> {
     await economy.issue(actor, 10n ** 10n)
     await economy.collect(actor)
   }
-  for (const step of fc.sample(STEP, { seed, numRuns: steps, unbiased: true })) {
+  for (const step of await fc.sample(fc.noBias(STEP), { seed, numRuns: steps })) {
     await economy.step(step)
     expect(world.supply()).toBe(economy.balances.reduce((sum, one) => sum + totalOf(one), 0n))
   }

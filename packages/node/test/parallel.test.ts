@@ -7,7 +7,7 @@ import { type Address, type Receipt, type Transaction } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { RowsOfKey, TableStorage, TrackedTables } from '@bcos-ts/protocol/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { chainContracts } from '../src/chain-crypto.ts'
 import { inlineLanes } from './inline-lanes.ts'
@@ -417,7 +417,7 @@ describe('a block in lanes', () => {
   it('is to the last row what it is in order, whatever is in it and whoever takes what', async () => {
     let inLanes = 0
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.array(step, { minLength: 2, maxLength: 24 }), { minLength: 2, maxLength: 4 }),
         fc.array(fc.integer({ min: 0, max: 2 }), { minLength: 1, maxLength: 24 }),
         async (blocks, turns) => {

@@ -6,7 +6,7 @@ import { type Transaction, versionRules } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { WorkWatch } from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { inlineLanes } from './inline-lanes.ts'
 import { memoryChain, type MemoryChain, type MemoryChainInit, suite } from './memory-chain.ts'
@@ -137,7 +137,7 @@ describe('contracts with tables in lanes', () => {
   it.each(CHAINS)('give the receipts, work and rows of serial execution: %s', async (_, init) => {
     let inLanes = 0
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.array(step, { minLength: 2, maxLength: 16 }), { minLength: 4, maxLength: 6 }),
         fc.constantFrom(2, 8),
         fc.integer({ min: 3, max: 9 }),

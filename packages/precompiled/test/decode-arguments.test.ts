@@ -18,7 +18,7 @@ function decode(types: readonly ElementaryType[], data: Uint8Array) {
 const word = (value: bigint | number): Uint8Array => bigIntToBytes(BigInt(value), 32)
 
 describe('reading arguments', () => {
-  it('gives back what was encoded', () => {
+  it('gives back what was encoded', async () => {
     const property = fc.property(
       fc.uint8Array({ maxLength: 100 }),
       fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }),
@@ -29,7 +29,7 @@ describe('reading arguments', () => {
         expect(values).toEqual([bytesToText(text), number, bytes])
       },
     )
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   it.each(ruleVectors.int256)('takes $word for $value', (one) => {

@@ -17,7 +17,7 @@ import {
 import { versionRules } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { runSolc } from '../../solidity/test/solc.ts'
 import { allTypes } from './all-types.ts'
@@ -117,7 +117,7 @@ describe('call data', async () => {
     })
   })
 
-  it('get an answer after any change of a byte', () => {
+  it('get an answer after any change of a byte', async () => {
     const [place] = abiOf(allTypes)
     const good = encodeAbi(place!.inputs!, [
       1,
@@ -130,7 +130,7 @@ describe('call data', async () => {
       ],
       [[1, -1]],
     ])
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(good.length - 1), fc.nat(255), (at, byte) => {
         const outcome = send(signatureOf(place!), good.with(at, byte))
         if (outcome.type === 'failed') expect(outcome.text).toMatch(/^the arguments of/)

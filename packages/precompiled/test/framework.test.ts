@@ -200,7 +200,7 @@ describe('a call', () => {
     const property = fc.property(fc.uint8Array({ maxLength: 400 }), (data) => {
       expect(calls.raw(BENCH, concatBytes(selector, data)).type).toBe('done')
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 })
 

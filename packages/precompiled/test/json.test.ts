@@ -132,7 +132,7 @@ describe('reading JSON', () => {
     expect(read(token)).toBe(text)
   })
 
-  it('takes what JSON.stringify makes', () => {
+  it('takes what JSON.stringify makes', async () => {
     const texts = fc.dictionary(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' }))
     const property = fc.property(texts, (object) => {
       const expected = Object.entries(object).map(([name, text]) => [
@@ -143,10 +143,10 @@ describe('reading JSON', () => {
       const members = value?.type === 'object' ? [...value.members] : []
       expect(members.map(([name, one]) => [name, textOf(one)])).toEqual(expected)
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
-  it('ends for any bytes', () => {
+  it('ends for any bytes', async () => {
     const property = fc.property(
       fc.oneof(
         fc.uint8Array({ maxLength: 60 }).map(bytesToText),
@@ -156,7 +156,7 @@ describe('reading JSON', () => {
         expect(['object', 'undefined']).toContain(typeof readJson(text))
       },
     )
-    fc.assert(property, { numRuns: 2000 })
+    await fc.assert(property, { numRuns: 2000 })
   })
 
   it('refuses the call beyond a depth of 1000, on whatever stack it runs', () => {
@@ -205,7 +205,7 @@ describe('doubles with 17 digits', () => {
     expect(formatDouble(value)).toBe(text)
   })
 
-  it('can be read back', () => {
+  it('can be read back', async () => {
     const property = fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
       expect(Object.is(Number(formatDouble(value)), value)).toBe(true)
       expect(
@@ -214,7 +214,7 @@ describe('doubles with 17 digits', () => {
           .replace(/^0+/, '').length,
       ).toBeLessThan(18)
     })
-    fc.assert(property, { numRuns: 1000 })
+    await fc.assert(property, { numRuns: 1000 })
   })
 })
 

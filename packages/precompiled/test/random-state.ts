@@ -2,7 +2,7 @@
 import { concatBytes } from '@bcos-ts/common'
 import { defineContract, nativeAddress } from '@bcos-ts/precompiled'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { type BlockWorld, World, type WorldInit } from './world.ts'
 
@@ -57,7 +57,7 @@ export async function expectRightState(init: WorldInit, seed: number): Promise<v
       expect(notes).toEqual(KEYS.map((key) => model.get(address + key) ?? ''))
     }
   }
-  for (const writes of fc.sample(fc.array(write, { maxLength: 20, size: 'max' }), {
+  for (const writes of await fc.sample(fc.array(write, { maxLength: 20, size: 'max' }), {
     seed,
     numRuns: 6,
   })) {

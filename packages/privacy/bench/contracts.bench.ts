@@ -1,5 +1,5 @@
 import { fromHex, utf8ToText } from '@bcos-ts/common'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import {
   createBn254Contracts,
   createPrivacyVerifier,
@@ -12,7 +12,7 @@ import transfers from '../vectors/transfers.json' with { type: 'json' }
 
 const verifier = createPrivacyVerifier()
 
-describe('calls of the contracts for privacy', () => {
+compare('calls of the contracts for privacy', (bench) => {
   const { cipher1, cipher2 } = found(paillier.add[0])
   bench('sum, 2048 bits', () => void verifier.addPaillier(cipher1, cipher2))
 

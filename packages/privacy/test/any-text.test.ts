@@ -46,7 +46,7 @@ function expectedSum(first: string, second: string, digitCount: number): string 
 }
 
 describe('the contracts answer any text', () => {
-  it('as ciphertext', () => {
+  it('as ciphertext', async () => {
     const { cipher1, cipher2 } = found(paillier.add[0])
     const property = fc.property(changed(cipher1), changed(cipher2), (first, second) => {
       for (const pair of [[first, second] as const, [first, first] as const]) {
@@ -57,10 +57,10 @@ describe('the contracts answer any text', () => {
         expect(sum?.slice(4)).toBe(expectedSum(...pair, cipher1.length))
       }
     })
-    fc.assert(property, { numRuns: 200, examples: [[cipher1, cipher2]] })
+    await fc.assert(property, { numRuns: 200, examples: [[cipher1, cipher2]] })
   })
 
-  it('as ring signature', () => {
+  it('as ring signature', async () => {
     const { signature, message, paramInfo } = found(ring.verify[0])
     const property = fc.property(
       fc.oneof(fc.constant(signature), changedInside(signature)),
@@ -78,10 +78,10 @@ describe('the contracts answer any text', () => {
         else if (!isSame) expect(answer).not.toBe(true)
       },
     )
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 
-  it.each(groups)('as group signature: $name', ({ gpk, param, cases }) => {
+  it.each(groups)('as group signature: $name', async ({ gpk, param, cases }) => {
     const { signature, message } = found(cases[0])
     const property = fc.property(
       fc.oneof(fc.constant(signature), changedInside(signature)),
@@ -96,12 +96,12 @@ describe('the contracts answer any text', () => {
         expect(isUnchanged && answer).toBe(isUnchanged)
       },
     )
-    fc.assert(property, { numRuns: 40 })
+    await fc.assert(property, { numRuns: 40 })
   })
 
   it.each(groups)(
     'and refuse a group signature with another digit: $name',
-    ({ gpk, param, cases }) => {
+    async ({ gpk, param, cases }) => {
       const { signature, message } = found(cases[0])
       const verify = (text: string) =>
         verifier.verifyGroupSignature({
@@ -120,7 +120,7 @@ describe('the contracts answer any text', () => {
           verify(json.slice(0, at) + (json[at] === '1' ? '2' : '1') + json.slice(at + 1)),
         ).toBe(false)
       })
-      fc.assert(property, { numRuns: 3 })
+      await fc.assert(property, { numRuns: 3 })
     },
   )
 })

@@ -92,7 +92,7 @@ describe('verdicts', () => {
   })
 })
 
-it('contracts add ciphertexts as wallets do, also equal, opposite and broken ones', () => {
+it('contracts add ciphertexts as wallets do, also equal, opposite and broken ones', async () => {
   const verifier = createHiddenTransferVerifier()
   const multiples = [1n, 2n, ORDER - 1n, LIMB, ORDER - LIMB, LIMB + 1n, 12_345n]
   const good = fc.constantFrom(INFINITY, ...multiples.map((one) => pointBytes(times(BASE, one))))
@@ -105,7 +105,7 @@ it('contracts add ciphertexts as wallets do, also equal, opposite and broken one
   const point = fc.oneof({ arbitrary: good, weight: 30 }, { arbitrary: broken, weight: 1 })
   const points = (count: number) =>
     fc.array(point, { minLength: count, maxLength: count }).map((all) => concatBytes(...all))
-  fc.assert(
+  await fc.assert(
     fc.property(points(2), points(4), points(4), points(15), (balance, a, b, statement) => {
       expect(verifier.addEncrypted(a, b)).toEqual(addEncrypted(a, b))
       expect(verifier.addEncrypted(a, balance)).toEqual(addEncrypted(a, balance))

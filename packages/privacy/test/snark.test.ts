@@ -64,13 +64,13 @@ describe('bn254 in WebAssembly', () => {
     words(...values, 1n),
   ]
 
-  it('adds and multiplies like the portable code', () => {
+  it('adds and multiplies like the portable code', async () => {
     const property = fc.property(scalar, scalar, (a, b) => {
       const [summands, factors] = [words(...first(a), ...first(b)), words(...first(a), b)]
       expect(fast.add(summands)).toEqual(bn254Add(summands))
       expect(fast.multiply(factors)).toEqual(bn254Multiply(factors))
     })
-    fc.assert(property, {
+    await fc.assert(property, {
       numRuns: 100,
       examples: [
         [1n, 1n],
@@ -93,7 +93,7 @@ describe('bn254 in WebAssembly', () => {
       expect(fast.pairing(input)).toEqual(bn254Pairing(input))
   })
 
-  it('is bilinear, also for more pairs than fit in its memory', () => {
+  it('is bilinear, also for more pairs than fit in its memory', async () => {
     const property = fc.property(
       fc.array(fc.tuple(scalar, scalar), { maxLength: 6 }),
       (factors) => {
@@ -104,7 +104,7 @@ describe('bn254 in WebAssembly', () => {
       },
     )
     const many = Array.from({ length: 80 }, (_, i): [bigint, bigint] => [2n, BigInt(i)])
-    fc.assert(property, { numRuns: 10, examples: [[many]] })
+    await fc.assert(property, { numRuns: 10, examples: [[many]] })
   })
 
   it('refuses points of the second curve that are outside of the group', () => {

@@ -94,7 +94,7 @@ describe('a hidden transfer', () => {
     ])
   })
 
-  it('moves any amount up to the balance, readable for receiver and auditor', () => {
+  it('moves any amount up to the balance, readable for receiver and auditor', async () => {
     // Both halves are quickly found.
     const half = fc.nat(5000).map(BigInt)
     const either = fc.tuple(half, half).map(([low, high]) => low + high * 2n ** 32n)
@@ -112,7 +112,7 @@ describe('a hidden transfer', () => {
         expect.objectContaining({ code: 'PRIVACY_INVALID_INPUT' }),
       )
     })
-    fc.assert(property, { numRuns: 5, seed: 5 })
+    await fc.assert(property, { numRuns: 5, seed: 5 })
   })
 
   it('leaves a balance and a credit that their owners can read, as 0x4001 returns them', () => {
@@ -159,7 +159,7 @@ describe('a hidden transfer', () => {
     expect(proofs.verify({ ...claimOfOne, proof })).toBe(false)
   })
 
-  it('is refused for any other bytes, without an exception', () => {
+  it('is refused for any other bytes, without an exception', async () => {
     const verifier = createHiddenTransferVerifier()
     const { statement, proof } = claimOfOne
     const point = fc.constantFrom(0, 1, 2, 3).map((i) => proof.subarray(POINT * i, POINT * (i + 1)))
@@ -184,7 +184,7 @@ describe('a hidden transfer', () => {
       for (const sum of sums) expect([undefined, first.length]).toContain(sum?.length)
       verifier.isKey(first)
     })
-    fc.assert(property, { numRuns: 100, seed: 3 })
+    await fc.assert(property, { numRuns: 100, seed: 3 })
   })
 
   it('cannot be replayed in another context', () => {
@@ -225,14 +225,14 @@ describe('a sender who skips the checks of the prover', () => {
     ['keep a negative high half', (balance, extra) => [0n, extra, balance, -extra]],
     ['wrap around at 2^64', (balance, extra) => [0n, extra, balance, HALF - extra]],
     ['keep what was paid', (balance, extra) => [extra, 0n, balance, 0n]],
-  ])('cannot %s', (_what, halvesOf) => {
+  ])('cannot %s', async (_what, halvesOf) => {
     const number = fc.bigInt({ min: 1n, max: HALF / 2n - 1n })
     const property = fc.property(
       number,
       number,
       (balance, extra) => !passes(balance, halvesOf(balance, extra)),
     )
-    fc.assert(property, { numRuns: 3, examples: [[1n, 1n]] })
+    await fc.assert(property, { numRuns: 3, examples: [[1n, 1n]] })
   })
 
   it('cannot pay a half that is too large for the receiver to read', () => {

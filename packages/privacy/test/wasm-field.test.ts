@@ -11,7 +11,7 @@ const SIZES = [3n, 28n, 29n, 57n, 58n, 160n, 254n, 521n, 522n, 608n, 609n, 1024n
 
 const commonFactor = (a: bigint, b: bigint): bigint => (b === 0n ? a : commonFactor(b, a % b))
 
-it.each(SIZES)('computes like BigInt with %d bits', (size) => {
+it.each(SIZES)('computes like BigInt with %d bits', async (size) => {
   for (const modulus of [2n ** size - 1n, 2n ** (size - 1n) + 1n, ((5n * 2n ** size) / 7n) | 1n]) {
     const field = found(wasmField(modulus))
     const { bits, count } = layoutFor(modulus)
@@ -39,7 +39,7 @@ it.each(SIZES)('computes like BigInt with %d bits', (size) => {
       expect(results.map((one) => field.isZero(one))).toEqual(expected.map((one) => one === 0n))
     })
     const largest = modulus - inverseOfR
-    fc.assert(property, { numRuns: 100, examples: [[largest, largest, largest, largest]] })
+    await fc.assert(property, { numRuns: 100, examples: [[largest, largest, largest, largest]] })
   }
 })
 

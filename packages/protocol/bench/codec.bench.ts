@@ -7,7 +7,7 @@ import {
   signTransaction,
 } from '@bcos-ts/protocol/internal'
 import { RLP } from '@ethereumjs/rlp'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 
 const keys = standardSuite.keyPair(new Uint8Array(32).fill(7))
 const transaction = signTransaction(
@@ -32,19 +32,19 @@ const items = Array.isArray(fields)
   ? fields.map((field) => (field instanceof Uint8Array ? field : raw))
   : []
 
-describe('decode a transaction of 200 bytes', () => {
+compare('decode a transaction of 200 bytes', (bench) => {
   bench('bcos-ts, with both hashes', () => void decodeTransaction(raw, standardSuite))
   bench('@ethereumjs/rlp, no hash (yardstick)', () => void RLP.decode(raw))
 })
 
-describe('encode 13 fields', () => {
+compare('encode 13 fields', (bench) => {
   bench('bcos-ts', () => void encodeList(items.map(encodeBytes)))
   bench('@ethereumjs/rlp (yardstick)', () => void RLP.encode(items))
 })
 
 const hashes = Array.from({ length: 1000 }, (_, i) => new Uint8Array(32).fill(i))
 
-describe('hash tree over 1000 transactions', () => {
+compare('hash tree over 1000 transactions', (bench) => {
   bench('bcos-ts', () => void merkleRoot(hashes, standardSuite))
   bench('1000 single hashes (yardstick)', () => {
     for (const hash of hashes) standardSuite.hash(hash)

@@ -11,7 +11,7 @@ import {
   encodeErrorText,
   signatureOf,
 } from '@bcos-ts/protocol/internal/abi'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 const word = (hex: string): string => hex.padStart(64, '0')
@@ -91,8 +91,8 @@ describe('ABI', () => {
     },
   ]
 
-  it('reads back what it wrote', () => {
-    fc.assert(
+  it('reads back what it wrote', async () => {
+    await fc.assert(
       fc.property(values, ({ unsigned, signed, text, bytes, flags, pair }) => {
         const data = encodeAbi(types, [unsigned, signed, text, bytes, flags, pair])
         expect(decodeAbi(types, data)).toEqual([
@@ -107,14 +107,14 @@ describe('ABI', () => {
     )
   })
 
-  it('answers any data with values or a typed error', () => {
+  it('answers any data with values or a typed error', async () => {
     const good = encodeAbi(types, [1n, -1n, 'x', new Uint8Array(3), [true], ['y', 2n]])
     const mutated = fc.tuple(fc.nat(good.length - 1), fc.nat(255)).map(([place, byte]) => {
       const data = good.slice()
       data[place] = byte
       return data
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 400 })), (data) => {
         try {
           decodeAbi(types, data)

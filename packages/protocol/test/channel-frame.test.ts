@@ -82,10 +82,10 @@ describe('frames', () => {
     expect(decodeAll(fromHex('06400000'))).toEqual([])
   })
 
-  it('come of any bytes, or a typed error does', () => {
+  it('come of any bytes, or a typed error does', async () => {
     const bytes = fc.uint8Array({ maxLength: 200 })
-    fc.assert(fc.property(bytes, isKnownOutcome), { numRuns: 5000 })
-    fc.assert(
+    await fc.assert(fc.property(bytes, isKnownOutcome), { numRuns: 5000 })
+    await fc.assert(
       fc.property(bytes, (one) => {
         const frame = decodeChannelFrame(one)
         return frame === undefined || toHex(encodeChannelFrame(frame)) === toHex(one)

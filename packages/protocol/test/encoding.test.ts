@@ -17,7 +17,7 @@ import {
   verifyMerkleProof,
   versionRules,
 } from '@bcos-ts/protocol/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type EncodingVectors, readVectors } from './vectors.ts'
 
@@ -54,7 +54,7 @@ describe('transactions of real clients', () => {
     }
   })
 
-  it('answers any bytes with a transaction or a typed error', () => {
+  it('answers any bytes with a transaction or a typed error', async () => {
     const raw = fromHex(ofToday[0]!.raw)
     const mutated = fc
       .tuple(fc.nat(raw.length - 1), fc.nat(255), fc.nat(raw.length))
@@ -63,7 +63,7 @@ describe('transactions of real clients', () => {
         if (place < length) bytes[place] = byte
         return bytes
       })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), mutated), (bytes) => {
         try {
           decodeTransaction(bytes, standardSuite)

@@ -8,7 +8,7 @@ import {
   wrapList,
 } from '@bcos-ts/protocol/internal'
 import { RLP } from '@ethereumjs/rlp'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type EncodingVectors, readVectors } from './vectors.ts'
 
@@ -28,16 +28,16 @@ const encode = (value: Nested): Uint8Array =>
   value instanceof Uint8Array ? encodeBytes(value) : encodeList(value.map(encode))
 
 describe('RLP', () => {
-  it('encodes any nesting as the reference library does', () => {
-    fc.assert(
+  it('encodes any nesting as the reference library does', async () => {
+    await fc.assert(
       fc.property(tree, (value) => {
         expect(toHex(encode(value))).toBe(toHex(RLP.encode(value)))
       }),
     )
   })
 
-  it('reads back what it wrote, without copying', () => {
-    fc.assert(
+  it('reads back what it wrote, without copying', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 100 }), { maxLength: 30 }), (values) => {
         const list = decodeList(encodeList(values.map(encodeBytes)))
         expect(list.items.map((_, i) => toHex(list.bytes(i)))).toEqual(values.map(toHex))
@@ -45,8 +45,8 @@ describe('RLP', () => {
     )
   })
 
-  it('keeps integers', () => {
-    fc.assert(
+  it('keeps integers', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }), (value) => {
         expect(decodeList(encodeList([encodeInteger(value)])).bigint(0)).toBe(value)
       }),
@@ -71,8 +71,8 @@ describe('RLP', () => {
     },
   )
 
-  it('refuses or reads any bytes, as the reference library does for whole lists', () => {
-    fc.assert(
+  it('refuses or reads any bytes, as the reference library does for whole lists', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         let ours: number | undefined
         try {

@@ -19,7 +19,7 @@ import {
   type TransactionFields,
 } from '@bcos-ts/protocol/internal'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite as suite } from '../../crypto/test/fast-suites.ts'
 
@@ -90,8 +90,8 @@ describe('claims of signers', () => {
     { minLength: 1, maxLength: 12 },
   )
 
-  it('never change who is the sender, and are false only when the key did not sign', () => {
-    fc.assert(
+  it('never change who is the sender, and are false only when the key did not sign', async () => {
+    await fc.assert(
       fc.property(cases, (all) => {
         const raws = all.map(rawOf)
         const claims = all.map(({ key, claim }, i) => ({

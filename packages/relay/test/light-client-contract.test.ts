@@ -200,7 +200,7 @@ it('the contract LightClient needs a quorum of the known sealers for a new list,
   await check({ ...one, updates }, standardSuite, contract)
 })
 
-it.each(named(randomCases(standardSuite)))(
+it.each(named(await randomCases(standardSuite)))(
   'the contract LightClient: %s',
   { tags: 'long' },
   async (_, one) => {

@@ -1,6 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { compactJson, styledJson } from '@bcos-ts/protocol/json'
-import { bench, describe } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import { JsonRpc } from '../src/json-rpc.ts'
 import { receiptView } from '../src/views/receipt.ts'
 import { recordedBlocks } from '../test/recorded-chain.ts'
@@ -17,14 +17,14 @@ if (mined === undefined) throw new Error('not recorded')
 const view = receiptView(mined)
 
 // Once for each transaction that a client of this node submitted.
-describe('a pushed receipt', () => {
+compare('a pushed receipt', (bench) => {
   bench('view', () => void receiptView(mined))
   bench('styled text', () => void styledJson(view))
   bench('compact text', () => void compactJson(view))
   bench('JSON.stringify (yardstick)', () => void JSON.stringify(view))
 })
 
-describe('an answered request', () => {
+compare('an answered request', (bench) => {
   const request = (method: string, ...params: readonly unknown[]): string =>
     JSON.stringify({ jsonrpc: '2.0', method, params, id: 1 })
   const height = request('getBlockNumber', 1)

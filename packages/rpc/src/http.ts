@@ -13,7 +13,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { once } from 'node:events'
+import { type EventEmitter, once } from 'node:events'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
@@ -101,11 +101,6 @@ export interface HttpServerComponents {
   readonly metrics?: Metrics
 }
 
-/** Headers of a protocol upgrade. */
-const OFFER: ReadonlySet<string> = new Set(['upgrade', 'connection', 'http2-settings'])
-/** Newer releases of Node.js consume the body of an upgrade request, so they must not take an offer of HTTP/2 for one. */
-const CONSUMES_UPGRADE_BODY = Number.parseInt(process.versions.node, 10) > 24
-
 const asksForWebSocket = ({ headers }: IncomingMessage): boolean =>
   headers.upgrade?.toLowerCase() === 'websocket'
 
@@ -156,22 +151,21 @@ export class HttpServer implements Startable {
     const { connectionsMax = CONNECTIONS_MAX } = init
     this.#share = new ConnectionShare({ connectionsMax }, this.#log)
     const requestTimeout = init.requestMs ?? REQUEST_MS
-    const upgrades = CONSUMES_UPGRADE_BODY && {
-      shouldUpgradeCallback: (request: IncomingMessage): boolean =>
-        asksForWebSocket(request) && this.#server.listenerCount('upgrade') > 0,
-    }
     this.#server = createServer(
       {
         requestTimeout,
         headersTimeout: requestTimeout,
         connectionsCheckingInterval: Math.min(requestTimeout, 5000),
         keepAliveTimeout: KEEP_ALIVE_MS,
-        ...upgrades,
+        // Java clients offer HTTP/2 with each request, and a server may ignore that.
+        shouldUpgradeCallback: (request) =>
+          asksForWebSocket(request) && this.#server.listenerCount('upgrade') > 0,
       },
       (request, response) => this.#onRequest(request, response),
     )
     // TLS comes between a connection and the parser of Node.js.
-    const [parse] = this.#server.listeners('connection')
+    const emitter: EventEmitter = this.#server
+    const [parse] = emitter.listeners('connection')
     this.#parse = (stream) => void parse?.call(this.#server, stream)
     this.#server.removeAllListeners('connection')
     this.#server.on('connection', (socket: Socket) => this.#accept(socket))
@@ -246,10 +240,6 @@ export class HttpServer implements Startable {
   /** Passes WebSocket clients to the only handler. */
   onUpgrade(handler: (upgrade: HttpUpgrade) => void): () => void {
     const listener = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-      if (!asksForWebSocket(request)) {
-        this.#receiveAgain({ request, socket, head })
-        return
-      }
       // From now on the handler manages the connection's place.
       this.#places.get(socket)?.leave()
       // Without an error listener, a disconnect would end the process.
@@ -258,21 +248,6 @@ export class HttpServer implements Startable {
     }
     this.#server.on('upgrade', listener)
     return () => void this.#server.off('upgrade', listener)
-  }
-
-  /**
-   * A server may ignore an upgrade request. Java clients send one for HTTP/2 with each request. Node.js stops parsing
-   * after it, so the request is parsed again without this header.
-   */
-  #receiveAgain({ request, socket, head }: HttpUpgrade): void {
-    const { method, url, httpVersion, rawHeaders } = request
-    const lines = [`${method} ${url} HTTP/${httpVersion}`]
-    for (let at = 0; at < rawHeaders.length; at += 2) {
-      const name = rawHeaders[at] ?? ''
-      if (!OFFER.has(name.toLowerCase())) lines.push(`${name}: ${rawHeaders[at + 1]}`)
-    }
-    socket.unshift(Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), head]))
-    this.#parse(socket)
   }
 
   stop(): Promise<void> {

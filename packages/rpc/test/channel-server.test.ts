@@ -430,7 +430,7 @@ describe('a storm of nonsense', () => {
       await time.pass(20_000)
       client.leave()
     }
-    await fc.assert(fc.asyncProperty(storm, survive), { numRuns: 250 })
+    await fc.assert(fc.property(storm, survive), { numRuns: 250 })
     const answer = await exchange(listener.connect(), frame(Type.rpc, rpcRequest('getGroupList')))
     expect(answer).toEqual(['{"id":1,"jsonrpc":"2.0","result":[1]}\n'])
   })
@@ -444,7 +444,7 @@ describe('a storm of nonsense', () => {
       client.sendBytes(bytes)
       client.leave()
     }
-    fc.assert(fc.property(garbage, survive), { numRuns: 5000 })
+    await fc.assert(fc.property(garbage, survive), { numRuns: 5000 })
     expect(amop.topics()).toEqual([])
     // Had unfinished frames been counted for ever, nobody could connect any more.
     const answer = await exchange(listener.connect(), frame(Type.heartbeat, '0'))

@@ -74,7 +74,7 @@ describe('requests as texts', () => {
         (each) => typeof each === 'object' && each !== null && 'jsonrpc' in each && 'id' in each,
       )
     }
-    await fc.assert(fc.asyncProperty(text, isAnswered), { numRuns: 10_000 })
+    await fc.assert(fc.property(text, isAnswered), { numRuns: 10_000 })
   })
 })
 

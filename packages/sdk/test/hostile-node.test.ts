@@ -64,7 +64,7 @@ describe('what a node answers', () => {
         )
       }
     }
-    await fc.assert(fc.asyncProperty(values, survive), { numRuns: 300 })
+    await fc.assert(fc.property(values, survive), { numRuns: 300 })
   })
 
   it('unpacks to a bounded text only', async () => {

@@ -10,7 +10,8 @@ import {
   encodeName,
   makeCertificate,
 } from '@bcos-ts/crypto/internal/certificate'
-import { afterAll, bench, describe } from 'vitest'
+import { afterAll } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 import type { SuiteName } from '../src/national/profile.ts'
 import { connectTlcp, createTlcpServer, readTlcpCredentials } from '../src/tlcp/index.ts'
 import { START_MS, testAuthority, testMember } from '../test/tlcp-certificates.ts'
@@ -109,24 +110,25 @@ async function sessionOf(socket: Duplex): Promise<Uint8Array> {
 const tlsSession = await sessionOf(dialTls())
 const tlcpSession = await sessionOf(dialTlcp('ECC_SM4_GCM_SM3'))
 
-describe('a handshake', () => {
-  bench('node:tls, TLS 1.2 with ECDSA', () => shakeHands(dialTls()), options)
-  bench('ECC_SM4_GCM_SM3', () => shakeHands(dialTlcp('ECC_SM4_GCM_SM3')), options)
-  bench(
-    'ECDHE_SM4_GCM_SM3, certificates on both sides',
-    () => shakeHands(dialTlcp('ECDHE_SM4_GCM_SM3', own)),
-    options,
-  )
-})
+compare(
+  'a handshake',
+  (bench) => {
+    bench('node:tls, TLS 1.2 with ECDSA', () => shakeHands(dialTls()))
+    bench('ECC_SM4_GCM_SM3', () => shakeHands(dialTlcp('ECC_SM4_GCM_SM3')))
+    bench('ECDHE_SM4_GCM_SM3, certificates on both sides', () =>
+      shakeHands(dialTlcp('ECDHE_SM4_GCM_SM3', own)))
+  },
+  options,
+)
 
-describe('a resumed handshake', () => {
-  bench('node:tls, TLS 1.2 with ECDSA', () => shakeHands(dialTls(tlsSession)), options)
-  bench(
-    'ECC_SM4_GCM_SM3',
-    () => shakeHands(dialTlcp('ECC_SM4_GCM_SM3', anonymous, tlcpSession)),
-    options,
-  )
-})
+compare(
+  'a resumed handshake',
+  (bench) => {
+    bench('node:tls, TLS 1.2 with ECDSA', () => shakeHands(dialTls(tlsSession)))
+    bench('ECC_SM4_GCM_SM3', () => shakeHands(dialTlcp('ECC_SM4_GCM_SM3', anonymous, tlcpSession)))
+  },
+  options,
+)
 
 async function connected(socket: Duplex): Promise<() => Promise<void>> {
   await once(socket, 'secureConnect')
@@ -141,8 +143,12 @@ const bulkTls = await connected(dialTls())
 const bulkGcm = await connected(dialTlcp('ECC_SM4_GCM_SM3'))
 const bulkCbc = await connected(dialTlcp('ECC_SM4_CBC_SM3'))
 
-describe('4 MiB in one direction', () => {
-  bench('node:tls, AES-GCM', bulkTls, options)
-  bench('SM4_GCM', bulkGcm, options)
-  bench('SM4_CBC_SM3', bulkCbc, options)
-})
+compare(
+  '4 MiB in one direction',
+  (bench) => {
+    bench('node:tls, AES-GCM', bulkTls)
+    bench('SM4_GCM', bulkGcm)
+    bench('SM4_CBC_SM3', bulkCbc)
+  },
+  options,
+)

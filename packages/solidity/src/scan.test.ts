@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outlineOf, unreadableTextIn } from './scan.ts'
 
@@ -38,9 +38,9 @@ describe('what stands at the top level of a source', () => {
     expect(outlineOf(source).libraries).toEqual(['A', 'C'])
   })
 
-  it('is read from any text', () => {
+  it('is read from any text', async () => {
     const piece = fc.constantFrom('import', ' ', '"a"', "'", '{', '}', ';', '/*', '*/', '//', '\n')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const text = pieces.join('')
         const { imports } = outlineOf(text)

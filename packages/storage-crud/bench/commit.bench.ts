@@ -9,7 +9,8 @@ import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { ClassicLevel } from 'classic-level'
-import { afterAll, bench, describe } from 'vitest'
+import { afterAll } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 
 const ROWS = 1000
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
@@ -64,7 +65,7 @@ const encrypted = await openLedger(
 const plain = new ClassicLevel(join(folder, 'plain'))
 await plain.open()
 
-describe(`a block that reads, writes and hashes ${ROWS} rows`, () => {
+compare(`a block that reads, writes and hashes ${ROWS} rows`, (bench) => {
   bench('memory', () => commitBlock(memory, writeRows))
   bench('LevelDB behind the cache, synced', () => commitBlock(level, writeRows))
   bench('the same, encrypted', () => commitBlock(encrypted, writeRows))

@@ -6,7 +6,8 @@ import { standardSuite } from '@bcos-ts/crypto'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { afterAll, bench, describe } from 'vitest'
+import { afterAll } from 'vitest'
+import { compare } from '../../common/test/compare.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -37,17 +38,14 @@ await commitBlock((tables) => {
   tables.create({ name: 'u_t', keyField: 'key', valueFields: 'value' }, undefined)
 })
 
-describe('a block that inserts one row under a key with', () => {
+compare('a block that inserts one row under a key with', async (bench) => {
   for (const rows of [10, 1000, 100_000]) {
-    bench(`${rows} rows`, () => commitBlock((tables) => insert(tables, `with ${rows}`, 1)), {
-      setup: async (_, mode) => {
-        if (mode === 'warmup') await commitBlock((tables) => insert(tables, `with ${rows}`, rows))
-      },
-    })
+    await commitBlock((tables) => insert(tables, `with ${rows}`, rows))
+    bench(`${rows} rows`, () => commitBlock((tables) => insert(tables, `with ${rows}`, 1)))
   }
 })
 
-describe('a block that changes one row of a key with', () => {
+compare('a block that changes one row of a key with', (bench) => {
   for (const rows of [10, 1000, 100_000]) {
     bench(`${rows} rows`, () =>
       commitBlock((tables) => {

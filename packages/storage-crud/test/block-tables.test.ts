@@ -8,7 +8,7 @@ import {
   type TableStorage,
 } from '@bcos-ts/protocol/internal/ports'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
 
 const { hash } = standardSuite
@@ -273,31 +273,28 @@ describe('rollback', () => {
 
   it('reads like a plain map for contracts too, however calls nest and fail, before and after the commit', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.array(step, { maxLength: 8 }), { maxLength: 4 }),
-        async (blocks) => {
-          storage = createMemoryStorage()
-          await storage.start()
-          height = -1
-          await block(createFruits)
-          let model = new Map<string, string[]>()
-          const sorted = () =>
-            Object.fromEntries([...model].map(([name, values]) => [name, values.toSorted()]))
-          const seen = () => {
-            const tables = nextBlock()
-            return Object.fromEntries(
-              [...model.keys()].map((name) => [name, ids(tables, name).map(String).toSorted()]),
-            )
-          }
-          for (const steps of blocks) {
-            await block((tables) => {
-              tables.skipConditionChecks()
-              for (const one of steps) model = run(tables, one, model)
-            })
-            expect(seen()).toEqual(sorted())
-          }
-        },
-      ),
+      fc.property(fc.array(fc.array(step, { maxLength: 8 }), { maxLength: 4 }), async (blocks) => {
+        storage = createMemoryStorage()
+        await storage.start()
+        height = -1
+        await block(createFruits)
+        let model = new Map<string, string[]>()
+        const sorted = () =>
+          Object.fromEntries([...model].map(([name, values]) => [name, values.toSorted()]))
+        const seen = () => {
+          const tables = nextBlock()
+          return Object.fromEntries(
+            [...model.keys()].map((name) => [name, ids(tables, name).map(String).toSorted()]),
+          )
+        }
+        for (const steps of blocks) {
+          await block((tables) => {
+            tables.skipConditionChecks()
+            for (const one of steps) model = run(tables, one, model)
+          })
+          expect(seen()).toEqual(sorted())
+        }
+      }),
       { numRuns: 200 },
     )
   })
@@ -441,7 +438,7 @@ describe('state hash', () => {
     const rows = fc.array(fc.tuple(fc.constantFrom('a', 'b'), fc.string({ maxLength: 3 })), {
       maxLength: 6,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(rows, (all) => {
         const root = (list: readonly (readonly [string, string])[]): string => {
           const tables = nextBlock()

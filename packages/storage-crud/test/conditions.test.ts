@@ -2,7 +2,7 @@
 import { versionRules } from '@bcos-ts/protocol'
 import type { Condition } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished, vi } from 'vitest'
 
 const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le'] as const
@@ -130,7 +130,7 @@ it.each([
   expect(() => table.remove('a', { condition })).toThrow(refusal('cannot be kept together'))
 })
 
-it('finds what the comparisons say that no later one has replaced, or refuses them', () => {
+it('finds what the comparisons say that no later one has replaced, or refuses them', async () => {
   warnings()
   const prices = ['-1', '0', '1', '2', '3', '4', '5']
   const { where, found } = shop(prices)
@@ -155,7 +155,7 @@ it('finds what the comparisons say that no later one has replaced, or refuses th
     }
     expect(result).toEqual(isRight(of2x) ? of2x : refusal('cannot be kept together'))
   })
-  fc.assert(property, { numRuns: 2000 })
+  await fc.assert(property, { numRuns: 2000 })
 })
 
 it('takes a used condition with another key, value or window, but writes with no second ne', () => {

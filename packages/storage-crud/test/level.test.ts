@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import type { StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 
 let folder: string
@@ -120,35 +120,32 @@ describe('drivers and the cache', () => {
   it('keep whatever bytes are in keys and values, alike in memory, on disk and through a tiny cache', async () => {
     let run = 0
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.array(write, { maxLength: 4 }), { maxLength: 3 }),
-        async (blocks) => {
-          run += 1
-          const memory = createMemoryStorage()
-          const level = createLevelStorage({ path: join(folder, `run-${run}`) })
-          const cached = cachedStorage(level, { bytesMax: 16 * 600, entryBytesMax: 600 })
-          await memory.start()
-          await cached.start()
-          for (const [blockNumber, writes] of blocks.entries()) {
-            await memory.commit({ blockNumber, writes })
-            await cached.commit({ blockNumber, writes })
-          }
-          for (const { table, key } of blocks.flat()) {
-            const expected = memory.select(table, key)
-            expect(level.select(table, key)).toEqual(expected)
-            expect(cached.select(table, key)).toEqual(expected)
-            expect(cached.select(table, key)).toEqual(expected)
-          }
-          const all = new Map<string, readonly StoredRow[]>()
-          for await (const found of level.scan()) all.set(`${found.table}/${found.key}`, found.rows)
-          for await (const { table, key, rows } of memory.scan()) {
-            expect(all.get(`${table}/${key}`)).toEqual(rows)
-            all.delete(`${table}/${key}`)
-          }
-          expect(all.size).toBe(0)
-          await cached.stop()
-        },
-      ),
+      fc.property(fc.array(fc.array(write, { maxLength: 4 }), { maxLength: 3 }), async (blocks) => {
+        run += 1
+        const memory = createMemoryStorage()
+        const level = createLevelStorage({ path: join(folder, `run-${run}`) })
+        const cached = cachedStorage(level, { bytesMax: 16 * 600, entryBytesMax: 600 })
+        await memory.start()
+        await cached.start()
+        for (const [blockNumber, writes] of blocks.entries()) {
+          await memory.commit({ blockNumber, writes })
+          await cached.commit({ blockNumber, writes })
+        }
+        for (const { table, key } of blocks.flat()) {
+          const expected = memory.select(table, key)
+          expect(level.select(table, key)).toEqual(expected)
+          expect(cached.select(table, key)).toEqual(expected)
+          expect(cached.select(table, key)).toEqual(expected)
+        }
+        const all = new Map<string, readonly StoredRow[]>()
+        for await (const found of level.scan()) all.set(`${found.table}/${found.key}`, found.rows)
+        for await (const { table, key, rows } of memory.scan()) {
+          expect(all.get(`${table}/${key}`)).toEqual(rows)
+          all.delete(`${table}/${key}`)
+        }
+        expect(all.size).toBe(0)
+        await cached.stop()
+      }),
       { numRuns: 50 },
     )
   })

@@ -6,7 +6,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 
 const { standard: suite } = await createNodeSuites()
@@ -81,7 +81,7 @@ const call: fc.Arbitrary<Call> = fc.oneof(
 it('has the same rows and roots on disk as in memory, whatever blocks do to many rows', async () => {
   let runs = 0
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.array(call, { maxLength: 3 }), { minLength: 2, maxLength: 8 }),
       async (blocks) => {
         runs += 1

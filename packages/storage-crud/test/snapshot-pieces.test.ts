@@ -7,7 +7,7 @@ import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { createLevelReader, createLevelStorage } from '@bcos-ts/storage-crud/internal/level'
 import { piecesOfEntries } from '@bcos-ts/storage-crud/internal/maintenance'
 import { BLOCK_TABLES, snapshotPieces } from '@bcos-ts/storage-crud/internal/snapshot'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 
 const text = fc.string({ unit: fc.constantFrom('a', 'b', '\0', '\u00FF'), maxLength: 3 })
@@ -48,7 +48,7 @@ it('makes the same pieces from entries as from rows', async () => {
   await reader.start()
   const large = Array.from({ length: 25 }, (_, at) => rowsOf(`large ${at}`, 1, 'x'.repeat(100_000)))
   const writes = [
-    ...fc.sample(write, { numRuns: 3000, seed: 1 }),
+    ...(await fc.sample(write, { numRuns: 3000, seed: 1 })),
     rowsOf('paged', 100, 'x'),
     ...large,
   ]

@@ -3,7 +3,7 @@ import { deepStrictEqual, ok } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import { isBcosError, textToUtf8, toHex, utf8ToText } from '@bcos-ts/common'
 import type { Entry, TableStorage } from '@bcos-ts/protocol/ports'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beginBlock, createBlockTables, createMemoryStorage } from '../src/index.ts'
 import type { PlainRow } from '../src/tables/plain-table.ts'
 
@@ -204,11 +204,11 @@ class Comparison {
 export const INTERFACES = ['objects', 'entries'] as const
 
 /** The storage must be started and empty. */
-export function expectRowsOfPlainMap(
+export async function expectRowsOfPlainMap(
   storage: TableStorage,
   kind: (typeof INTERFACES)[number],
   blocks = 12,
 ): Promise<void> {
   const comparison = new Comparison(storage, kind === 'objects' ? withObjects : withEntries)
-  return comparison.run(fc.sample(steps, blocks))
+  return comparison.run(await fc.sample(steps, { numRuns: blocks }))
 }

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { utf8ToText } from '@bcos-ts/common'
 import type { KeyWrite, RowsOfKey, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 
 const ALL_BYTES = Array.from({ length: 256 }, (_, i) => String.fromCharCode(i)).join('')
@@ -69,22 +69,24 @@ export function rowOf(
 /** What a storage must contain. */
 export class Model {
   readonly #memory = createMemoryStorage()
-  readonly #places: readonly (readonly [string, string])[]
+  #places: readonly (readonly [string, string])[] = []
   readonly #seed: number
   #lastId = 0
   #next = 0
 
   constructor(seed: number) {
     this.#seed = seed
-    const pairs = fc.sample(fc.tuple(name, name), { seed, numRuns: 12 })
-    this.#places = [...new Map(pairs.map((pair) => [JSON.stringify(pair), pair])).values()]
     void this.#memory.start()
   }
 
   /** Commits the next block to both. Without writes, it is a random one. */
   async commit(storage: TableStorage, given?: readonly KeyWrite[]): Promise<void> {
     const blockNumber = this.#next
-    const steps = fc.sample(step, { seed: 1000 * this.#seed + blockNumber, numRuns: 6 })
+    if (blockNumber === 0) {
+      const pairs = await fc.sample(fc.tuple(name, name), { seed: this.#seed, numRuns: 12 })
+      this.#places = [...new Map(pairs.map((pair) => [JSON.stringify(pair), pair])).values()]
+    }
+    const steps = await fc.sample(step, { seed: 1000 * this.#seed + blockNumber, numRuns: 6 })
     const writes = given ?? [
       ...new Map(steps.map((one) => this.#writeOf(one)).map((one) => [placeOf(one), one])).values(),
     ]

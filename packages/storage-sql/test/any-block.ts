@@ -1,6 +1,6 @@
 /** Tests for every server: tables and rows that are valid on a chain, whatever the server thinks of them. */
 import { utf8ToText } from '@bcos-ts/common'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sqlOfGuide, type TestDatabases } from './databases.ts'
 import { Twin } from './twin.ts'
@@ -115,7 +115,9 @@ export function itStoresRandomBlocks(databases: () => TestDatabases): void {
       created: fc.array(table, { minLength: 3, maxLength: 6 }),
       calls: fc.array(call, { minLength: 10, maxLength: 30 }),
     })
-    for (const [number, { created, calls }] of fc.sample(blocks, { seed, numRuns: 6 }).entries()) {
+    for (const [number, { created, calls }] of (
+      await fc.sample(blocks, { seed, numRuns: 6 })
+    ).entries()) {
       const added = new Map(
         created
           .map((one) => [`u_${one.name}`, [...one.named, ...fieldsOf(one.width)]] as const)

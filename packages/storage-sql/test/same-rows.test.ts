@@ -4,7 +4,7 @@ import { utf8ToText } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withEachDatabase } from './databases.ts'
 import { allRows } from './twin.ts'
@@ -113,7 +113,7 @@ withEachDatabase('rows of random blocks', (databases) => {
   let database = 0
 
   it('are those of the memory engine, also after a restart', async () => {
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.uniqueArray(definition, { minLength: 1, maxLength: 3, selector: ({ name }) => name }),
       blocks,
       async (definitions, calls) => {

@@ -179,8 +179,8 @@ const body: fc.Arbitrary<SignedBody> = fc.record({
 })
 
 describe('any packet', () => {
-  it('comes back as it was written', () => {
-    fc.assert(
+  it('comes back as it was written', async () => {
+    await fc.assert(
       fc.property(body, fc.uint8Array(), fc.array(bytes(64)), (one, data, forward) => {
         expect(decodeBody(encodeBody(one))).toEqual(one)
         expect(decodePrepare(encodePrepare({ ...one, block: data }))).toEqual({
@@ -199,8 +199,8 @@ describe('any packet', () => {
     )
   })
 
-  it('a lock proof comes back as it was written', () => {
-    fc.assert(
+  it('a lock proof comes back as it was written', async () => {
+    await fc.assert(
       fc.property(body, fc.array(body, { maxLength: 4 }), fc.uint8Array(), (one, votes, block) => {
         const { height, view, hash: executedHash } = one
         const signs = votes.map((vote) => ({ ...vote, height, view, hash: executedHash }))
@@ -215,8 +215,8 @@ describe('any packet', () => {
     expect(toHex(written)).toBe('850100000005078001')
   })
 
-  it('is refused with a view of more than 32 bits', () => {
-    fc.assert(
+  it('is refused with a view of more than 32 bits', async () => {
+    await fc.assert(
       fc.property(body, (one) => {
         const far = { ...one, view: one.view + 2 ** 32, block: Uint8Array.of(0xc0) }
         const proof = { ...far, executedHash: one.hash, signs: [] }
@@ -238,26 +238,29 @@ describe('any packet', () => {
       decodeProposal(raw, { hash: '00'.repeat(32), txCountLimit: 1000 }, standardSuite),
   }
 
-  it.each(Object.entries(decoders))('%s of any bytes is a value or a typed error', (_, decode) => {
-    const samples = [...recorded.cases, ...derived.cases].map((one) =>
-      fromHex('hex' in one ? one.hex : one.expected_hex),
-    )
-    const damaged = fc
-      .tuple(fc.constantFrom(...samples), fc.nat(), fc.nat(255))
-      .map(([sample, at, value]) => {
-        const copy = sample.slice()
-        copy[at % copy.length] = value
-        return copy
-      })
-    const isTotal = (input: Uint8Array): boolean => {
-      try {
-        decode(input)
-        return true
-      } catch (error) {
-        return isBcosError(error, 'CONSENSUS_INVALID_PACKET')
+  it.each(Object.entries(decoders))(
+    '%s of any bytes is a value or a typed error',
+    async (_, decode) => {
+      const samples = [...recorded.cases, ...derived.cases].map((one) =>
+        fromHex('hex' in one ? one.hex : one.expected_hex),
+      )
+      const damaged = fc
+        .tuple(fc.constantFrom(...samples), fc.nat(), fc.nat(255))
+        .map(([sample, at, value]) => {
+          const copy = sample.slice()
+          copy[at % copy.length] = value
+          return copy
+        })
+      const isTotal = (input: Uint8Array): boolean => {
+        try {
+          decode(input)
+          return true
+        } catch (error) {
+          return isBcosError(error, 'CONSENSUS_INVALID_PACKET')
+        }
       }
-    }
-    const input = fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged)
-    expect(fc.check(fc.property(input, isTotal)).failed).toBe(false)
-  })
+      const input = fc.oneof(fc.uint8Array({ maxLength: 200 }), damaged)
+      await fc.assert(fc.property(input, isTotal))
+    },
+  )
 })

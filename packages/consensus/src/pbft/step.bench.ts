@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { bench, describe } from 'vitest'
+import { compare } from '../../../common/test/compare.ts'
 import { proposalNamed, voteOf } from '../../test/scenario.ts'
 import { committeeOf } from '../committee.ts'
 import { assertStep } from './invariants.ts'
@@ -61,7 +61,7 @@ function playRound(start: PbftState): number {
 for (const size of [4, 16, 100]) {
   const start = executedRound(size)
   const steps = playRound(start)
-  describe(`votes of ${size} sealers: ${steps} steps with their assertions`, () => {
+  compare(`votes of ${size} sealers: ${steps} steps with their assertions`, (bench) => {
     bench('step', () => void playRound(start))
     bench('sha256 of 200 bytes, as often (yardstick)', () => {
       const message = new Uint8Array(200)

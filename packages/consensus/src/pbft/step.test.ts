@@ -139,8 +139,8 @@ function play(events: readonly PbftEvent[], restored?: DurableVotes): PbftState 
 }
 
 describe('whatever comes in whatever order', () => {
-  it('breaks no promise and fills no memory', () => {
-    fc.assert(
+  it('breaks no promise and fills no memory', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 120 }), (events) => {
         const state = play(events)
         expect(state.future.length).toBeLessThanOrEqual(FUTURE_PREPARES_MAX)
@@ -151,8 +151,8 @@ describe('whatever comes in whatever order', () => {
     )
   })
 
-  it('gives the same transition for the same state and event', () => {
-    fc.assert(
+  it('gives the same transition for the same state and event', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 30 }), anyEvent, (events, last) => {
         const state = play(events)
         expect(step(state, last)).toEqual(step(state, last))
@@ -160,8 +160,8 @@ describe('whatever comes in whatever order', () => {
     )
   })
 
-  it('never signs two proposals in one view, and never sends a vote that is not on disk', () => {
-    fc.assert(
+  it('never signs two proposals in one view, and never sends a vote that is not on disk', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 120 }), (events) => {
         let { state } = firstState(1)
         let durable: DurableVotes | undefined
@@ -188,11 +188,11 @@ const observer = (): PbftState => {
 }
 
 describe('a node that is no sealer', () => {
-  it('takes no part and waits for nothing', () => {
+  it('takes no part and waits for nothing', async () => {
     const state = observer()
     expect(state.committee.self).toBe(NOT_A_SEALER)
     expect(deadlineMs(state)).toBe(Infinity)
-    fc.assert(
+    await fc.assert(
       fc.property(anyEvent, (event) => {
         expect(step(state, event)).toEqual({ state, effects: [] })
       }),
@@ -213,8 +213,8 @@ describe('a lock that was taken over from a C++ node', () => {
   const lock = { view: 0, proposal, executedHash: '0'.repeat(64), signs: [], isProvable: false }
   const restored = { height: 5, view: 0, signed: proposal.hash, lock }
 
-  it('stays until a quorum of a later view is proven', () => {
-    fc.assert(
+  it('stays until a quorum of a later view is proven', async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 120 }), (events) => {
         const withoutProofs = events.filter(({ type }) => type !== 'lockProof')
         expect(play(withoutProofs, restored).lock?.proposal.hash).toBe(proposal.hash)

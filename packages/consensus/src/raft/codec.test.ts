@@ -65,8 +65,8 @@ describe('messages of the reference (protocol/raft §2)', () => {
     expect(decodeRaftMessage(ours)).toMatchObject({ acceptedTerm: 8, isTrial: true })
   })
 
-  it('any bytes are a message or a typed error', () => {
-    fc.assert(
+  it('any bytes are a message or a typed error', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           decodeRaftMessage(bytes)

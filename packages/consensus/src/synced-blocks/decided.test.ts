@@ -171,7 +171,7 @@ describe('a proof of a commit', () => {
     expect(judged([...rest, vote(0)])).toBe('this')
   })
 
-  it('is never found in other bytes', () => {
+  it('is never found in other bytes', async () => {
     const good = proofBy(quorum.map((index) => vote(index)))
     const bent = fc
       .tuple(fc.nat(good.length - 1), fc.integer({ min: 1, max: 255 }))
@@ -182,6 +182,6 @@ describe('a proof of a commit', () => {
       if (decision === 'this') expect(bytes).toHaveLength(good.length)
       else expect(decision).toBe('open')
     })
-    fc.assert(property, { numRuns: 300 })
+    await fc.assert(property, { numRuns: 300 })
   })
 })

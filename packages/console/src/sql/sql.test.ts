@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { conditionOf } from './condition.ts'
 import { parseSql } from './parse.ts'
@@ -107,7 +107,7 @@ describe('SQL', () => {
     { nil: undefined },
   )
 
-  it('reads what it would write', () => {
+  it('reads what it would write', async () => {
     const statement = fc.oneof(
       fc.record({
         kind: fc.constant('select' as const),
@@ -124,20 +124,20 @@ describe('SQL', () => {
         limit,
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(statement, (one) => {
         expect(parseSql(write(one))).toEqual(one)
       }),
     )
   })
 
-  it('ends in a statement or in an error with a place, whatever is typed', () => {
+  it('ends in a statement or in an error with a place, whatever is typed', async () => {
     const piece = fc.constantFrom(
       ...'create table select insert into values update set delete from where and limit * ( ) , = <= ! \' " ` \\ ; a 1'.split(
         ' ',
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), (pieces) => {
         const sql = pieces.join(' ')
         try {

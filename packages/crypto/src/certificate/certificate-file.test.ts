@@ -50,8 +50,8 @@ describe('a file of certificates', () => {
     expect(() => certificatesOfFile(bytes)).toThrow(words)
   })
 
-  it('gives text for any damage', () => {
-    fc.assert(
+  it('gives text for any damage', async () => {
+    await fc.assert(
       fc.property(fc.nat(bundle.length - 1), fc.nat(255), (at, byte) => {
         expect(pemOfFile(bundle.with(at, byte))).toBeTypeOf('string')
       }),

@@ -103,7 +103,7 @@ function replaySigner(certificate: Certificate): CertificateSigner {
 describe('bytes that are no certificate', () => {
   const originals = cases.map(({ pem }) => certificatesFromPem(pem)[0].der)
 
-  it('give a certificate or an error of ours', () => {
+  it('give a certificate or an error of ours', async () => {
     const damaged = fc
       .tuple(fc.constantFrom(...originals), fc.nat(), fc.uint8Array({ minLength: 1, maxLength: 3 }))
       .map(([original, at, bytes]) => {
@@ -119,7 +119,7 @@ describe('bytes that are no certificate', () => {
       const result = attempt(() => parseCertificate(bytes))
       expect(result instanceof Error).toBe(isBcosError(result))
     })
-    fc.assert(property, { numRuns: 1500 })
+    await fc.assert(property, { numRuns: 1500 })
   })
 
   it('are refused when cut, followed by more, or too many', () => {

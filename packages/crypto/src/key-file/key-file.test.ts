@@ -171,7 +171,7 @@ describe('files that are not what they say', () => {
     expect(() => privateKeyFromPem(bad)).toThrow(failure('CRYPTO_INVALID_PEM'))
   })
 
-  it('give an error of ours or a key, whatever the bytes', () => {
+  it('give an error of ours or a key, whatever the bytes', async () => {
     const originals = [encodePkcs8(keys), encodeSec1(keys), encodePkcs12(keys, 'p')]
     const damaged = fc
       .tuple(fc.constantFrom(...originals), fc.nat(), fc.uint8Array({ minLength: 1, maxLength: 4 }))
@@ -187,7 +187,7 @@ describe('files that are not what they say', () => {
       expect(isBcosError(result) || typeof result === 'object').toBe(true)
       expect(result instanceof Error).toBe(isBcosError(result))
     })
-    fc.assert(property, { numRuns: 1000 })
+    await fc.assert(property, { numRuns: 1000 })
   })
 })
 

@@ -172,7 +172,7 @@ describe('files that cannot be used say what they are', () => {
     )
   })
 
-  it('and end in a key or an error of ours when they are damaged', () => {
+  it('and end in a key or an error of ours when they are damaged', async () => {
     const samples = [...vectors.keys.secp256k1.files, ...vectors.keys.sm2.files]
     const quick = samples.filter(({ how }) => !/pkcs8|key store/.test(how)).map(bytesOf)
     const json = `{"address":"0x00","privateKey":"${vectors.keys.sm2.secretKey}"}`
@@ -187,7 +187,7 @@ describe('files that cannot be used say what they are', () => {
         if (!isBcosError(error)) throw error
       }
     })
-    fc.assert(property, { seed: 7, numRuns: 500 })
+    await fc.assert(property, { seed: 7, numRuns: 500 })
   })
 })
 

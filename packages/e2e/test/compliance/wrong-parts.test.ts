@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import type { JsonTestResults } from 'vitest/reporters'
+import type { JsonTestResults } from 'vitest/node'
 
 const VITEST = join(import.meta.dirname, '../../../../node_modules/vitest/vitest.mjs')
 

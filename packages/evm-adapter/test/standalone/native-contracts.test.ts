@@ -14,7 +14,7 @@ import {
 import { ZERO_HASH } from '@bcos-ts/protocol/internal'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { assembleParts } from '../../src/standalone/parts.ts'
 import { compile } from './compile.ts'
@@ -124,7 +124,7 @@ it.each(['osaka', '2.x'] as const)(
     )
     const deployment = { data: fromHex(Object(artifact('Caller')).evm.bytecode.object) }
     const blocks = fc.array(fc.array(call, { maxLength: 8 }), { minLength: 1, maxLength: 4 })
-    const property = fc.asyncProperty(blocks, async (later) => {
+    const property = fc.property(blocks, async (later) => {
       const execute = await openChain(hardfork)
       const evm = createEvm({ hardfork, contracts, gas: GAS })
       for (const [at, calls] of [[deployment], ...later].entries()) {

@@ -2,7 +2,7 @@ import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { executeTransaction } from '@bcos-ts/executor/internal'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/internal/ethereum'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createEvm, tableAccountState } from '../../src/index.ts'
 import { assembleParts } from '../../src/standalone/parts.ts'
@@ -35,41 +35,38 @@ it.each(['osaka', '2.x'] as const)(
         }),
       ),
     )
-    const property = fc.asyncProperty(
-      fc.array(call, { maxLength: 20, size: 'max' }),
-      async (calls) => {
-        const evm = createEvm({ hardfork, gas: GAS })
-        const suites = { suite: standardSuite, standard: standardSuite }
-        const { world } = assembleParts({ hardfork, ...suites, chainId: 1337n, curves: undefined })
-        const tables = await emptyTables()
-        tables.skipConditionChecks()
-        tables.create(ETHEREUM_ACCOUNTS, undefined)
-        tables.endTransaction()
-        const older = tableAccountState(standardSuite.hash)(tables)
-        const accounts = hardfork === 'osaka' ? older.ofEthereum!() : older
-        const ethereum = hardfork === 'osaka' ? NO_FEES : undefined
-        const terms = {
-          origin: SENDER,
-          value: 0n,
-          gas: GAS,
-          gasPrice: 0n,
-          isSigned: false,
-          ethereum,
-        }
-        for (const { to, data } of [deployment, ...calls]) {
-          const result = evm.send({ from: SENDER, data, ...(to !== undefined && { to }) })
-          const receipt = executeTransaction(
-            { ...terms, to: to?.slice(2), data },
-            { ...world, tables, accounts, txGasLimit: GAS },
-          )
-          expect(result.status === 'success').toBe(receipt.status === 0)
-          expect(result.gasUsed).toBe(Number(receipt.gasUsed))
-          expect(result.logs).toHaveLength(receipt.logs.length)
-          if (to !== undefined) expect(result.output).toEqual(new Uint8Array(receipt.output))
-          expect(evm.getNonce(SENDER)).toBe(accounts.nonce(SENDER))
-        }
-      },
-    )
+    const property = fc.property(fc.array(call, { maxLength: 20, size: 'max' }), async (calls) => {
+      const evm = createEvm({ hardfork, gas: GAS })
+      const suites = { suite: standardSuite, standard: standardSuite }
+      const { world } = assembleParts({ hardfork, ...suites, chainId: 1337n, curves: undefined })
+      const tables = await emptyTables()
+      tables.skipConditionChecks()
+      tables.create(ETHEREUM_ACCOUNTS, undefined)
+      tables.endTransaction()
+      const older = tableAccountState(standardSuite.hash)(tables)
+      const accounts = hardfork === 'osaka' ? older.ofEthereum!() : older
+      const ethereum = hardfork === 'osaka' ? NO_FEES : undefined
+      const terms = {
+        origin: SENDER,
+        value: 0n,
+        gas: GAS,
+        gasPrice: 0n,
+        isSigned: false,
+        ethereum,
+      }
+      for (const { to, data } of [deployment, ...calls]) {
+        const result = evm.send({ from: SENDER, data, ...(to !== undefined && { to }) })
+        const receipt = executeTransaction(
+          { ...terms, to: to?.slice(2), data },
+          { ...world, tables, accounts, txGasLimit: GAS },
+        )
+        expect(result.status === 'success').toBe(receipt.status === 0)
+        expect(result.gasUsed).toBe(Number(receipt.gasUsed))
+        expect(result.logs).toHaveLength(receipt.logs.length)
+        if (to !== undefined) expect(result.output).toEqual(new Uint8Array(receipt.output))
+        expect(evm.getNonce(SENDER)).toBe(accounts.nonce(SENDER))
+      }
+    })
     await fc.assert(property, { numRuns: 25 })
   },
 )

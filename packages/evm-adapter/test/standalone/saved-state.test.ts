@@ -1,6 +1,6 @@
 import { concatBytes } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createEvm } from '../../src/index.ts'
 import { compileContracts } from './contracts.ts'
@@ -11,7 +11,7 @@ const [ALICE = '', BOB = ''] = PEOPLE
 const INVALID = expect.objectContaining({ code: 'EVM_INVALID_STATE' })
 
 describe.each(['osaka', '2.x'] as const)('the saved state under the rules of %s', (hardfork) => {
-  it('is equal in a replica that is loaded anew, reads, and returns to snapshots', () => {
+  it('is equal in a replica that is loaded anew, reads, and returns to snapshots', async () => {
     const start = createEvm({ hardfork })
     const shop = start.deploy(Shop)
     const token = start.at(Token.abi, String(shop.read('token')))
@@ -52,7 +52,7 @@ describe.each(['osaka', '2.x'] as const)('the saved state under the rules of %s'
       }
       expect(sha256(restless.save())).toEqual(sha256(steady.save()))
     })
-    fc.assert(property, { numRuns: 25 })
+    await fc.assert(property, { numRuns: 25 })
   })
 
   it('does not depend on the order of writes, nor on cleared values', () => {

@@ -1,5 +1,5 @@
 import { ZERO_HASH } from '@bcos-ts/protocol/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { packJob, unpackJob } from './lane-job.ts'
 import { packResults, unpackResults } from './lane-result.ts'
@@ -59,7 +59,7 @@ const result = fc.record({
 })
 
 describe('what travels between threads', () => {
-  it('arrives as it was, a job with the state before it', () => {
+  it('arrives as it was, a job with the state before it', async () => {
     const job = fc.record({
       header: fc.record({
         number: count,
@@ -74,7 +74,7 @@ describe('what travels between threads', () => {
       isWorkLimited: fc.boolean(),
       limitMs: fc.nat(2000),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(job, fc.array(batch, { maxLength: 3 }), (block, batches) => {
         const unpacked = unpackJob(packJob(block, batches))
         expect(unpacked.block).toEqual(block)
@@ -83,8 +83,8 @@ describe('what travels between threads', () => {
     )
   })
 
-  it('arrives as it was, a report with all its receipts and rows', () => {
-    fc.assert(
+  it('arrives as it was, a report with all its receipts and rows', async () => {
+    await fc.assert(
       fc.property(fc.array(result, { maxLength: 2 }), (results) => {
         expect(unpackResults(packResults(results), EMPTY_BLOOM)).toEqual(results)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { planBlock, type PlannedCall, type PlanOptions, type Segment } from './planner.ts'
 
@@ -45,13 +45,13 @@ describe('a plan', () => {
     expect(planBlock(calls, options)).toEqual([{ type: 'serial', start: 0, end: calls.length }])
   })
 
-  it('holds every transaction once, in the order of the block wherever two of them conflict', () => {
+  it('holds every transaction once, in the order of the block wherever two of them conflict', async () => {
     const key = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'g')
     const planned = fc.record({
       keys: fc.option(fc.array(key, { maxLength: 3 }), { nil: undefined, freq: 6 }),
       cost: fc.integer({ min: 0, max: 1000 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(planned, { maxLength: 40 }), (calls) => {
         let next = 0
         for (const segment of planBlock(calls, FREE)) {

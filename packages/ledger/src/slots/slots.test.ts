@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SlotIndex } from './slot-index.ts'
 import { NO_SLOT, type Slot, SlotLinks, SlotList, SlotSupply } from './slot-list.ts'
@@ -9,10 +9,10 @@ function walk(first: Slot, next: (slot: Slot) => Slot): Slot[] {
   return slots
 }
 
-it('lists and indexes agree with an array, while slots are reused and keys repeat', () => {
+it('lists and indexes agree with an array, while slots are reused and keys repeat', async () => {
   const half = fc.constantFrom(0, 1, -1, 77, -(2 ** 31))
   const step = fc.record({ high: half, low: half, leaving: fc.nat(60) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 150, size: 'max' }), (steps) => {
       const [supply, index, links, list] = [
         new SlotSupply(),

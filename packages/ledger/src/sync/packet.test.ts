@@ -9,7 +9,7 @@ import {
   versionRules,
   splitTransactionList,
 } from '@bcos-ts/protocol/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { suite } from '../../test/chain-kit.ts'
 import { type DerivedVectors, factOf, readVectors } from '../../test/vectors.ts'
@@ -250,21 +250,21 @@ describe('any packet', () => {
     }),
   )
 
-  it('is read back as it was written', () => {
-    fc.assert(
+  it('is read back as it was written', async () => {
+    await fc.assert(
       fc.property(packets, (packet) => {
         expect(decodeSyncPacket(encodeSyncPacket(packet))).toEqual(packet)
       }),
     )
   })
 
-  it('and any bytes are a packet or an error with a code', () => {
+  it('and any bytes are a packet or an error with a code', async () => {
     const spoilt = fc.tuple(packets, fc.nat(), fc.nat({ max: 255 })).map(([packet, at, byte]) => {
       const bytes = encodeSyncPacket(packet)
       bytes[at % bytes.length] = byte
       return bytes
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 80 }), spoilt), (bytes) => {
         try {
           decodeSyncPacket(bytes)

@@ -1,5 +1,5 @@
 import { type NodeId, placeInTree } from '@bcos-ts/protocol/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type DerivedVectors, factOf, readVectors } from '../../test/vectors.ts'
 import { firstTargets, statusSlot, statusTargets, type StatusTree } from './tree.ts'
@@ -129,8 +129,8 @@ describe('the tree of transactions', () => {
     expect(firstTargets({ ...tree, consensusNodes: [] }, 0)).toEqual([])
   })
 
-  it('reaches every consensus node exactly once, whoever begins', () => {
-    fc.assert(
+  it('reaches every consensus node exactly once, whoever begins', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 60 }), fc.nat({ max: 59 }), (count, begin) => {
         const consensusNodes = nodes(count)
         const startIndex = begin % count

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { NonceWindow } from './nonce-window.ts'
 
@@ -13,12 +13,12 @@ function add(window: NonceWindow, number: number, nonces: readonly string[]): vo
 }
 
 describe('nonces that may not be used again', () => {
-  it('are those of the last thousand blocks, like in a list of them', () => {
+  it('are those of the last thousand blocks, like in a list of them', async () => {
     const blocks = fc.array(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 3 }), {
       minLength: 1,
       maxLength: 30,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(blocks, fc.integer({ min: 1, max: 400 }), (plan, stride) => {
         const window = new NonceWindow(NOTHING)
         const last = new Map<string, number>()

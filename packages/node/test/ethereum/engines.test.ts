@@ -4,7 +4,7 @@ import { until } from '@bcos-ts/common/internal/testing'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { VirtualMachine, VmStatus } from '@bcos-ts/protocol/ports'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Cluster } from '../cluster.ts'
 import { assembled, deployer, suite } from '../memory-chain.ts'
@@ -131,7 +131,7 @@ it('runs random contracts alike', { tags: 'long' }, async () => {
     const codes = (count: number) =>
       fc.sample(randomCode(accounts), { seed: 10 * seed + count, numRuns: count })
     const inner = await group.mine(
-      ...codes(4).map((code) => group.older(ALICE, { data: deployer(code), value: 2n })),
+      ...(await codes(4)).map((code) => group.older(ALICE, { data: deployer(code), value: 2n })),
     )
     accounts.push(...inner.map(({ contractAddress }) => contractAddress))
     await group.one(
@@ -141,7 +141,7 @@ it('runs random contracts alike', { tags: 'long' }, async () => {
       }),
     )
     const outer = await group.mine(
-      ...codes(8).map((code) => group.older(ALICE, { data: deployer(code), value: 300n })),
+      ...(await codes(8)).map((code) => group.older(ALICE, { data: deployer(code), value: 300n })),
     )
     const nonce = group.nonceOf(ALICE.address)
     const calls = [...outer, ...outer].map(({ contractAddress: to }, index) =>

@@ -1,7 +1,7 @@
 /** The group compares each block, its notes and its work with serial execution. */
 import type { Address } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { partyOf } from '../closed-chain.ts'
 import { callData } from './code.ts'
@@ -66,9 +66,8 @@ it('gives the serial result for random payments, with undeclared conflicts, new 
   })
   const block = fc.array(fc.tuple(fc.nat(7), fields), { minLength: 4, maxLength: 10 })
   const counts: number[] = []
-  for (const calls of fc.sample(block, {
+  for (const calls of await fc.sample(fc.noBias(block), {
     seed: 1,
-    unbiased: true,
     numRuns: Number(process.env['RUNS'] ?? 20),
   })) {
     await mine(calls)

@@ -33,12 +33,12 @@ it('misses no number between rounds of growing length', () => {
   expect(amounts.map((amount) => search.find(pointOf(amount), amount + 1))).toEqual(amounts)
 })
 
-it('finds the sum of the largest halves of many payments', { tags: 'long' }, () => {
+it('finds the sum of the largest halves of many payments', { tags: 'long' }, async () => {
   const limit = 30 * 2 ** 32
   const edges = [2 ** 10, 2 ** 20, 2 ** 21 + 1, 2 ** 22, 2 ** 28, 2 ** 32, 2 ** 35].flatMap(
     (edge) => [edge - 1, edge, edge + 1],
   )
-  const random = fc.sample(fc.integer({ min: 0, max: limit }), { seed: 1, numRuns: 6 })
+  const random = await fc.sample(fc.integer({ min: 0, max: limit }), { seed: 1, numRuns: 6 })
   const amounts = [0, ...edges, ...random, limit - 1]
   expect(amounts.map((amount) => findAmount(pointOf(amount), limit))).toEqual(amounts)
   expect(findAmount(BASE, limit)).toBeUndefined()

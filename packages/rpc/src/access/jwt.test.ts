@@ -104,7 +104,7 @@ it('follows a rotation, and asks for unknown keys only after a pause', async () 
   expect(outside.requests).toBe(2)
   outside.body = await setOf(second)
   clock.advance(300_000)
-  await expect.poll(statusOf).toBe(401)
+  await expect.poll(() => statusOf()).toBe(401)
 })
 
 it('serves with the last keys for a day while the issuer fails, and recovers', async () => {

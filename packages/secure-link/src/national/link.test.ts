@@ -172,7 +172,7 @@ describe('an open link', () => {
 describe('bytes that were changed on their way', () => {
   const credentials = { alice: readCredentials(alice), bob: readCredentials(bob) }
 
-  it('never open a link, or never bring other data', () => {
+  it('never open a link, or never bring other data', async () => {
     const property = fc.property(
       fc.nat(3),
       fc.nat(),
@@ -191,16 +191,16 @@ describe('bytes that were changed on their way', () => {
         expect(client.isOpen && server.isOpen).toBe(false)
       },
     )
-    fc.assert(property, { seed: 3, numRuns: 25 })
+    await fc.assert(property, { seed: 3, numRuns: 25 })
   })
 
-  it('end with an alert, whatever they are', () => {
+  it('end with an alert, whatever they are', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const server = new NationalLink({ role: 'server', credentials: credentials.bob, clock })
       const { data, failure, isOver } = server.receive(bytes)
       expect(data).toEqual([])
       expect(isOver).toBe(failure !== undefined)
     })
-    fc.assert(property, { seed: 4, numRuns: 300 })
+    await fc.assert(property, { seed: 4, numRuns: 300 })
   })
 })

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'node:assert'
 import { cellsOf } from '@bcos-ts/protocol/internal/cells'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createMemoryStorage } from '../drivers/memory.ts'
 import { cachedStorage } from './cached.ts'
@@ -60,7 +60,7 @@ it('keeps its rows while it grows', async () => {
 it('answers like its storage while generations are dropped and lanes add rows', async () => {
   const { storage, cache, inner } = await openCache(30_000)
   const keys = fc.array(fc.nat(500).map(keyOf), { minLength: 40, maxLength: 40 })
-  const blocks = fc.sample(fc.tuple(keys, keys, keys), { seed: 1, numRuns: 60 })
+  const blocks = await fc.sample(fc.tuple(keys, keys, keys), { seed: 1, numRuns: 60 })
   for (const [index, [ofLane, written, read]] of blocks.entries()) {
     const lane = withLentCells(inner, cache.lend!())
     for (const key of ofLane) deepStrictEqual(lane.select('t', key), inner.select('t', key))

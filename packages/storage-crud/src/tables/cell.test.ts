@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'node:assert'
 import { createHash } from 'node:crypto'
 import type { Entry, RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { cachedStorage } from '../cache/cached.ts'
 import { createMemoryStorage } from '../drivers/memory.ts'
@@ -144,7 +144,7 @@ it('cells in a cache give the same values, work, hashes and writes as rows witho
     maxLength: 6,
   })
   await fc.assert(
-    fc.asyncProperty(blocks, fc.constantFrom(8000, 16_000, 200_000), async (all, bytesMax) => {
+    fc.property(blocks, fc.constantFrom(8000, 16_000, 200_000), async (all, bytesMax) => {
       const cache = cachedStorage(createMemoryStorage(), { bytesMax, entryBytesMax: 2000 })
       deepStrictEqual(
         await observe(cache, all, true),
@@ -170,7 +170,7 @@ it('shares on copies are merged into the result of serial execution, or not at a
   ]
   const segment = fc.array(fc.array(step, { maxLength: 4 }), { minLength: 2, maxLength: 3 })
   const counts = { merged: 0, refused: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(segment, { minLength: 1, maxLength: 5 }), (segments) => {
       const [serial, block] = [open(), open()]
       for (const shares of segments) {

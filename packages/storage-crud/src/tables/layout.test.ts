@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Layout } from './layout.ts'
 
-it('puts each piece after those with lower ids', () => {
+it('puts each piece after those with lower ids', async () => {
   const id = fc.oneof(fc.nat(1000), fc.maxSafeNat())
-  for (const ids of fc.sample(fc.uniqueArray(id, { maxLength: 150, size: 'max' }), {
+  for (const ids of await fc.sample(fc.uniqueArray(id, { maxLength: 150, size: 'max' }), {
     seed: 1,
     numRuns: 30,
   })) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sortLikeReference } from './reference-sort.ts'
 
@@ -45,10 +45,10 @@ describe('sorting like the reference', () => {
     expect(placesOf(keys)).toEqual(places)
   })
 
-  it('keeps few equal items in order, and sorts any number', () => {
+  it('keeps few equal items in order, and sorts any number', async () => {
     expect(placesOf([1, 0, 1, 0, 1])).toEqual([1, 3, 0, 2, 4])
     const keys = fc.array(fc.nat(50), { maxLength: 600, size: 'max' })
-    fc.assert(
+    await fc.assert(
       fc.property(keys, (given) => {
         const places = placesOf(given)
         expect(places.map((place) => given[place])).toEqual(given.toSorted((a, b) => a - b))

@@ -14,8 +14,8 @@ import { anyBlock, anyReceipt, anyTransaction } from './index.ts'
 const suite = createSimulatedSuite()
 
 describe('what the generators make', () => {
-  it('transactions: signed by somebody, and readable again', () => {
-    fc.assert(
+  it('transactions: signed by somebody, and readable again', async () => {
+    await fc.assert(
       fc.property(anyTransaction(suite), (transaction) => {
         expect(transaction.sender(suite)).toMatch(/^[0-9a-f]{40}$/)
         const again = decodeTransaction(transaction.raw, suite)
@@ -25,16 +25,16 @@ describe('what the generators make', () => {
     )
   })
 
-  it('receipts: readable again', () => {
-    fc.assert(
+  it('receipts: readable again', async () => {
+    await fc.assert(
       fc.property(anyReceipt(), (receipt) => {
         expect(decodeReceipt(decodeList(encodeReceipt(receipt)))).toEqual(receipt)
       }),
     )
   })
 
-  it('blocks: readable again', () => {
-    fc.assert(
+  it('blocks: readable again', async () => {
+    await fc.assert(
       fc.property(anyBlock(suite), (block) => {
         const { block: again } = decodeBlock(encodeBlock(block, suite), suite)
         expect(again.header).toEqual(block.header)

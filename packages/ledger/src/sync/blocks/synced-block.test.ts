@@ -8,7 +8,7 @@ import {
   encodeList,
   encodeTransactionList,
 } from '@bcos-ts/protocol/internal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mine, openTestChain, suite, testNodes, transaction } from '../../../test/chain-kit.ts'
 import { readVectors } from '../../../test/vectors.ts'
@@ -81,13 +81,13 @@ describe('a block of a peer', () => {
     expect(() => readSyncedBlock(list, limits)).toThrow('not the hash of the header')
   })
 
-  it('is, of any bytes, read or refused with a code', () => {
+  it('is, of any bytes, read or refused with a code', async () => {
     const spoilt = fc.tuple(fc.nat(), fc.nat({ max: 255 })).map(([at, byte]) => {
       const bytes = encoded.slice()
       bytes[at % bytes.length] = byte
       return bytes
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 100 }), spoilt), (bytes) => {
         for (const read of [numberOf, (all: Uint8Array) => readSyncedBlock(all, limits)]) {
           try {

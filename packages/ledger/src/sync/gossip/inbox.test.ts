@@ -1,5 +1,5 @@
 import { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { suite } from '../../../test/chain-kit.ts'
 import { World } from '../../../test/world.ts'
@@ -17,7 +17,7 @@ function pieceOf(raws: Uint8Array): Piece {
 it('decodes each pending transaction once, urgent ones first and the others in order of arrival', async () => {
   const step = fc.tuple(fc.boolean(), fc.uint8Array({ max: 20 }).map(pieceOf))
   await fc.assert(
-    fc.asyncProperty(fc.array(step), async (steps) => {
+    fc.property(fc.array(step), async (steps) => {
       const world = new World()
       const seen: string[] = []
       const read = (slice: readonly Piece[]): void => {
