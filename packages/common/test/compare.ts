@@ -12,7 +12,7 @@ export function compare(
   list: (bench: AddBenchmark) => void | Promise<void>,
   options: BenchRunOptions = {},
 ): void {
-  // oxlint-disable-next-line vitest/expect-expect -- a benchmark only reports
+  // oxlint-disable-next-line vitest/expect-expect, vitest/valid-title -- a benchmark only reports, under the title of its caller
   it(title, async ({ bench }) => {
     const all: BenchRegistration<string>[] = []
     await list((name, work) => void all.push(bench(name, work)))

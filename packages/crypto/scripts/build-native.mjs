@@ -3,7 +3,7 @@
 // `--check-digest` needs no compiler: it only finds a binary that was not built again after a change of the sources.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
@@ -35,21 +35,23 @@ const hash = createHash('sha256').update(FLAGS.join(' '))
 for (const file of readdirSync(SOURCES).toSorted()) hash.update(readFileSync(join(SOURCES, file)))
 const digest = hash.digest('hex')
 
+const temporaryFolder = () => mkdtempDisposableSync(join(tmpdir(), 'bcos-ts-native-'))
+
 function compile(target) {
+  using folder = temporaryFolder()
+  // An installation of conda adds its own folder to the built-in rules, and so to the binary.
+  const specs = join(folder.path, 'specs')
+  writeFileSync(specs, execFileSync('gcc', ['-dumpspecs']))
   const headers = join(process.execPath, '..', '..', 'include', 'node')
   const own = [`-I${headers}`, `-DSOURCES_DIGEST="${digest}"`, '-o', target, 'addon.c', 'sm2.c']
-  execFileSync('gcc', [...FLAGS, ...own], { cwd: SOURCES, stdio: 'inherit' })
+  execFileSync('gcc', [`-specs=${specs}`, ...FLAGS, ...own], { cwd: SOURCES, stdio: 'inherit' })
 }
 
 function isReproduced() {
-  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-native-'))
-  try {
-    const target = join(folder, 'linux-x64.node')
-    compile(target)
-    return readFileSync(target).equals(readFileSync(BINARY))
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  using folder = temporaryFolder()
+  const target = join(folder.path, 'linux-x64.node')
+  compile(target)
+  return readFileSync(target).equals(readFileSync(BINARY))
 }
 
 function fail(message) {

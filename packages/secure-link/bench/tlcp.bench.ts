@@ -64,7 +64,7 @@ function ecdsaMember(): { readonly cert: string; readonly key: string } {
       sign: (tbs) => new Uint8Array(sign('sha256', tbs, privateKey)),
     },
   )
-  const key = privateKey.export({ format: 'pem', type: 'pkcs8' }).toString()
+  const key = privateKey.export({ format: 'pem', type: 'pkcs8' })
   return { cert: certificatesToPem(certificate), key }
 }
 

@@ -28,7 +28,7 @@ export interface RsaKey {
 function keyOf(privateKey: KeyObject): RsaKey {
   const publicKeyInfo = createPublicKey(privateKey).export({ format: 'der', type: 'spki' })
   return {
-    pem: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    pem: privateKey.export({ format: 'pem', type: 'pkcs8' }),
     signer: {
       algorithm: der.algorithm(OID.sha256WithRsa, der.nothing()),
       publicKeyInfo: new Uint8Array(publicKeyInfo),

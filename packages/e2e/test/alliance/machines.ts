@@ -158,7 +158,7 @@ export class Machine {
         child.stdin.write(`${line}\n`)
         last = last.then(async () => {
           const { value = '{}' } = await answers.next()
-          const answer: { readonly result?: unknown } = JSON.parse(String(value))
+          const answer: { readonly result?: unknown } = JSON.parse(value)
           return answer.result
         })
         return last

@@ -26,8 +26,8 @@ function adviceOf({ name }: Partner, { state, reason }: Fault): string {
 async function faultsOf(partner: Partner): Promise<readonly Fault[]> {
   const [own] = partner.linked().channels
   const [here, there] = await Promise.all([
-    readChannels(new ChainPort(await partner.here())),
-    readChannels(new ChainPort(await partner.there())),
+    partner.here().then((chain) => readChannels(new ChainPort(chain))),
+    partner.there().then((chain) => readChannels(new ChainPort(chain))),
   ])
   const end = here.ends?.find(({ channel }) => channel === own)
   if (end === undefined) return [faultOf(here, own)]
