@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
 import { phraseOf } from '@bcos-ts/alliance/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { Terminal } from '@bcos-ts/shell/internal'
@@ -45,7 +46,7 @@ async function approve(written: string): Promise<{ isFine: boolean; out: string 
   }
   await expect.poll(isOver, { interval: 5 }).toBe(true)
   answers.close()
-  return { isFine: await walk, out: String(output.read()) }
+  return { isFine: await walk, out: await text(output.end()) }
 }
 
 describe('approve without a terminal', () => {

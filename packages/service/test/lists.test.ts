@@ -209,6 +209,18 @@ describe('a list in several encodings', { concurrent: false }, () => {
       await pays(0, 'water', form)
     expect(await run('water', text, { encoding: 'gbk' })).toEqual(refusal('valid UTF-8'))
   })
+
+  it.each([
+    ['euc-kr', 62, 'bcf6b5b5', '수도'],
+    ['big5', 63, 'a4f4b64f', '水費'],
+  ])('is not paid again in %s after it was read as GBK', async (encoding, amount, hex, memo) => {
+    const start = `to,amount,memo\nshop,${amount},`
+    const bytes = Buffer.concat([Buffer.from(start), Buffer.from(hex, 'hex')])
+    await pays(amount, encoding, bytes, { encoding: 'gbk' })
+    await stops(encoding, bytes, { encoding }, NEXT_MONTH)
+    await stops(`${encoding} saved as UTF-8`, start + memo, {}, NEXT_MONTH)
+    await pays(amount, `${encoding} next`, `${start}${memo}${memo}`, {}, NEXT_MONTH)
+  })
 })
 
 describe('a workbook of LibreOffice', { concurrent: false }, () => {

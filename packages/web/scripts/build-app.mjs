@@ -36,7 +36,7 @@ await build({
     modulePreload: { polyfill: false },
     // What the first page needs anyway compresses better as one file.
     rolldownOptions: {
-      checks: { bundlerTimings: false },
+      checks: { bundlerTimings: false, ineffectiveChunkOptimization: false },
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },

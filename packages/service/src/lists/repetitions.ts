@@ -5,6 +5,7 @@
 import { groupBy } from '@bcos-ts/common/internal'
 import type { Comparison, Conflict } from './comparison.ts'
 import { type Entry, isSingle, SAME_DAY_MS, traitsOf } from './entries.ts'
+import { garbledPaymentFinder } from './garbled.ts'
 import type { History } from './history.ts'
 import { comparable, isStableSerial } from './keys.ts'
 import { isLegacyPayment } from './legacy/keys.ts'
@@ -44,7 +45,7 @@ const invoiceOf = (money: string, invoice = ''): string => `${money} ${comparabl
 
 /**
  * Finds the rows of a payment list that have the same receiver, amount, asset and reference as one of the earlier
- * payments in `entries`. Different serial numbers or different invoices make them different debts.
+ * payments in `entries`, also if one reference was read in a wrong encoding. Different serial numbers or different invoices make them different debts.
  */
 export function repeatedPayments(
   rows: readonly Row[],
@@ -58,6 +59,7 @@ export function repeatedPayments(
   )
   const byInvoice = latestBy(entries, ({ money, terms }) => invoiceOf(money, terms.list?.invoice))
   const misreadPaymentOf = misreadPaymentFinder(misread, history.entries)
+  const garbledPaymentOf = garbledPaymentFinder(entries)
   /** Caches the lookups, because a file can have thousands of equal rows. */
   const answers = new Map<string, Entry | undefined>()
   const find = (
@@ -89,7 +91,7 @@ export function repeatedPayments(
   return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
     const equal = equalTo(row)
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
-    const entry = misreadPaymentOf(row)
+    const entry = misreadPaymentOf(row) ?? garbledPaymentOf(row)
     return entry === undefined ? [] : { kind: 'similar', row, entry }
   })
 }
