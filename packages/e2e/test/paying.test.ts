@@ -2,6 +2,7 @@
 /** One payment through the console, the wallet of the browser and the service, before and after a vote replaces the auditor. */
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
 import { main, Terminal } from '@bcos-ts/cli/internal'
 import { systemClock, systemTimers, to0x } from '@bcos-ts/common'
 import {
@@ -41,7 +42,7 @@ async function printed(run: (terminal: Terminal) => Promise<number>): Promise<st
   expect(
     await run(new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false })),
   ).toBe(0)
-  return String(output.read())
+  return text(output.end())
 }
 
 const byCommand = (...acceptedAuditors: string[]) =>
