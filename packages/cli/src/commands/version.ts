@@ -1,5 +1,5 @@
 import { buildInfo } from '@bcos-ts/node/internal/build-info'
-import { SUPPORTED_VERSIONS } from '@bcos-ts/protocol/internal'
+import { SUPPORTED_VERSIONS } from '@bcos-ts/protocol/internal/version'
 import type { CommandContext } from './context.ts'
 
 /** Five lines in the form of the C++ node's `-v`, which scripts compare with the version of a chain (protocol/files §5). */
