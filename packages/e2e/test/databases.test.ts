@@ -192,6 +192,16 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       await expect(
         client.call(account.address, contractAddress, new Uint8Array(32)),
       ).rejects.toThrow('call_time_limit')
+      const counts = ['latest', 'pending'].map((block, id) => ({
+        jsonrpc: '2.0',
+        id,
+        method: 'eth_getTransactionCount',
+        params: [account.address0x, block],
+      }))
+      const counted = await fetch(`${url}/eth/1`, { method: 'POST', body: JSON.stringify(counts) })
+      const [latest, pending] = JSON.parse(await counted.text())
+      expect(Number(latest.result)).toBeGreaterThan(0)
+      expect(pending.result).toBe(latest.result)
       await expect(client.submit(account, balance)).rejects.toThrow(/QueryServer/)
     } finally {
       server.kill()
