@@ -11,11 +11,14 @@ import {
   fchownSync,
   fsyncSync,
   linkSync,
+  lstatSync,
   mkdirSync,
   openSync,
   promises,
   readdirSync,
   readFileSync,
+  readlinkSync,
+  realpathSync,
   renameSync,
   rmSync,
   type Stats,
@@ -102,30 +105,36 @@ export async function makeFolderAsync(path: string, mode = 0o777): Promise<strin
   return topmost
 }
 
-/** Writes or replaces a file. A reader, also after a crash, finds the old or the whole new content. Root keeps its owner. */
+/**
+ * Writes or replaces a file, or the target of a symbolic link. A reader, also after a crash, finds the old or the whole
+ * new content. The file keeps its owner and its group, as far as this user may give them.
+ */
 export function replaceFile(
   path: string,
   content: string | Uint8Array,
   mode: number = MODE_DEFAULT,
 ): void {
-  withDraft(path, content, mode, (draft) => moveFile(draft, path))
+  const target = targetOf(path)
+  withDraft(target, content, mode, (draft) => moveFile(draft, target))
 }
 
 /**
- * Edits a text file, and returns whether its content has changed. The file keeps its encoding and mode. After a
+ * Edits a text file, and returns whether its content has changed. The file keeps its encoding and mode, as
+ * {@link replaceFile} keeps the rest. After a
  * concurrent write by another process, the function throws `COMMON_FILE_CHANGED` and does not overwrite the file.
  */
 export function editFile(path: string, edit: (text: string) => string): boolean {
   const before = readFileSync(path)
   const after = editTextFile(before, edit)
   if (equalBytes(before, after)) return false
-  withDraft(path, after, statSync(path).mode, (draft) => {
+  const target = targetOf(path)
+  withDraft(target, after, statSync(target).mode, (draft) => {
     // The comparison comes last, because the sync of the draft takes most of the time.
     if (!equalBytes(readFileSync(path), before)) {
       const message = `another program has saved ${path} at the same moment: try again`
       throw new BcosError('COMMON_FILE_CHANGED', message, { details: { path } })
     }
-    moveFile(draft, path)
+    moveFile(draft, target)
   })
   return true
 }
@@ -136,17 +145,18 @@ export async function replaceFileAsync(
   content: Content | AsyncIterable<Content>,
   mode: number = MODE_DEFAULT,
 ): Promise<void> {
-  const draft = draftOf(path)
+  const target = targetOf(path)
+  const draft = draftOf(target)
   const file = await promises.open(draft, 'wx', mode)
   try {
     try {
-      keepOwner(file.fd, await promises.stat(path).catch(() => undefined), mode)
+      keepOwner(file.fd, await promises.stat(target).catch(() => undefined), mode)
       await promises.writeFile(file, content)
       await file.sync()
     } finally {
       await file.close()
     }
-    await moveFileAsync(draft, path)
+    await moveFileAsync(draft, target)
   } catch (error) {
     await promises.rm(draft, { force: true })
     throw error
@@ -225,14 +235,33 @@ export async function removeFileAsync(path: string): Promise<void> {
 
 /** Removes the drafts of a file that killed processes have left. For a large or secret file with a single writer. */
 export function removeDrafts(path: string): void {
-  const [folder, start] = [dirname(path), basename(path).slice(0, DRAFT_NAME_MAX)]
   try {
+    const target = targetOf(path)
+    const [folder, start] = [dirname(target), basename(target).slice(0, DRAFT_NAME_MAX)]
     for (const name of readdirSync(folder))
       if (name.startsWith(start) && DRAFT_END.test(name.slice(start.length)))
         removeFile(join(folder, name))
   } catch (error) {
     throwUnless(['EACCES', 'EPERM', 'ENOENT'], error)
   }
+}
+
+/**
+ * The file behind a symbolic link. Throws `COMMON_UNSAFE_LINK` for a link by which another user could make this one
+ * overwrite a file, and for a link to a device.
+ */
+function targetOf(path: string): string {
+  const link = lstatSync(path, { throwIfNoEntry: false })
+  if (link?.isSymbolicLink() !== true) return path
+  // A circle of links throws here.
+  const end = statSync(path, { throwIfNoEntry: false })
+  const target = resolve(realpathSync(dirname(path)), readlinkSync(path))
+  const owner = (end ?? statSync(dirname(target))).uid
+  const isTrusted = [0, owner, process.geteuid?.()].includes(link.uid)
+  if (isTrusted && (end === undefined || end.isFile())) return targetOf(target)
+  const reason = isTrusted ? 'which is no file' : 'and another user has made that link'
+  const message = `${path} is a symbolic link to ${target}, ${reason}: remove the link, or name its target`
+  throw new BcosError('COMMON_UNSAFE_LINK', message, { details: { path } })
 }
 
 /** Writes the content beside `path`. `publish` gives that draft its name. */
@@ -268,14 +297,17 @@ function draftOf(path: string): string {
   return join(dirname(path), `${name}.${toHex(systemRandom.bytes(4))}.new`)
 }
 
-/** The umask of root must not take the file away from a node that reads it as another user. */
+/** A replaced file must stay readable for a node that reads it as another user, whatever the umask of its writer. */
 function keepOwner(file: number, former: Stats | undefined, mode: number): void {
-  if (former === undefined || process.geteuid?.() !== 0) return
+  if (former === undefined || IS_WINDOWS) return
+  const kept = mode & former.mode & 0o777
   try {
-    fchmodSync(file, mode & former.mode & 0o777)
-    fchownSync(file, former.uid, former.gid)
+    // The group of the draft must get no right that was meant for the former group.
+    fchmodSync(file, kept & ~0o070)
+    fchownSync(file, process.geteuid?.() === 0 ? former.uid : -1, former.gid)
+    fchmodSync(file, kept)
   } catch {
-    // Some file systems and containers do not let root choose an owner. The content matters more.
+    // Only a member of a group may give it a file, and some file systems have no owners. The content matters more.
   }
 }
 

@@ -2,7 +2,6 @@
  * Saves peers that were changed at run time to `config.ini` (protocol/p2p §15).
  * @module
  */
-import { realpathSync } from 'node:fs'
 import { InvalidArgumentError, messageOf } from '@bcos-ts/common/internal'
 import { editFile } from '@bcos-ts/common/internal/files'
 import { formatEndpoint } from '@bcos-ts/network/internal'
@@ -34,8 +33,7 @@ export function writePeers(
 ): boolean {
   const bad = endpoints.find((one) => !PRINTABLE.test(one))
   if (bad !== undefined) throw new InvalidArgumentError(JSON.stringify(bad), 'is not an address')
-  // The real path keeps a symbolic link.
-  return editFile(realpathSync(configFile), (text) => {
+  return editFile(configFile, (text) => {
     // The parser also refuses a file that an editor has emptied before it writes.
     parseNodeConfig(text, configFile)
     const next = edit(withPeers(text, endpoints))

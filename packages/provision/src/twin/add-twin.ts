@@ -137,6 +137,8 @@ function listenAt(
         jsonrpc_listen_port: String(ports.rpc),
       },
     )
-  // The file is replaced even when its text is unchanged, because the copy can be a symbolic link to the first node's.
-  replaceFile(file, editTextFile(readFileSync(file), edit), statSync(file).mode)
+  const [content, { mode }] = [editTextFile(readFileSync(file), edit), statSync(file)]
+  // The copy can be a symbolic link to the file of the first node.
+  rmSync(file)
+  replaceFile(file, content, mode)
 }
