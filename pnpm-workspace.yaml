@@ -29,6 +29,7 @@ catalog:
   playwright-core: 1.66.1
   publint: 0.3.25
   rolldown: 1.6.0
+  tsx: 4.23.18
   turbo: 2.11.19
   typedoc: 0.28.20
   # TypeDoc and the checks of the public names need the programming interface of TypeScript 6. `tsc` is that of 7.
@@ -110,6 +111,8 @@ publicHoistPattern:
   - 'oxlint'
   - 'oxlint-tsgolint'
   - 'publint'
+  # The programs of the released manual run with tsx.
+  - 'tsx'
   - 'turbo'
   - 'typedoc'
   - 'typescript'
