@@ -46,12 +46,13 @@ it('adds users to a file', async () => {
   const typed = ['secret', 'secret']
   const added = await bcosTs(['web', '--users', users, '--add-user', 'ann'], { typed })
   expect(added).toMatchObject({ exitCode: 0, out: 'ann can log in with this password.\n' })
-  expect(added.err).toContain('without --role, a new user is an administrator')
+  expect(added.err).toContain('Role: administrator')
 })
 
 it('gives users roles, and removes them', async () => {
   const add = (...role: readonly string[]) =>
     bcosTs(['web', '--users', users, '--add-user', 'bob', ...role], { typed: ['secret', 'secret'] })
+  expect(await add()).toMatchObject({ exitCode: 2, err: expect.stringContaining('--role') })
   expect((await add('--role', 'Viewer')).err).toContain('Role: viewer')
   expect((await add()).err).toContain('Role: viewer')
   expect((await add('--role', 'boss')).exitCode).toBe(2)

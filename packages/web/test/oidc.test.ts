@@ -25,7 +25,6 @@ function settingsFile(changes: object = {}): string {
     clientSecretFile: 'secret',
     publicUrl: `http://127.0.0.1:${port}`,
     rolesClaim: 'realm_access.roles',
-    rolesPrefix: 'bcos:',
   }
   writeFileSync(file, JSON.stringify({ ...settings, ...changes }))
   return file

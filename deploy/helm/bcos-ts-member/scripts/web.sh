@@ -5,7 +5,7 @@ IFS='
 '
 set_up() {
     if [ -n "$PASSWORD_FILE" ]; then
-        bcos-ts web --users web-users --add-user admin --password-file "$PASSWORD_FILE" || return
+        bcos-ts web --users web-users --add-user admin --role administrator --password-file "$PASSWORD_FILE" || return
     fi
     set -- web alliance $WEB_OPTIONS ${PASSWORD_FILE:+--users=web-users} ${OIDC_FILE:+--oidc=$OIDC_FILE}
     bcos-ts "$@" --keep

@@ -117,7 +117,7 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
       '--role <role>',
-      `with --add-user: ${WEB_ROLES.join(', ')} (default for a new user: administrator); with --add-token: application (default), clerk, auditor`,
+      `with --add-user: ${WEB_ROLES.join(', ')} (needed for each new user but the first, who is an administrator); with --add-token: application (default), clerk, auditor`,
     )
     .option('--remove-user <name>', 'remove a user from the file, and exit')
     .option('--add-token <name>', 'print a new API token for a back end, and exit')
@@ -318,21 +318,19 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
   if (role === undefined && options.role !== undefined) {
     throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
   }
-  const password = await newPassword(terminal, addUser, options)
   const before = existsSync(users) ? await listWebUsers(users) : []
+  const isKnown = before.some(({ name }) => name === addUser)
+  if (role === undefined && !isKnown && before.length > 0)
+    throw new UsageError('--role', `a further user needs one: ${WEB_ROLES.join(', ')}`)
+  const password = await newPassword(terminal, addUser, options)
   await setWebPassword(users, { name: addUser, password, role })
   const user = (await listWebUsers(users)).find(({ name }) => name === addUser)
   terminal.print(`${addUser} can log in with this password.`)
   terminal.say(`Role: ${user?.role}`)
-  if (before.some(({ name }) => name === addUser))
+  if (isKnown)
     terminal.say(
       `If this password is new, approval rules count ${addUser} only after "bcos-ts operations reset-rule".`,
     )
-  if (role === undefined && !before.some(({ name }) => name === addUser)) {
-    terminal.say(
-      `Warning: without --role, a new user is an administrator, who decides for the organisation and manages its node and its users. For fewer rights, repeat this with --role and one of ${WEB_ROLES.filter((one) => one !== 'administrator').join(', ')}.`,
-    )
-  }
 }
 
 interface Target extends Pick<

@@ -96,6 +96,8 @@ export class Member {
       'users',
       '--add-user',
       name,
+      '--role',
+      'administrator',
       '--password-file',
       password,
     )

@@ -67,7 +67,8 @@ export async function readOidcSettings(file: string): Promise<OidcSettings> {
     clientAuthentication,
     publicUrl: new URL(address('publicUrl').href.replace(/\/?$/, '/')),
     rolesClaim: text('rolesClaim').trim(),
-    rolesPrefix: text('rolesPrefix', ''),
+    // Without a prefix, the administrator of another application would be one here too.
+    rolesPrefix: given['rolesPrefix'] === '' ? '' : text('rolesPrefix', 'bcos:'),
     scope: [...scopes].join(' '),
     sessionMs: minutes * 60_000,
     clientSecret: (await readText(secretFile)).trim() || refuse(`${secretFile} is empty`),
