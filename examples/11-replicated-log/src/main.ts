@@ -13,6 +13,8 @@ const orderers: Orderer[] = keys.map(({ privateKey }, self) =>
   createOrderer({
     members,
     self,
+    // A real member passes `await openRecordStore(folder)`, so that a restart loses no booking.
+    store: 'memory',
     hash: (bytes) => createHash('sha256').update(bytes).digest(),
     sign: (digest) => sign(null, digest, privateKey),
     verify: (signature, digest, key) =>

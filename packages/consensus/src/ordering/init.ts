@@ -95,9 +95,9 @@ export interface OrdererInit<TMember extends MemberName = number> {
   readonly snapshots?: OrdererSnapshots
   /**
    * Keeps the votes, the newest snapshot and the log after it. `start` loads that snapshot and delivers that log.
-   * @default memory: a member that restarts has forgotten its votes, and counts as one of the `f` until it has caught up
+   * With `'memory'`, a group that restarts has lost its values, and a member that restarts counts as one of the `f` until it has caught up.
    */
-  readonly store?: OrdererStore
+  readonly store: OrdererStore | 'memory'
   /** How long a leader collects values after the last batch, below 1000. @default 50 */
   readonly batchMs?: number
   readonly timeouts?: OrdererTimeouts

@@ -43,8 +43,11 @@ export function checkOptions(init: Init): void {
   if (!Array.isArray(init?.members)) throw new InvalidOrdererError('members is no array of keys')
   checkFunctions(init)
   const { store, logger } = init
-  if (store !== undefined && !hasFunctions(store, 'get', 'put'))
-    throw new InvalidOrdererError('its store lacks get and put; pass await openRecordStore(folder)')
+  if (store !== 'memory' && !hasFunctions(store, 'get', 'put')) {
+    throw new InvalidOrdererError(
+      "it has no store with get and put; pass await openRecordStore(folder), or 'memory' if a restart may lose confirmed values",
+    )
+  }
   if (logger !== undefined && !hasFunctions(logger, 'child'))
     throw new InvalidOrdererError('its logger is no Logger of @bcos-ts/common')
   if (Number.isNaN(Math.abs(init.batchMs ?? 0)))
@@ -81,7 +84,7 @@ function checkSnapshots({ snapshots, store, backup }: Init): void {
   const first = integerArgument(formats[0], 'the first of snapshots.formats', 1, 2 ** 31)
   if (formats.some((format, i) => format !== first + i))
     throw new InvalidOrdererError('snapshots.formats must be consecutive numbers, such as [1, 2]')
-  if (store !== undefined && !hasFunctions(store, 'remove'))
+  if (store !== 'memory' && !hasFunctions(store, 'remove'))
     throw new InvalidOrdererError('its store needs a function remove to drop the log')
 }
 

@@ -200,7 +200,7 @@ describe('a member of Raft that has lost its store', () => {
   })
 
   it('votes at once if it has never had a store', async () => {
-    const group = await afterLoss({ change: () => ({ store: undefined as never, deliver() {} }) })
+    const group = await afterLoss({ change: () => ({ store: 'memory', deliver() {} }) })
     expect(await group.outcome(group.machine(1).orderer.order(utf8('a')))).toBe(0)
   })
 })

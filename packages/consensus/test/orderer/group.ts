@@ -40,7 +40,8 @@ export const messageLike = (sample: Uint8Array, type: number, payload: Uint8Arra
   encodeMessage(type, sample.subarray(1), payload)
 
 /** Tests take its functions apart. */
-export type Init = {
+export type Init = Omit<Plain, 'store'> & { readonly store: OrdererStore }
+type Plain = {
   readonly [TName in keyof OrdererInit<Uint8Array>]: OrdererInit<Uint8Array>[TName]
 }
 /** The same with the further arguments of `deliver`, `save` and `load`. */

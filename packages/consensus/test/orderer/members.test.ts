@@ -217,7 +217,7 @@ describe('the members with pbft', () => {
     const inits: Init[] = []
     const group = new Group({ founders: 1, change: (init) => (inits.push(init), {}) })
     group.cluster.crash(0)
-    const { store: _, ...init } = inits[0]!
+    const init = { ...inits[0]!, store: 'memory' as const }
     const timers = { after: (ms: number, run: () => void) => group.cluster.world.after(ms, run) }
     const joiners = new Group({ founders: 1, size: 3, change: (one) => (inits.push(one), {}) })
     joiners.cluster.start(2)
@@ -228,9 +228,10 @@ describe('the members with pbft', () => {
       send: (to: number, message) =>
         timers.after(1, () => to === 1 && joiner.receive(message, keyOf(0))),
     })
-    const { store: __, ...joinerInit } = inits.find(({ self }) => memberOf(self) === 2)!
+    const joinerInit = inits.find(({ self }) => memberOf(self) === 2)!
     const joiner = createOrderer({
       ...joinerInit,
+      store: 'memory',
       timers,
       clock: init.clock!,
       send: (___, message) => timers.after(1, () => founder.receive(message, 1)),

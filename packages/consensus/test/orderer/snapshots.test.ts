@@ -223,9 +223,9 @@ describe('a program with snapshots', () => {
           }
           return {
             store: {
-              get: (key) => store!.get(key),
-              put: (key, value) => count(store!.put(key, value), key.startsWith('snapshot')),
-              remove: (keys) => count(store!.remove!(keys), true),
+              get: (key) => store.get(key),
+              put: (key, value) => count(store.put(key, value), key.startsWith('snapshot')),
+              remove: (keys) => count(store.remove!(keys), true),
             },
           }
         },
@@ -303,7 +303,7 @@ describe('a program with snapshots', () => {
     await group.order(0, 6)
     await group.pass(1000)
     const { snapshots: _, ...without } = inits[0]!
-    const store = { ...without.store! }
+    const store = { ...without.store }
     delete store.remove
     const start = (init: Init) => group.outcome(createOrderer(init).start())
     const refusal = (text: string) => ({

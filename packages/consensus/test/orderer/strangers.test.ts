@@ -17,9 +17,9 @@ describe.each(['pbft', 'raft'] as const)('a member with %s', (protocol) => {
     const audits: string[][] = []
     const create = (machine: number) => (init: Init) => {
       const log: string[] = (audits[machine] = [])
-      const { store: _, snapshots: __, ...rest } = init
+      const { snapshots: _, ...rest } = init
       const deliver = (value: Uint8Array) => void log.push(fromUtf8(value))
-      const audit = createOrderer({ ...rest, name: 'audit', deliver })
+      const audit = createOrderer({ ...rest, name: 'audit', store: 'memory', deliver })
       const own = createOrderer(init)
       const receive = own.receive.bind(own)
       audit.submit(utf8(`audit ${machine}`))

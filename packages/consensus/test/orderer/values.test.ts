@@ -7,7 +7,7 @@ import {
   SimulatedCluster,
 } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import { createOrderer, type OrdererInit } from '../../src/index.ts'
+import { createOrderer, type OrdererInit, type OrdererStore } from '../../src/index.ts'
 import { OrdererMessage } from '../../src/ordering/messages.ts'
 import {
   boundTimestamp,
@@ -26,6 +26,7 @@ const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(by
 const initOf = (self: number): OrdererInit => ({
   members: KEYS.map(({ publicKey }) => publicKey),
   self,
+  store: 'memory',
   hash: suite.hash,
   sign: (digest) => suite.sign(digest, KEYS[self]!),
   verify: (...claim) => suite.verify(...claim),
@@ -33,13 +34,14 @@ const initOf = (self: number): OrdererInit => ({
   deliver: () => {},
 })
 
-type Change = (init: OrdererInit) => Partial<OrdererInit>
+type WithStore = OrdererInit & { readonly store: OrdererStore }
+type Change = (init: WithStore) => Partial<OrdererInit>
 
 function createMember(environment: NodeEnvironment<Uint8Array>, change: Change, disk: Disk) {
   const { index, clock, timers, prng, network } = environment
   const log: string[] = []
   const failures: Error[] = []
-  const init: OrdererInit = {
+  const init: WithStore = {
     ...initOf(index),
     send: (to, message) => network.send(to, message),
     deliver: (value, position) => void (log[position] = fromUtf8(value)),
@@ -219,6 +221,11 @@ describe('an orderer', () => {
     await expect(cluster.node(0)?.start()).rejects.toBe(cluster.node(0)?.failures[0])
   })
 
+  it('refuses to run without a store, and names both choices', () => {
+    const init = { ...initOf(0), store: undefined as never }
+    expect(() => createOrderer(init)).toThrow(/openRecordStore.*'memory'/)
+  })
+
   it('refuses a wrong position, equal keys, a short hash and the store of another log', async () => {
     const refusal = expect.objectContaining({ code: 'CONSENSUS_INVALID_ORDERER' })
     const { publicKey } = KEYS[0]!
@@ -332,19 +339,19 @@ describe('a careless program', () => {
     const { cluster, order, logs } = startGroup(({ self, store }) => ({
       store:
         self !== 0
-          ? store!
+          ? store
           : {
               get: (key) => {
                 if (key === 'votes' && events.length > 0) events.push('read')
-                return store!.get(key)
+                return store.get(key)
               },
               put: async (key, value) => {
-                if (events.length > 0) return store!.put(key, value)
+                if (events.length > 0) return store.put(key, value)
                 events.push(`writes ${key}`)
                 await Promise.resolve()
                 void cluster.node(0)!.orderer.stop()
                 void cluster.node(0)!.orderer.start()
-                await store!.put(key, value)
+                await store.put(key, value)
                 events.push('written')
               },
             },

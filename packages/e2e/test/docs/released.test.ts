@@ -12,8 +12,14 @@ import { prepare } from './snippets.ts'
 /** The commit of the latest release. */
 const RELEASE = '3318e06a'
 
-/** Each released page whose code no longer works, with the words of the changelog that give its upgrade step. */
-const ANNOUNCED: Readonly<Record<string, string>> = {}
+const NEEDS_STORE = '`createOrderer` needs a `store`'
+
+/** Each released file whose code no longer works, with the words of the changelog that give its upgrade step. */
+const ANNOUNCED: Readonly<Record<string, string>> = {
+  'README.md': NEEDS_STORE,
+  'packages/network/README.md': NEEDS_STORE,
+  'examples/11-replicated-log/src/main.ts': NEEDS_STORE,
+}
 
 const git = (...args: string[]): string =>
   execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' })
@@ -33,7 +39,7 @@ const hasChanged = (page: string): boolean =>
 
 it.skipIf(!hasRelease)(`the released examples compile${note}`, async (test) => {
   const reader = await Reader.during(test)
-  const sources = files.filter((file) => /^examples\/[^/]+\/src\//.test(file))
+  const sources = pages.filter((file) => /^examples\/[^/]+\/src\//.test(file))
   for (const file of sources) reader.save(file, released(file))
   const compilerOptions = {
     module: 'nodenext',

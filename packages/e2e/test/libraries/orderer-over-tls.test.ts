@@ -25,6 +25,7 @@ it.each(['standard', 'guomi'] as const)(
         members,
         self: peer.publicKey,
         send: peer.send,
+        store: 'memory',
         ...peer.signer,
         deliver: (value) => void lengths.push(value.length),
       })

@@ -56,6 +56,7 @@ function ordererOf(key: Uint8Array, delivered: Uint8Array[] = []) {
   return consensus.createOrderer({
     members: [key],
     self: 0,
+    store: 'memory',
     batchMs: 1,
     hash: suite.hash,
     sign: (digest) => digest,
