@@ -2,5 +2,5 @@
  * The bcos-ts command as a function: `main(args, terminal)` runs a command line.
  * @module
  */
-export { CliError, exitCodeOf } from '@bcos-ts/shell'
+export { CliError, exitCodeOf, Terminal } from '@bcos-ts/shell'
 export { main } from './main.ts'
