@@ -45,6 +45,8 @@ export interface BenchTarget {
   readonly groupId: number
   /** If present, the load goes to these ports, and a latency ends with the pushed receipt. */
   readonly channel?: ChannelTarget | undefined
+  /** The account that may change the settings of a chain of the benchmark. */
+  readonly owner?: Account | undefined
   /** Resource use of each node; empty for nodes that are not local processes. */
   readonly use: () => readonly ProcessUse[]
 }
@@ -446,7 +448,7 @@ class Bench {
 
 async function setBlockSize({ target, accounts, plan: { blockSize } }: BenchRun): Promise<void> {
   if (blockSize === undefined) return
-  const config = new SystemConfig({ client: target.client, account: accounts[0]! })
+  const config = new SystemConfig({ client: target.client, account: target.owner ?? accounts[0]! })
   await config.setValueByKey('tx_count_limit', String(blockSize))
   if ((await config.getValueByKey('tx_count_limit')) !== String(blockSize))
     throw new BenchFailedError(`the chain refuses blocks of ${blockSize}: leave the size out`)

@@ -88,13 +88,14 @@ export async function ownChain(init: OwnChainInit): Promise<BenchChain> {
   try {
     const start = init.isOneProcess ? startInOneProcess : startProcesses
     started = await start(join(parent, 'nodes'), init, flags)
-    const { urls, channel, use, stop, startedMs } = started
+    const { urls, owner, channel, use, stop, startedMs } = started
     const client = clientOf(urls[0] ?? '', 1)
     return {
       urls,
       client,
       suite: await suiteOf(client),
       groupId: 1,
+      owner,
       channel: init.isChannel === true ? channel : undefined,
       use,
       finish: async (timed) => {
@@ -113,7 +114,7 @@ export async function ownChain(init: OwnChainInit): Promise<BenchChain> {
   }
 }
 
-interface StartedNodes extends Pick<BenchTarget, 'urls' | 'use'> {
+interface StartedNodes extends Pick<BenchTarget, 'urls' | 'use' | 'owner'> {
   readonly channel?: ChannelTarget
   /** Start of the processes, and of their profiles. */
   readonly startedMs: number
@@ -178,7 +179,7 @@ async function startProcesses(
     endpoints: endpoints.map((one) => ({ host: '127.0.0.1', port: one.channel })),
     sdkFolder,
   }
-  return { urls, channel, use: () => usesOf(nodes), stop, startedMs }
+  return { urls, owner: chain.owner(), channel, use: () => usesOf(nodes), stop, startedMs }
 }
 
 function setEngine(folder: string, engine: string): void {

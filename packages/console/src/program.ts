@@ -12,6 +12,7 @@ import { type ConnectionOptions, openConnection } from './connection.ts'
 import { History } from './history.ts'
 import { Interpreter } from './interpreter.ts'
 import { sessionNames } from './known-names.ts'
+import type { OwnerKeys } from './owner-key.ts'
 import { Repl } from './repl.ts'
 import { jsonReporter, type Reporter, textReporter } from './report.ts'
 import { runScript } from './script.ts'
@@ -24,6 +25,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly group: number
   /** File of the account that signs, an address in the folder `accounts`, or the PKCS#11 address of a key. */
   readonly account?: string
+  /** Without `account`, commands that administer the group look among these for the key of its owner. */
+  readonly ownerKeys?: OwnerKeys | undefined
   /** PIN of hardware modules. Without it, the console asks. */
   readonly pin?: string
   readonly passwordFile?: string
@@ -94,6 +97,7 @@ class ConsoleProgram {
       groupId: group,
       account,
       pin,
+      ownerKeys: this.#options.ownerKeys,
       accountFolder: accounts,
       organisationKeys: this.#options.organisationKeys,
       contractFolder: contracts,

@@ -25,6 +25,7 @@ import { type Compile, ContractFolder } from './contract-folder.ts'
 import { type ChainGroup, Deployments } from './deployments.ts'
 import { ConsoleStateError } from './errors.ts'
 import type { Output } from './output.ts'
+import { ownerAmong, type OwnerKeys } from './owner-key.ts'
 import { readChains } from './read-chains.ts'
 import { presentAccount } from './successor-key.ts'
 import { UnsettledTransactions } from './unsettled.ts'
@@ -34,6 +35,7 @@ export interface SessionInit {
   readonly groupId: number
   /** File of the signing account, its address, or the PKCS#11 address of its key. */
   readonly account?: string | undefined
+  readonly ownerKeys?: OwnerKeys | undefined
   /** PIN of hardware modules. */
   readonly pin?: string | undefined
   /** Folder of all accounts. */
@@ -94,6 +96,8 @@ export class Session {
   #client: Client
   #store: AccountStore | undefined
   #account: LoadedAccount | undefined
+  /** Whether the user has chosen the account. */
+  #isChosen = false
   /** The retired account in whose name the commands run. */
   #retired: string | undefined
   /** The account that the console has chosen by itself, and the group in which it was last checked. */
@@ -297,6 +301,7 @@ export class Session {
       const loaded = await store.loadAny()
       if (loaded.isNew) this.say(`created the account ${loaded.file}`)
       this.useAccount(loaded)
+      this.#isChosen = false
       if (!loaded.isNew) this.#default = { loaded }
     }
     return this.signer()
@@ -381,8 +386,19 @@ export class Session {
     return { client: this.#client, account: await this.account() }
   }
 
+  /** {@link user}, for a command that administers the group. The owner signs if its key is here, and no account is chosen. */
+  async administrator(): Promise<NativeUser> {
+    const { ownerKeys, account } = this.#init
+    if (ownerKeys === undefined || account !== undefined || this.#isChosen) return this.user()
+    const owner = await ownerAmong(ownerKeys, this.#client, await this.accounts())
+    if (owner === undefined) return this.user()
+    this.say(`the owner signs, with ${owner.file}`)
+    return { client: this.#client, account: owner.account }
+  }
+
   useAccount(account: LoadedAccount): void {
     this.#account = account
+    this.#isChosen = true
     this.#default = undefined
     this.#retired = undefined
   }

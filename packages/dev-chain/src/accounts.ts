@@ -4,6 +4,7 @@
  */
 import { createHmac, pbkdf2Sync } from 'node:crypto'
 import { bigIntToBytes, bytesToBigInt, concatBytes, fromHex, toHex } from '@bcos-ts/common'
+import { devAccountOf } from '@bcos-ts/node/internal'
 import type { Address, CryptoSuite, KeyPair } from '@bcos-ts/protocol'
 
 /** Publicly known. */
@@ -12,6 +13,12 @@ const HARDENED = 2 ** 31
 /** m/44'/60'/0'/0 */
 const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0]
 const CURVE_ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n
+
+/** The secret keys of the owners of development chains: that of `startDevNode`, and that of `startDevChain`. */
+export function devOwnerKeys(suite: CryptoSuite): readonly Uint8Array[] {
+  const ofEthereum = suite.name === 'standard' ? wellKnownKeys(suite, 1).values() : []
+  return [devAccountOf(suite, 0), ...ofEthereum].map(({ secretKey }) => secretKey)
+}
 
 /** The keys of the first accounts of the phrase (BIP-39, BIP-32), by address. */
 export function wellKnownKeys(suite: CryptoSuite, count: number): ReadonlyMap<Address, KeyPair> {

@@ -4,3 +4,4 @@
  */
 export * from './index.ts'
 export { DEV_CHAIN_ID } from './start-dev-chain.ts'
+export { devOwnerKeys } from './accounts.ts'

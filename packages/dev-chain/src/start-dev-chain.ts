@@ -140,7 +140,7 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
   const keys = wellKnownKeys(suite, integerArgument(init.accountCount ?? ACCOUNTS, 'accountCount'))
   const sealer = suite.keyPair(suite.hash(utf8('bcos-ts dev sealer')))
   const nodeId = toHex(sealer.publicKey)
-  const extensions = extensionsOfNewGroup(['ethereum', ...extensionsOf(init)])
+  const extensions = extensionsOfNewGroup(['ethereum', 'safe_rules', ...extensionsOf(init)])
   if (extensions.has('closed_group')) throw new InvalidGenesisError('closed group', NO_CLOSED_GROUP)
   const rules = extensions.has('hidden_transfers')
     ? { ...withHiddenTransfers(), hasHiddenAssetsV2: true }
@@ -148,6 +148,7 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
   const genesis: GenesisParameters = {
     ...GENESIS_DEFAULTS,
     ...extensionListsOf(extensions),
+    owner: [...wellKnownKeys(suite, 1).keys()].join(),
     groupId: 1,
     sealers: [nodeId],
     epochSealerCount: 1,

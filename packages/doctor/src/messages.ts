@@ -182,6 +182,14 @@ const TEXTS = {
     'it lacks the extension ownership: any member can register a stolen key again, the assets of a lost key stay lost, a new root key loses its documents, and one party can lock a vault or erase a document before the regulator has it',
   noAssetCreators:
     'it lacks the extension asset_creators: if the regulator loses its viewing key, an asset of "asset create" cannot get a new auditor',
+  noSafeRules:
+    'it lacks the extension safe_rules: any account writes a table without an access list, a contract sees any value that a sender claims, and a stranger can add a version to a name of CNS',
+  noSafeRulesRemedy:
+    'Update all nodes of the group. Then run: bcos-ts extension adopt CHAIN_FOLDER. In an alliance, run: bcos-ts extension propose {name} -g {group} --folder FOLDER',
+  noCommittee:
+    'it has no committee, so any account can remove its sealers, or make itself the committee',
+  noCommitteeRemedy:
+    'Run: bcos-ts extension adopt CHAIN_FOLDER. With C++ nodes, type grantCommitteeMember ACCOUNT in the console instead.',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}. Add --folder with the folder of an organisation, or --rpc with the address of a node.',
@@ -372,6 +380,7 @@ const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Cod
   work_receipts: ['noWorkReceipts', 'noExtensionRemedy'],
   ownership: ['noOwnership', 'noExtensionRemedy'],
   asset_creators: ['noAssetCreators', 'noExtensionRemedy'],
+  safe_rules: ['noSafeRules', 'noSafeRulesRemedy'],
 }
 
 /** What it means that a group lacks an extension which a new group would have, and the remedy. */

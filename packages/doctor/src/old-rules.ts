@@ -1,5 +1,5 @@
 import type { NodeFiles, StoredGroup } from '@bcos-ts/node/internal'
-import { extensionsIncludedIn } from '@bcos-ts/protocol/internal/groups'
+import { missingExtensions } from '@bcos-ts/protocol/internal/groups'
 import {
   type ChainIdUse,
   type GroupExtensions,
@@ -58,7 +58,7 @@ export async function checkRules(
 
 function checkGroup(
   { genesis, config }: StoredGroup,
-  { names, sealerCount }: GroupExtensions,
+  { names, sealerCount, hasCommittee }: GroupExtensions,
 ): Finding[] {
   const { groupId: group, consensusType } = genesis
   const check = say('groupRules', { group })
@@ -69,10 +69,12 @@ function checkGroup(
       say('removeKeyRemedy', { group }),
     ),
   )
-  for (const name of new Set([...names].flatMap(extensionsIncludedIn))) {
-    if (!names.has(name)) findings.push(warning(check, ...sayMissing(name, group)))
-  }
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
+  // C++ nodes can run no extension.
+  for (const name of hasCppMembers && names.size === 0 ? [] : missingExtensions(names))
+    findings.push(warning(check, ...sayMissing(name, group)))
+  if (!hasCommittee && !names.has('closed_group') && !names.has('safe_rules'))
+    findings.push(warning(check, say('noCommittee'), say('noCommitteeRemedy')))
   const isWanted = names.size === 0 ? hasCppMembers : !isWaitExplicit
   const toleratesLiars = consensusType !== 'raft' && sealerCount >= SEALERS_FOR_ONE_LIAR
   if (toleratesLiars && undecidedWaitMs !== Infinity && !isWanted) {

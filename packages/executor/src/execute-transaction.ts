@@ -5,6 +5,7 @@
 import { bytesArgument, EMPTY_BYTES } from '@bcos-ts/common/internal'
 import {
   type Address,
+  EXTENSION_KEYS,
   GROUP_MEMBERS_ADDRESS,
   logBloom,
   TransactionStatus as Status,
@@ -14,6 +15,7 @@ import {
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { SuccessorCall, VmMessage } from '@bcos-ts/protocol/internal/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
+import { committedConfig } from './committed-config.ts'
 import { runTransaction } from './ethereum/transaction.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { nonzeroBytes } from './nonzero-bytes.ts'
@@ -26,6 +28,8 @@ const FREE_STORAGE_BASE_GAS = 20_000
 const ZERO_BYTE_GAS = 4
 const BYTE_GAS = 68
 const DESTROY_REFUND = 24_000
+const NO_COIN =
+  'This group has no coin, so a transaction cannot carry a value. Pay with a token contract.'
 
 /** Largest amount of gas that a frame gets as a `number`, so that sums stay exact. The rest is passed as `spareGas`. */
 const FRAME_GAS_MAX = 2 ** 52
@@ -91,12 +95,23 @@ class TransactionRun {
     if (to === GROUP_MEMBERS_ADDRESS && native.gate?.close(data) === true) {
       return this.#unexecuted(Status.none, txGasLimit)
     }
+    if (this.#hasUnbackedValue()) {
+      const output = errorOutput(NO_COIN, this.#world)
+      return { ...this.#unexecuted(Status.notEnoughCash, txGasLimit), output }
+    }
     const required = this.#standardBaseGas
     if (required > this.#gasLimit) return this.#unexecuted(Status.outOfGasIntrinsic, 0n)
     if (this.#isCharged() && (this.#remainGas() ?? 0n) < required) {
       return this.#unexecuted(Status.notEnoughRemainGas, txGasLimit)
     }
     return this.#finish(this.#run())
+  }
+
+  /** In 2.x a contract sees any value that the sender has signed, although no account has money. */
+  #hasUnbackedValue(): boolean {
+    const { value } = this.#successorCall ?? this.#transaction
+    if (value === 0n) return false
+    return committedConfig(this.#world.tables, EXTENSION_KEYS.safe_rules) !== undefined
   }
 
   #run(): Outcome {

@@ -44,6 +44,7 @@ import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
+const SAFE_RULES = ['safe_rules'] as const
 
 /** Options of a development chain. */
 export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
@@ -75,6 +76,12 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
    * registers the others that may write.
    */
   readonly extensions?: readonly (OptionalExtension | 'closed_group')[]
+  /**
+   * The rules of 2.x, as a chain with C++ members has them. Otherwise the group has `safe_rules`, and the first account is
+   * its owner.
+   * @default false
+   */
+  readonly hasCppMembers?: boolean
   /** `false` commits what `tx_execute.refuse_undone_writes` refuses, as C++ sealers do. @default true */
   readonly refusesUndoneWrites?: boolean
 }
@@ -93,7 +100,7 @@ export interface DevNode extends Pick<Startable, 'stop'> {
   /** Address of JSON-RPC, such as `http://127.0.0.1:8545`. */
   readonly url: string
   readonly accounts: readonly DevAccount[]
-  /** The private key of the sealer. It founds the committee of a group that has a vault already. */
+  /** The private key of the sealer. It founds the committee of a group that has none. */
   readonly nodeKey?: Uint8Array | undefined
   /** Resolves with the reason when the node cannot continue. */
   readonly failure: Promise<Error>
@@ -108,11 +115,15 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     groupCount = 1,
     isGuomi = false,
     refusesUndoneWrites = true,
+    hasCppMembers = false,
     contracts,
     parts: module,
     ...functions
   } = init
-  const extensions = extensionsOfNewGroup(extensionsOf(init))
+  const extensions = extensionsOfNewGroup([
+    ...extensionsOf(init),
+    ...(hasCppMembers ? [] : SAFE_RULES),
+  ])
   const parts = module === undefined ? undefined : await loadParts(module)
   await checkAtStart(parts, init)
   const suites = await createNodeSuites()
@@ -157,7 +168,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
   }
   return {
     url: `http://${inUrl(host)}:${http?.port ?? port}`,
-    accounts: Array.from({ length: accountCount }, (_, index) => accountOf(suite, index)),
+    accounts: Array.from({ length: accountCount }, (_, index) => devAccountOf(suite, index)),
     nodeKey: secretKeyOf(member),
     failure,
     stop,
@@ -170,11 +181,11 @@ function withExtensions(
   suite: CryptoSuite,
 ): string {
   if (extensions.size === 0) return genesis
+  const first = devAccountOf(suite, 0).address
   return withKeys(genesis, 'extensions', {
-    ...(extensions.has('closed_group') && {
-      closed_group: 'true',
-      'member.0': accountOf(suite, 0).address,
-    }),
+    ...(extensions.has('closed_group')
+      ? { closed_group: 'true', 'member.0': first }
+      : extensions.has('safe_rules') && { owner: first }),
     ...genesisKeysOf(extensions),
   })
 }
@@ -191,7 +202,8 @@ function channelOver(http: HttpServer, { rpc, node, logger }: ServerServices): C
   )
 }
 
-function accountOf(suite: CryptoSuite, index: number): DevAccount {
+/** An account of every development chain with this suite. */
+export function devAccountOf(suite: CryptoSuite, index: number): DevAccount {
   const secretKey = suite.hash(utf8(`bcos-ts dev account ${index}`))
   const { publicKey } = suite.keyPair(secretKey)
   const address = toHex(suite.address(publicKey))

@@ -1,6 +1,6 @@
 /** A chain of one sealer in memory, with everything that executes in a running node, mined by hand. */
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import type { KeyPair } from '@bcos-ts/crypto'
+import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { ParallelInit } from '@bcos-ts/executor/internal'
 import { type Chain, chainContracts, type ChainContracts, openChain } from '@bcos-ts/node'
@@ -44,7 +44,7 @@ export interface MemoryChainInit {
   readonly txGasLimit?: number
   readonly storage?: TableStorage
   readonly parallel?: ParallelInit
-  readonly rules?: VersionRules
+  readonly rules?: VersionRules | undefined
   readonly ethereum?: EthereumGenesis | undefined
   readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
   readonly extensions?: NonNullable<GenesisParameters['extensions']>
@@ -52,6 +52,7 @@ export interface MemoryChainInit {
   readonly sealers?: GenesisParameters['sealers']
   readonly timestamp?: bigint
   readonly contracts?: ChainContracts
+  readonly suite?: CryptoSuite
 }
 
 export async function memoryChain({
@@ -60,6 +61,7 @@ export async function memoryChain({
   parallel,
   ethereum,
   contracts = chainContracts(suites),
+  suite: given = suite,
   ...choices
 }: MemoryChainInit = {}): Promise<MemoryChain> {
   await storage.start()
@@ -72,7 +74,7 @@ export async function memoryChain({
     ...choices,
     ...(ethereum && { ethereum }),
   }
-  const chain = await openChain({ suite, storage, genesis, parallel, ...contracts })
+  const chain = await openChain({ suite: given, storage, genesis, parallel, ...contracts })
   let nonce = 1n
   const transaction = (
     to: string | undefined,
@@ -94,7 +96,7 @@ export async function memoryChain({
         extraData: new Uint8Array(0),
       },
       signer,
-      suite,
+      given,
     )
   const proposal = (...transactions: readonly Transaction[]): Block => {
     const head = chain.store.head()

@@ -59,6 +59,8 @@ export interface GenesisParameters {
   readonly extensions?: readonly ExtensionName[]
   /** Decisions of a closed group that hold from block 0 on. */
   readonly terms?: GroupTerms
+  /** The only member of the committee in block 0. It needs `safe_rules` and an open group. */
+  readonly owner?: Address
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -114,6 +116,7 @@ export function genesisMark(genesis: GenesisParameters, suite?: CryptoSuite): st
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
     ...plainExtensionsOf(genesis),
     ...Object.entries(keysOfTerms(genesis.terms)).flat(),
+    ...(genesis.owner === undefined ? [] : ['owner', genesis.owner]),
     ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
     ...(genesis.ethereum === undefined
       ? []
@@ -200,6 +203,7 @@ function checkGenesis(genesis: GenesisParameters): void {
   if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
   checkExtensions(genesis)
   checkTerms(genesis)
+  checkOwner(genesis)
   const flaw = genesis.ethereum && ethereumProblem(genesis, genesis.ethereum)
   if (flaw !== undefined) throw new InvalidGenesisError('ethereum', flaw)
 }
@@ -234,6 +238,19 @@ function checkTerms(genesis: GenesisParameters): void {
   if (auditor === undefined) return
   const needs = ['closed_group', 'hidden_transfers', 'ownership'] as const
   check('required_auditor', VIEWING_KEY.test(auditor), needs)
+}
+
+function checkOwner(genesis: GenesisParameters): void {
+  const { owner, closed, rules = DEFAULT_RULES } = genesis
+  const hasSafeRules = extensionsOf(genesis).has('safe_rules')
+  if (hasSafeRules && !rules.hasCommittee)
+    throw new InvalidGenesisError('safe_rules', 'it needs supported_version 2.5.0 or later')
+  if (owner === undefined) return
+  if (!/^[0-9a-f]{40}$/.test(owner))
+    throw new InvalidGenesisError('owner', `"${owner}" is not 40 lower-case hex digits`)
+  if (!hasSafeRules) throw new InvalidGenesisError('owner', 'it needs safe_rules=true')
+  if (closed !== undefined)
+    throw new InvalidGenesisError('owner', 'a closed group has none, because its sealers vote')
 }
 
 function ethereumProblem(

@@ -4,5 +4,6 @@
  */
 export type { SignedProposal } from './extension/proposal-file.ts'
 export { proposeExtension, type ProposeOptions } from './extension/propose.ts'
-export { applyProposal, signProposal, type VoteOptions } from './extension/vote.ts'
+export { type AdoptOptions, adoptProtections } from './extension/adopt.ts'
+export { applyProposal, signProposal, type VoteOptions, withSigner } from './extension/vote.ts'
 export { assertFitsEthereum } from './build-chain/ethereum.ts'

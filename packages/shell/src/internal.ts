@@ -66,7 +66,7 @@ export {
   UsageError,
 } from './errors.ts'
 export { readPemText, writeJson, writeNew } from './files.ts'
-export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
+export { addressOf, keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
 export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
 export { readSdkFiles } from './sdk-files.ts'

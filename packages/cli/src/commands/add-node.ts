@@ -9,13 +9,15 @@ import {
   suiteOfNode,
   writeNode,
 } from '@bcos-ts/provision/internal'
+import { withSigner } from '@bcos-ts/provision/internal/extension'
 import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
-import { UsageError } from '@bcos-ts/shell/internal'
+import { accountOfSigner } from '@bcos-ts/sdk'
+import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
-import { daysOf } from './options.ts'
+import { daysOf, ENCODING } from './options.ts'
 
 interface AddNodeFlags {
   readonly host: string
@@ -28,6 +30,9 @@ interface AddNodeFlags {
   readonly twin?: boolean
   readonly nodeKey?: string
   readonly days: string
+  readonly account?: string
+  readonly passwordFile?: string
+  readonly encoding?: string
 }
 
 export function addAddNode({ program, terminal, clock }: CommandContext): void {
@@ -51,6 +56,9 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       '--node-key <pkcs11:…>',
       'in an alliance: its key in a PKCS#11 token (default: a new file)',
     )
+    .option('--account <file>', 'key of a member of the committee (default: FOLDER/owner.pem)')
+    .option('--password-file <file>', 'password of that key')
+    .option(...ENCODING)
     .option('--no-start', 'only create the files')
     .option('-X, --days <number>', 'validity of its certificates in days', '36500')
     .action(async (chain: string, flags: AddNodeFlags, self: Command) => {
@@ -67,7 +75,7 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       const folder = join(chain, node.folder)
       await writeNode(node, chain)
       terminal.print(`Made ${folder}, node id ${node.nodeId}`)
-      const { notes = [], steps = [], url = '' } = node
+      const { notes = [], steps = [] } = node
       for (const note of notes) terminal.print(note)
       for (const step of steps) terminal.print(`Before its first start, ${step}.`)
       if (!flags.start || steps.length > 0) {
@@ -77,18 +85,26 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       }
       terminal.status('starting the node')
       startScript(join(folder, 'start.sh'))
-      await joinGroups({
-        ...node,
-        url,
-        member: node.neighbour,
-        role,
-        suite: await suiteOfNode(folder),
-        progress: (text) => terminal.status(text),
-      })
+      await addToGroups(node, { ...flags, role, folder }, terminal)
       terminal.clearStatus()
       const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
       terminal.print(`It runs, and is ${role} of ${groups}.`)
     })
+}
+
+async function addToGroups(
+  node: Awaited<ReturnType<typeof planNode>>,
+  flags: AddNodeFlags & { readonly role: 'sealer' | 'observer'; readonly folder: string },
+  terminal: Terminal,
+): Promise<void> {
+  const { role, folder, account = node.ownerFile } = flags
+  const suite = await suiteOfNode(folder)
+  const progress = (text: string): void => terminal.status(text)
+  const request = { ...node, url: node.url ?? '', member: node.neighbour, role, suite, progress }
+  if (account === undefined) return joinGroups(request)
+  return withSigner({ ...flags, account }, { suite, terminal }, (signer) =>
+    joinGroups({ ...request, account: accountOfSigner(signer, suite) }),
+  )
 }
 
 /** `undefined` for the folder of a chain. Throws for an option that does not fit the folder. */
@@ -100,7 +116,7 @@ function memberRequest(
   const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli'
   const isMember = isOrganisation(folder)
   const foreign = (
-    isMember ? ['agency', 'days'] : ['output', 'ports', 'standby', 'twin', 'nodeKey']
+    isMember ? ['agency', 'days', 'account'] : ['output', 'ports', 'standby', 'twin', 'nodeKey']
   ).find(isGiven)
   if (foreign !== undefined)
     throw new UsageError(

@@ -6,6 +6,7 @@ import {
   type ChainPlan,
   endpointText,
   type HostShare,
+  OWNER_FILE,
   parseEthereum,
   parseHostFile,
   parseHostList,
@@ -33,6 +34,7 @@ interface BuildChainFlags {
   readonly balance?: readonly string[]
   readonly alloc?: string
   readonly closedGroup?: string
+  readonly owner?: string
   readonly hosts?: string
   readonly hostsFile?: string
   readonly supportedVersion?: string
@@ -101,7 +103,11 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-S, --statistics', 'write statistics about network and gas')
     .option('-F, --buffered-log', 'do not flush the log after each line')
     .option('-E, --free-storage', 'low gas prices for storage')
-    .option('--cpp-members', 'C++ nodes will seal too; name their release with -v')
+    .option('--owner <account>', 'who administers the chain (default: a new key, owner.pem)')
+    .option(
+      '--cpp-members',
+      'for C++ nodes: the rules of 2.x, and no owner; name their release with -v',
+    )
     .option('--ethereum <chain id>', "Ethereum's transactions and rules; not with C++ nodes")
     .option(
       '--balance <account:amount>',
@@ -133,8 +139,17 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       await writeChain(plan, flags.output)
       terminal.clearStatus()
       printSummary(terminal, plan, flags.output)
+      printRights(terminal, plan, flags)
       printHints(terminal, flags, options.storage)
     })
+}
+
+function printRights(terminal: Terminal, { owner }: ChainPlan, flags: BuildChainFlags): void {
+  if (flags.closedGroup !== undefined) return
+  if (owner === undefined) return terminal.print(RULES_OF_2X)
+  const key = join(flags.output, OWNER_FILE)
+  const place = flags.owner === undefined ? ` Its key is ${key}: keep a backup.` : ''
+  terminal.print(`Only 0x${owner} changes nodes, settings and rights.${place}`)
 }
 
 function printHints(
@@ -142,9 +157,6 @@ function printHints(
   flags: BuildChainFlags,
   storage: StorageType = 'rocksdb',
 ): void {
-  // In a closed group the committee has no power.
-  if (flags.ethereum !== undefined && flags.closedGroup === undefined)
-    terminal.print(COMMITTEE_HINT)
   if (flags.balance?.some((one) => LIKE_WEI.test(one)) === true) terminal.say(WEI_WARNING)
   if (flags.docker === true) terminal.print(DOCKER_HINT)
   if (storage !== 'rocksdb') terminal.print(storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
@@ -186,6 +198,7 @@ async function chainOptions(
     ...(guomiChainCa !== undefined && { guomiChainCa }),
     ...parseEthereum(flags, await allocOf(flags)),
     extensions: chosenExtensions(flags),
+    ...(flags.owner !== undefined && { owner: flags.owner }),
     ...(flags.closedGroup !== undefined && { closedGroupMembers: flags.closedGroup.split(',') }),
     ...switches(flags),
   }
@@ -262,8 +275,8 @@ const MONGODB_HINT =
 const LIKE_WEI = /:\s*\d{16,}\s*$/
 const WEI_WARNING =
   'Warning: --balance counts coins of 10^18 wei. If your number is in wei, build the chain again with "wei" after it.'
-const COMMITTEE_HINT =
-  'Any account can found the first committee, which decides who mints. Found it first.'
+const RULES_OF_2X =
+  'For C++ nodes, this chain has the rules of 2.x: any account administers it until you found a committee, any account writes a table without an access list, and contracts see any value that a sender claims.'
 const DOCKER_HINT = 'Each host needs the image: "docker build -t bcos-ts ." in a clone of bcos-ts.'
 const DATABASE_HINT =
   'Before the first start, set db_ip, db_username, db_passwd and db_name in conf/group.N.ini of each node. ' +

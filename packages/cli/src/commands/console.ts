@@ -1,3 +1,4 @@
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console/internal'
@@ -81,6 +82,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
             url: await readUrl(folder),
             nodeFolder: nodeFolderOf(folder),
           }),
+          ownerKeys: ownerKeysOf(folder, options),
           includedContracts: [CONTRACT_FOLDER],
           ...pinOption(),
           ...(memberFolder !== undefined && {
@@ -103,15 +105,29 @@ function assertOneTarget(folder: string | undefined, { url, channel, websocket }
 /** New keys belong to the organisation whose node the console uses. A folder that the user names gets the new accounts. */
 async function organisationKeysOf(
   folder: string | undefined,
-  { url, websocket, channel }: Flags,
+  flags: Flags,
   command: Command,
 ): Promise<ConsoleOptions['organisationKeys']> {
-  const address = url ?? websocket ?? 'http://127.0.0.1:8545'
-  const endpoint = channel ?? (URL.canParse(address) ? new URL(address).host : '')
-  const own = folder === undefined ? ownKeysHere(endpoint) : ownKeysOf(folder)
+  const own = folder === undefined ? ownKeysHere(endpointOf(flags)) : ownKeysOf(folder)
   await own?.includeLegacyAccounts()
   const isUsual = command.getOptionValueSource('accounts') === 'default'
   return own && { keep: own.keep, accounts: isUsual ? own.accounts : undefined }
+}
+
+/** A key that lies nearby signs only for a node on this machine. Another node could pose as the chain of that key. */
+function ownerKeysOf(folder: string | undefined, flags: Flags): ConsoleOptions['ownerKeys'] {
+  const isHere = /^(?:127\.0\.0\.1|localhost|\[::1\]):/.test(endpointOf(flags))
+  return async (suite) => {
+    const { OWNER_FILE, ownerFileOf } = await import('@bcos-ts/provision/internal')
+    if (folder !== undefined) return [ownerFileOf(join(folder, '../..')) ?? []].flat()
+    const { devOwnerKeys } = await import('@bcos-ts/dev-chain/internal')
+    return [...devOwnerKeys(suite), ...(isHere ? globSync([OWNER_FILE, `*/${OWNER_FILE}`]) : [])]
+  }
+}
+
+function endpointOf({ url, websocket, channel }: Flags): string {
+  const address = url ?? websocket ?? 'http://127.0.0.1:8545'
+  return channel ?? (URL.canParse(address) ? new URL(address).host : '')
 }
 
 function pinOption(): Pick<ConsoleOptions, 'pin'> {

@@ -26,14 +26,14 @@ interface DevOptions {
   readonly ethereum?: boolean
   readonly parts?: string
   readonly closedGroup?: boolean
+  readonly cppMembers?: boolean
 }
 
 const PORT_MAX = 65_535
 const ACCOUNTS_MAX = 1000
 const CLOSED_HINT =
   '\nThe group is closed. The first account is its only member. Other accounts, also that of the console, write once it has registered them with setAccounts at 0x4010. With documents, it must first vote on the regulators.'
-const VAULT_HINT =
-  'Once an open group has a vault, only its node key can found the committee. For that, save this key as node.key, and run "loadAccount node.key" in the console:'
+const OWNER_HINT = '\nThe first account owns the group: it changes settings and rights.'
 const WITH_TOOLS = 'Or give this address to Hardhat, Foundry, viem, ethers or a wallet.'
 const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts dev --ethereum"
 
@@ -47,6 +47,7 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
     .option('--chain-id <number>', `with --ethereum (default: ${DEV_CHAIN_ID})`)
     .option('--closed-group', 'only the first account writes, and those that it registers')
+    .option('--cpp-members', 'the rules of 2.x, as a chain with C++ nodes has them')
   withExtensionFlags(command)
     .option('--parts <module>', 'module with own parts')
     .action(action((options: DevOptions) => run(terminal, options)))
@@ -64,18 +65,8 @@ function chainIdOf({ chainId, ethereum }: DevOptions): number {
   return parseCount(chainId, '--chain-id', { min: 1, max: ETHEREUM_CHAIN_ID_MAX })
 }
 
-function printRights(
-  terminal: Terminal,
-  extensions: ReadonlySet<string>,
-  nodeKey: Uint8Array | undefined,
-): void {
-  if (extensions.has('closed_group')) terminal.print(CLOSED_HINT)
-  else if (extensions.has('hidden_settlement') && nodeKey !== undefined)
-    terminal.print(`\n${VAULT_HINT}\n${toHex(nodeKey)}`)
-}
-
 async function run(terminal: Terminal, options: DevOptions): Promise<number> {
-  const { port, accounts, parts, guomi = false, ethereum = false } = options
+  const { port, accounts, parts, guomi = false, ethereum = false, cppMembers = false } = options
   if (guomi && ethereum) throw new UsageError('--ethereum', 'it cannot go with --guomi')
   const [host, chainId] = [hostOf(options.host), chainIdOf(options)]
   const onLog = (text: string): void =>
@@ -89,6 +80,8 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     ...chosenExtensions(options),
     ...(options.closedGroup === true ? (['closed_group'] as const) : []),
   ]
+  if (cppMembers && (ethereum || extensions.length > 0))
+    throw new UsageError('--cpp-members', 'C++ nodes can run no extension')
   const chain = await (ethereum ? startDevChain : startDevNode)({
     port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
     accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
@@ -96,6 +89,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     host,
     ...(ethereum && { chainId, onLog }),
     isGuomi: guomi,
+    hasCppMembers: cppMembers,
     extensions,
   })
   const id = ethereum ? `, chain id ${chainId}` : ''
@@ -108,7 +102,8 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   for (const { address, secretKey } of chain.accounts) {
     terminal.print(`0x${address}  0x${toHex(secretKey)}`)
   }
-  printRights(terminal, extensionsOfNewGroup(extensions), chain.nodeKey)
+  if (extensionsOfNewGroup(extensions).has('closed_group')) terminal.print(CLOSED_HINT)
+  else if (!cppMembers) terminal.print(OWNER_HINT)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
   terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')

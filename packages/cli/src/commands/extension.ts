@@ -2,6 +2,8 @@ import { previewEthereum } from '@bcos-ts/chain-data/internal'
 import { executionOf } from '@bcos-ts/node/internal'
 import { groupToVoteIn, proposeToMembers, withOrganisation } from '@bcos-ts/provision/internal'
 import {
+  type AdoptOptions,
+  adoptProtections,
   applyProposal,
   assertFitsEthereum,
   proposeExtension,
@@ -76,6 +78,7 @@ export function addExtension(context: CommandContext): void {
       ),
     )
   addPreview({ ...context, program: extension })
+  addAdopt({ ...context, program: extension })
   for (const isSent of [false, true]) {
     const command = extension
       .command(`${isSent ? 'apply' : 'status'} <files...>`)
@@ -124,6 +127,20 @@ async function propose(
   }
   await proposeExtension(name, options)
   terminal.print(`Made ${options.output}. Next: bcos-ts extension sign`)
+}
+
+function addAdopt({ program: extension, terminal, action }: CommandContext): void {
+  extension
+    .command('adopt <folder>')
+    .description('give the running chain in this folder the protections of a new one, and an owner')
+    .option('--account <file>', 'key of a member of the committee (repeatable)', append)
+    .option(...PASSWORD)
+    .option(...ENCODING)
+    .action(
+      action(async (folder: string, options: AdoptOptions) =>
+        (await adoptProtections(folder, options, terminal)) ? EXIT_OK : EXIT_FAILURE,
+      ),
+    )
 }
 
 function addPreview({ program: extension, terminal }: CommandContext): void {

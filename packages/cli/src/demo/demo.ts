@@ -7,6 +7,7 @@ import { examineNode } from '@bcos-ts/doctor'
 import {
   type LocalChain,
   type NodeProcess,
+  ownerFileOf,
   prepareChain,
   startNodes,
   until,
@@ -80,6 +81,9 @@ class Demo {
     await this.#fillTable()
     await this.#loseOne(contract)
     this.#printEndpoints()
+    const owner = ownerFileOf(this.#chain.folder)
+    if (owner !== undefined)
+      this.#say(`the key of the owner, which administers the chain: ${owner}`)
   }
 
   #say(line: string): void {

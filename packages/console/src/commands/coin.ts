@@ -63,7 +63,8 @@ async function read(session: Session, name: string, type = 'uint256') {
 /** `values` by type. */
 async function write(session: Session, name: string, values: Readonly<Record<string, AbiValue>>) {
   await assertCoin(session)
-  const { client, account } = await session.user()
+  const isOwn = name === 'mint' || name === 'burn'
+  const { client, account } = await (isOwn ? session.user() : session.administrator())
   const types = Object.keys(values)
   const data = concatBytes(
     selectorOf(`${name}(${types.join()})`, account.suite),

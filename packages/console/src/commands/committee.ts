@@ -14,6 +14,11 @@ export async function governance(session: Session): Promise<Governance> {
   return new Governance(await session.user())
 }
 
+/** For a command that changes something. */
+export async function governing(session: Session): Promise<Governance> {
+  return new Governance(await session.administrator())
+}
+
 interface CommandHelp {
   readonly name: string
   readonly summary: string
@@ -24,13 +29,14 @@ interface CommandHelp {
 function aboutAccount(
   about: CommandHelp,
   run: (governance: Governance, account: string) => Promise<Output>,
+  open = governance,
 ): ConsoleCommand {
   return {
     ...about,
     theme: 'committee',
     parameters: [ACCOUNT],
     example: `${about.name} ${ACCOUNT_EXAMPLE}`,
-    run: async (session, args) => run(await governance(session), args.get('account')),
+    run: async (session, args) => run(await open(session), args.get('account')),
   }
 }
 
@@ -41,8 +47,10 @@ function vote(
 ): ConsoleCommand {
   const details =
     'Each member of the committee votes by this command; it is done when the votes are enough.'
-  return aboutAccount({ name, summary, details }, async (chain, account) =>
-    voteOutput(name, await perform(chain, account)),
+  return aboutAccount(
+    { name, summary, details },
+    async (chain, account) => voteOutput(name, await perform(chain, account)),
+    governing,
   )
 }
 
@@ -84,7 +92,7 @@ export const COMMITTEE_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ACCOUNT, { name: 'weight', kind: 'number', help: 'the new weight, 1 or more' }],
     example: `updateCommitteeMemberWeight ${ACCOUNT_EXAMPLE} 2`,
     run: async (session, args) => {
-      const chain = await governance(session)
+      const chain = await governing(session)
       const [account, weight] = [args.get('account'), args.number('weight')]
       return voteOutput(
         'updateCommitteeMemberWeight',
@@ -121,7 +129,7 @@ export const COMMITTEE_COMMANDS: readonly ConsoleCommand[] = [
       }
       return voteOutput(
         'updateThreshold',
-        await (await governance(session)).updateThreshold(percent),
+        await (await governing(session)).updateThreshold(percent),
       )
     },
   },

@@ -49,7 +49,10 @@ function charger(name: 'grantCharger' | 'revokeCharger', summary: string): Conso
     details: 'Only committee members can do this. It takes effect in the next block.',
     example: `${name} ${ACCOUNT_EXAMPLE}`,
     run: async (session, args) =>
-      resultOutput(name, await (await gasCharge(session))[name](args.get('account'))),
+      resultOutput(
+        name,
+        await new GasCharge(await session.administrator())[name](args.get('account')),
+      ),
   }
 }
 

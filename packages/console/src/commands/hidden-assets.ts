@@ -27,6 +27,7 @@ import {
   ASSET,
   BLOCKS,
   contract,
+  governedContract,
   defaultAuditor,
   KEY_FILE,
   NEW_ASSET,
@@ -225,7 +226,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     details: `Needs the right to change the system configuration. ${ALL_NODES}`,
     example: 'upgradeHiddenGroup',
     run: async (session) =>
-      resultOutput('upgradeHiddenGroup', await upgradeHiddenGroup(await contract(session))),
+      resultOutput('upgradeHiddenGroup', await upgradeHiddenGroup(await governedContract(session))),
   },
   ...HIDDEN_SETTLEMENT_COMMANDS,
   ...HIDDEN_KEY_COMMANDS,

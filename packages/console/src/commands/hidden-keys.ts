@@ -23,6 +23,7 @@ import {
   AMOUNT,
   ASSET,
   contract,
+  governedContract,
   fileOf,
   KEY_FILE,
   OUTPUT,
@@ -190,7 +191,11 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
     example: `allowHiddenAuditor cny ${KEY_EXAMPLE}`,
     run: async (session, args) => {
       const key = publicKeyIn(args, 'newKey')
-      const result = await allowHiddenAuditor(await contract(session), args.get('asset'), key)
+      const result = await allowHiddenAuditor(
+        await governedContract(session),
+        args.get('asset'),
+        key,
+      )
       return voteOutput('allowHiddenAuditor', result)
     },
   },
@@ -235,7 +240,7 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
       const options = { endsEarlierKeys: only !== undefined }
       return voteOutput(
         'requireHiddenAuditor',
-        await requireHiddenAuditor(await contract(session), key, options),
+        await requireHiddenAuditor(await governedContract(session), key, options),
       )
     },
   },

@@ -48,6 +48,11 @@ export const THEME = 'hidden assets'
 
 const ANY_FUNCTION = new Uint8Array(4)
 
+/** {@link contract}, for a decision of the group. */
+export async function governedContract(session: Session): Promise<NativeContract> {
+  return contract(session, (await session.administrator()).account)
+}
+
 /** Throws `CONSOLE_STATE` for a group without hidden assets. */
 export async function contract(session: Session, reader?: SigningAccount): Promise<NativeContract> {
   const { client } = session

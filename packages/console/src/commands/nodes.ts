@@ -54,7 +54,7 @@ function member(
       if (warning !== undefined && !(await session.confirm(`${name}: ${warning}.`))) {
         return message('Nothing was changed.', { isChanged: false })
       }
-      return resultOutput(name, await change(new Consensus(await session.user()), nodeId))
+      return resultOutput(name, await change(new Consensus(await session.administrator()), nodeId))
     },
   }
 }
@@ -124,7 +124,7 @@ export const NODE_COMMANDS: readonly ConsoleCommand[] = [
       if (warning !== undefined && !(await session.confirm(`${key}: ${warning}.`))) {
         return message('Nothing was changed.', { isChanged: false })
       }
-      const config = new SystemConfig(await session.user())
+      const config = new SystemConfig(await session.administrator())
       const result = await config.setValueByKey(key, newValue)
       return resultOutput('setSystemConfigByKey', result)
     },

@@ -83,7 +83,10 @@ function commandsOf(right: Right): readonly ConsoleCommand[] {
     parameters: [...parameters, ACCOUNT],
     example: `${verb}${example} ${ACCOUNT_EXAMPLE}`,
     run: async (session, args) => {
-      const service = new Permission(await session.user())
+      const isOfContract = subject?.parameter === CONTRACT_ADDRESS
+      const service = new Permission(
+        await (isOfContract ? session.user() : session.administrator()),
+      )
       const result = await right[verb](service, args.get('account'), subjectIn(args))
       return resultOutput(`${verb}${name}`, result)
     },

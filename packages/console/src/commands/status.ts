@@ -9,7 +9,7 @@ import { resultOutput } from '../native.ts'
 import { json, message, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { governance } from './committee.ts'
+import { governance, governing } from './committee.ts'
 import { ACCOUNT, CONTRACT_ADDRESS } from './shared.ts'
 
 const CONTRACT_EXAMPLE = '0x30d2a17b6819f0d77f26dd3a9711ae75c291f7f1'
@@ -121,10 +121,10 @@ export const STATUS_COMMANDS: readonly ConsoleCommand[] = [
       details: 'Only committee members can do this, and only for accounts that exist on the chain.',
     },
     async (session, account) =>
-      resultOutput('freezeAccount', await (await governance(session)).freezeAccount(account)),
+      resultOutput('freezeAccount', await (await governing(session)).freezeAccount(account)),
   ),
   ofAccount({ name: 'unfreezeAccount', summary: 'unfreeze an account' }, async (session, account) =>
-    resultOutput('unfreezeAccount', await (await governance(session)).unfreezeAccount(account)),
+    resultOutput('unfreezeAccount', await (await governing(session)).unfreezeAccount(account)),
   ),
   ofAccount(
     { name: 'getAccountStatus', summary: 'show whether an account is frozen' },

@@ -14,7 +14,13 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol/internal'
 import { enableEthereum } from '@bcos-ts/protocol/internal/ethereum'
-import { EXTENSIONS, plainExtensionsOf, rowsOfTerms } from '@bcos-ts/protocol/internal/groups'
+import {
+  COMMITTEE_VOTES,
+  EXTENSIONS,
+  plainExtensionsOf,
+  rowsOfOwner,
+  rowsOfTerms,
+} from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { writeAccounts } from './genesis-accounts.ts'
 import { workingSealersOfGenesis } from './genesis-sealers.ts'
@@ -47,6 +53,10 @@ function genesisBatch(
   for (const id of sortNodeIds(genesis.sealers)) {
     const type = working.has(id) ? 'wSealer' : 'sealer'
     rows.add(Name.consensus, 'node', { type, node_id: id, enable_num: '0' })
+  }
+  if (genesis.owner !== undefined) {
+    tables.create(COMMITTEE_VOTES, undefined)
+    for (const [table, key, values] of rowsOfOwner(genesis.owner)) rows.add(table, key, values)
   }
   if (genesis.ethereum !== undefined) {
     enableEthereum(tables, genesis.ethereum, 0)

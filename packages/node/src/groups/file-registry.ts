@@ -86,7 +86,18 @@ export class FileGroupRegistry implements GroupRegistry {
     const { genesis, settings } = this.#paths(group.groupId)
     makeFolder(this.#configFolder)
     replaceFile(settings, settingsOfNewGroup(this.#configFolder))
-    replaceFile(genesis, genesisText({ ...group, consensus: 'pbft' }))
+    replaceFile(genesis, genesisText({ ...group, consensus: 'pbft' }) + this.#rulesOfNewGroup())
+  }
+
+  /**
+   * A group of `generateGroup` has `safe_rules` if block 0 of the first group has it, which holds for all nodes of a chain
+   * or for none. It gets no owner, because the key of the first group may have been replaced since.
+   */
+  #rulesOfNewGroup(): string {
+    const [first] = this.ids()
+    const isSafe =
+      first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules')
+    return isSafe === true ? '\n[extensions]\n    safe_rules=true\n' : ''
   }
 
   read(groupId: number): GroupSettings {

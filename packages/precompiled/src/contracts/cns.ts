@@ -10,6 +10,7 @@ import { compactJson } from '@bcos-ts/protocol/json'
 import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
+import { claimName } from '../safe-rules.ts'
 import { parseAddress } from '../text.ts'
 import {
   checkLength,
@@ -42,6 +43,7 @@ function register(call: NativeFrame, { name, version, address, abi }: Registrati
     }
   }
   const sameName = table.select(name)
+  const [first] = sameName
   gas.charge('Select', sameName.length)
   if (version.length > CNS_VERSION_BYTES_MAX) return ResultCode.versionOverflow
   if (sameName.some((row) => fieldOf(row, 'version') === version)) {
@@ -50,6 +52,7 @@ function register(call: NativeFrame, { name, version, address, abi }: Registrati
   if (isRefused) return ResultCode.invalidAddress
   const count = table.insert(name, newRow(tables, { name, version, address, abi }), origin)
   if (count > 0) {
+    claimName(call, name, first && parseAddress(fieldOf(first, 'address')))
     gas.charge('Insert', count)
     gas.growMemory(FIELDS_OF_REGISTRATION * count)
   }
@@ -82,7 +85,7 @@ export const cns: NativeContract = {
     builtIn(
       'insert(string name, string version, string contractAddress, string abi) returns (int256)',
       {
-        administers: { ...BY_OWN_RULES, appliesIf: hasRestrictedNames },
+        administers: { ...BY_OWN_RULES, appliesIf: hasRestrictedNames, checksCaller: true },
         permission: 'access list of _sys_cns_',
         charges: ['OpenTable'],
         run: (call, ...[name, version, address, abi]) =>

@@ -5,7 +5,8 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
-import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
+import { COMMITTEE_VOTES } from '@bcos-ts/protocol/internal/groups'
+import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { accessTable, isCommitteeMember, prefixed } from './access-rows.ts'
 import { fieldOf, firstRow, newRow, ownTable, where } from './rows.ts'
@@ -13,11 +14,6 @@ import { fieldOf, firstRow, newRow, ownTable, where } from './rows.ts'
 /** Votes are valid for this number of blocks. */
 const VOTE_LIFETIME_BLOCKS = 10_000
 
-const DEFINITION: TableDefinition = {
-  name: '_sys_committee_votes_',
-  keyField: 'key',
-  valueFields: 'value,origin,block_limit',
-}
 const THRESHOLD_KEY = 'auth_threshold'
 const DEFAULT_THRESHOLD = 0.5
 const FIRST_WEIGHT = '1'
@@ -49,9 +45,9 @@ export function thresholdText(threshold: number): ByteText {
 
 /** The table of votes, weights and threshold. The first access creates it, even by a query. */
 function votesTable(tables: StateTables): Table {
-  const open = tables.open(DEFINITION.name)
+  const open = tables.open(COMMITTEE_VOTES.name)
   if (open !== undefined) return open
-  const table = ownTable(tables, DEFINITION)
+  const table = ownTable(tables, COMMITTEE_VOTES)
   const threshold = newRow(tables, { value: thresholdText(DEFAULT_THRESHOLD) })
   table.insert(THRESHOLD_KEY, threshold, undefined)
   return table
@@ -152,7 +148,7 @@ export function committedCommittee(tables: StateTables): {
     tables
       .committedRows(table, key)
       .flatMap((row) => (row.isRemoved ? [] : (row.fields.get(field) ?? '')))
-  const value = (key: ByteText): ByteText | undefined => read(DEFINITION.name, key, 'value')[0]
+  const value = (key: ByteText): ByteText | undefined => read(COMMITTEE_VOTES.name, key, 'value')[0]
   const members = read(SystemTableName.tableAccess, SystemTableName.tableAccess, 'address')
   const weights = members.map((member) => {
     const weight = Number(value(weightKey(member)) ?? FIRST_WEIGHT)

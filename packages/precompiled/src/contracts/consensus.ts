@@ -2,8 +2,8 @@
  * Consensus 0x1003 (protocol/system-contracts §4): sealers and observers of the group.
  * @module
  */
-import { type ByteText, isHex } from '@bcos-ts/common/internal'
-import { type NodeId, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
+import { type ByteText, fromHex, isHex, toHex } from '@bcos-ts/common/internal'
+import { type Address, type NodeId, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
 import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
@@ -81,6 +81,19 @@ function isKnown({ tables }: NativeFrame, { table, nodeId }: Request): boolean {
 
 const permission = 'access list of _sys_consensus_'
 
+/** Whether this is the account of the node key of a sealer, before this block. */
+export function isAccountOfSealer(
+  { tables, suite }: NativeFrame<unknown>,
+  account: Address,
+): boolean {
+  return [...committedNodes(tables)].some(
+    ([nodeId, type]) =>
+      type !== NodeType.observer && toHex(suite.address(fromHex(nodeId))) === account,
+  )
+}
+
+const CHANGES_NODES = { ...IN_OPEN_GROUPS, grantedWith: SystemTableName.consensus }
+
 export const consensus: NativeContract = {
   name: 'Consensus',
   address: NativeNumber.consensus,
@@ -92,7 +105,7 @@ export const consensus: NativeContract = {
   },
   functions: [
     builtIn('addSealer(string nodeId) returns (int256)', {
-      administers: IN_OPEN_GROUPS,
+      administers: CHANGES_NODES,
       permission,
       run(call, text) {
         const request = requestOf(call, text)
@@ -100,7 +113,7 @@ export const consensus: NativeContract = {
       },
     }),
     builtIn('addObserver(string nodeId) returns (int256)', {
-      administers: IN_OPEN_GROUPS,
+      administers: CHANGES_NODES,
       permission,
       run(call, text) {
         const request = requestOf(call, text)
@@ -112,7 +125,7 @@ export const consensus: NativeContract = {
       },
     }),
     builtIn('remove(string nodeId) returns (int256)', {
-      administers: IN_OPEN_GROUPS,
+      administers: CHANGES_NODES,
       permission,
       run(call, text) {
         const request = requestOf(call, text)

@@ -14,6 +14,7 @@ import type { TableDefinition } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { selectorNumber } from '../framework/dispatch.ts'
+import { assertSpeaksFor } from '../safe-rules.ts'
 import { newRow, ownTable, where } from './rows.ts'
 
 /** Key of every row in such a table. */
@@ -32,7 +33,7 @@ function definitionOf(contract: Address, rules: VersionRules): TableDefinition {
   }
 }
 
-const permission = 'anybody, for any contract'
+const permission = 'the contract or its managers; without the extension safe_rules, anybody'
 
 export const parallelConfig: NativeContract = {
   name: 'ParallelConfig',
@@ -47,6 +48,7 @@ export const parallelConfig: NativeContract = {
         administers: false,
         permission,
         run(call, contract, functionName, criticalSize) {
+          assertSpeaksFor(call, contract)
           const { tables } = call
           const table = ownTable(tables, definitionOf(contract, call.rules))
           const selector = selectorText(call, functionName)
@@ -69,6 +71,7 @@ export const parallelConfig: NativeContract = {
         administers: false,
         permission,
         run(call, contract, functionName) {
+          assertSpeaksFor(call, contract)
           const table = ownTable(call.tables, definitionOf(contract, call.rules))
           const condition = where(call.tables, 'selector', selectorText(call, functionName))
           table.remove(PARALLEL_KEY, { condition, writer: undefined })

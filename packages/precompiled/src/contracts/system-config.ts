@@ -107,7 +107,7 @@ export const systemConfig: NativeContract = {
   unknown: 0,
   functions: [
     builtIn('setValueByKey(string key, string value) returns (int256)', {
-      administers: { ...BY_VOTE, subjectArguments: 1 },
+      administers: { ...BY_VOTE, subjectArguments: 1, grantedWith: SystemTableName.config },
       permission: 'access list of _sys_config_',
       run(call, key, value) {
         const setting = { key: lowerCase(key), value }

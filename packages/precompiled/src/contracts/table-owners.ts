@@ -1,5 +1,5 @@
 /**
- * The extension `table_owners` (protocol/table-owners): a table belongs to the account or contract that has created it.
+ * The extensions `table_owners` and `safe_rules` (protocol/table-owners): a table belongs to the account or contract that has created it.
  * @module
  */
 import { EXTENSION_KEYS, userTable } from '@bcos-ts/protocol/internal'
@@ -16,22 +16,42 @@ const UNLISTED = 'unlisted'
 
 const ownerKey = (table: string): string => `table_owner_${table}`
 
-/** Each write asks, and the committed state of tables does not change. */
-const answers = new WeakMap<StateTables, boolean>()
+/** What the state before a block says about the owners of tables. */
+interface Owners {
+  readonly areRecorded: boolean
+  /** With `safe_rules` from block 0 on, only native contracts have tables without an owner. */
+  readonly areComplete: boolean
+  /** With `safe_rules`: the owners that were read. */
+  readonly committed: Map<string, string | undefined> | undefined
+}
 
-function hasTableOwners({ tables }: Frame): boolean {
+/** Each write asks, and the committed state of tables does not change. */
+const answers = new WeakMap<StateTables, Owners>()
+
+function ownersIn(tables: StateTables): Owners {
   let answer = answers.get(tables)
-  if (answer === undefined)
-    answers.set(
-      tables,
-      (answer = committedConfig(tables, EXTENSION_KEYS.table_owners) !== undefined),
-    )
+  if (answer === undefined) {
+    const safe = committedConfig(tables, EXTENSION_KEYS.safe_rules)
+    answer = {
+      areRecorded: (safe ?? committedConfig(tables, EXTENSION_KEYS.table_owners)) !== undefined,
+      areComplete: safe?.enableNumber === 0,
+      committed: safe && new Map(),
+    }
+    answers.set(tables, answer)
+  }
   return answer
 }
 
+/** Empty for a table without an owner. */
+function ownerOf(tables: StateTables, table: string, { committed }: Owners): string {
+  if (committed !== undefined && !committed.has(table))
+    committed.set(table, committedConfig(tables, ownerKey(table))?.value)
+  return committed?.get(table) ?? readValue(tables, ownerKey(table))
+}
+
 /** Makes the direct caller the owner of the table that it has just created. */
-export function recordTableOwner(call: Frame, table: string): void {
-  if (hasTableOwners(call)) writeValue(call.tables, ownerKey(table), call.sender)
+export function recordTableOwner({ tables, sender }: Frame, table: string): void {
+  if (ownersIn(tables).areRecorded) writeValue(tables, ownerKey(table), sender)
 }
 
 /**
@@ -40,13 +60,16 @@ export function recordTableOwner(call: Frame, table: string): void {
  */
 export function tableWriter(call: Frame, table: Table): Writer {
   const { tables, origin, sender, isDelegated, rules } = call
-  const owner = hasTableOwners(call) ? readValue(tables, ownerKey(table.name)) : ''
-  if (owner === '') return origin
+  const owners = ownersIn(tables)
+  const owner = owners.areRecorded ? ownerOf(tables, table.name, owners) : ''
+  if (owner === '' && !owners.areComplete) return origin
   if (isDelegated === true) refuse('A table with an owner takes no delegated call.')
   if (!table.isAuthorized(UNLISTED) && table.isAuthorized(sender)) return sender
   if (sender === owner) return origin
   const name = table.name.slice(userTable('', rules).length)
+  const isClosed = committedConfig(tables, EXTENSION_KEYS.closed_group) !== undefined
+  const holder = owner === '' ? 'a native contract' : `0x${owner}`
   return refuse(
-    `The table ${name} belongs to 0x${owner}. The sealers let another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
+    `The table ${name} belongs to ${holder}. ${isClosed ? 'The sealers let' : 'The committee lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
   )
 }

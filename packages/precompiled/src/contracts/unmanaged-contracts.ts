@@ -3,7 +3,6 @@
  * These rules belong to the extension `ownership`.
  * @module
  */
-import { fromHex, toHex } from '@bcos-ts/common'
 import { accountTable, type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { Administration, NativeFrame } from '../framework/declaration.ts'
@@ -13,7 +12,7 @@ import { hasOwnership } from '../ownership.ts'
 import { accessTable } from './access-rows.ts'
 import { managersOf, removeAllManagers, viewAccount } from './account-rows.ts'
 import { type Proposal, voteOfTwo } from './committee-votes.ts'
-import { committedNodes, NodeType } from './consensus.ts'
+import { isAccountOfSealer } from './consensus.ts'
 
 /** Fails the call for a contract that is frozen or has an access list, because without managers it would stay so. */
 export function assertUnrestricted(call: NativeFrame, contract: Address): void {
@@ -53,16 +52,12 @@ export function restrict(
  * them. Functions that check an appointment, or the manager of a contract, are not concerned.
  */
 export function assertMayAdminister(call: NativeFrame<unknown>, rule: Administration): void {
-  const { tables, suite, origin, sender } = call
+  const { tables, origin, sender } = call
   if (rule.managesContract === true || rule.appliesIf !== undefined) return
   if (rule.inClosedGroup === 'direct' || !hasOwnership(tables)) return
   const { tableAccess, tables: catalogue } = SystemTableName
   if (!hasRows(tables, catalogue, VAULT_TABLE) || hasRows(tables, tableAccess, tableAccess)) return
-  const isOfSealer = [...committedNodes(tables)].some(
-    ([nodeId, type]) =>
-      type !== NodeType.observer && toHex(suite.address(fromHex(nodeId))) === origin,
-  )
-  if (isOfSealer && sender === origin) return
+  if (isAccountOfSealer(call, origin) && sender === origin) return
   refuse(
     'This group has a vault and no committee, so only the node key of a sealer administers it. Found the committee in the console with: loadAccount NODE/conf/node.key; grantCommitteeMember ACCOUNT',
   )

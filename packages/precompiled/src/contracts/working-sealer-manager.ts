@@ -178,7 +178,7 @@ export function workingSealerManager(crypto: NativeCrypto): NativeContract {
     unknown: 'empty',
     functions: [
       builtIn('rotateWorkingSealer(string publicKey, string input, string proof)', {
-        administers: IN_OPEN_GROUPS,
+        administers: { ...IN_OPEN_GROUPS, checksCaller: true },
         permission: 'an account of a working sealer; sent by the leader as first of a block',
         // C++ nodes hash the hexadecimal text of the code.
         selectorText: 'rotateWorkingSealer(std::string, std::string, std::string)',

@@ -108,6 +108,10 @@ export interface Administration {
   readonly isVotedByPeople?: true
   /** Whether the first argument is a contract, which the transaction that has created it may manage in an open group. */
   readonly managesContract?: true
+  /** With `safe_rules`: the system table whose access list may call the function, beside the committee. */
+  readonly grantedWith?: string
+  /** With `safe_rules`: whether the function is not for the committee, and decides by itself who may call it. */
+  readonly checksCaller?: true
   /** Whether the function administers in this state. @default always */
   readonly appliesIf?: (context: NativeContext) => boolean
   /**

@@ -25,6 +25,7 @@ import { committedConfig } from '../contracts/system-config.ts'
 import { assertMayAdminister } from '../contracts/unmanaged-contracts.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
 import { hasOwnership } from '../ownership.ts'
+import { assertAdministrator, hasSafeRules } from '../safe-rules.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -223,8 +224,10 @@ export class Session implements NativeSession {
   ): Uint8Array {
     const args = argumentsOf(called, input)
     const isByVote = called.administration !== undefined && this.gate.isClosed
-    if (called.administration !== undefined && !isByVote)
-      assertMayAdminister(frame, called.administration)
+    if (called.administration !== undefined && !isByVote) {
+      if (hasSafeRules(frame.tables)) assertAdministrator(frame, called.administration, args[0])
+      else assertMayAdminister(frame, called.administration)
+    }
     const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
     for (const operation of called.charges) frame.gas.charge(operation)
     if (called.abi !== undefined && result instanceof Uint8Array) return result

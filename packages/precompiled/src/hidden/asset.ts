@@ -3,6 +3,7 @@
  * it on in their genesis have it.
  * @module
  */
+import { SystemTableName } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { builtIn, BY_OWN_RULES, BY_OWN_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFunction } from '../framework/declaration.ts'
@@ -131,7 +132,7 @@ function version2Functions(book: AssetBook): readonly NativeFunction[] {
       run: upgradeAsset,
     }),
     builtIn('upgradeGroup()', {
-      administers: BY_OWN_RULES,
+      administers: { ...BY_OWN_RULES, grantedWith: SystemTableName.config },
       permission: 'access list of _sys_config_',
       run: upgradeGroup,
     }),

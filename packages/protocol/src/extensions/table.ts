@@ -33,6 +33,7 @@ export type ExtensionName =
   | 'consent'
   | 'asset_creators'
   | 'own_mandates'
+  | 'safe_rules'
   | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
@@ -156,6 +157,12 @@ export const EXTENSIONS: Readonly<Table> = {
     includedIn: ['consent'],
     allianceRevision: 10,
   },
+  safe_rules: {
+    key: 'safe_rules',
+    value: '1',
+    includedIn: ['closed_group'],
+    allianceRevision: 11,
+  },
 }
 
 /** Whether a text names an extension. */
@@ -190,6 +197,11 @@ export function extensionsOfNewGroup(chosen: Iterable<ExtensionName>): ReadonlyS
     for (const included of extensionsIncludedIn(name)) names.add(included)
   }
   return new Set(extensionNames().filter((name) => names.has(name)))
+}
+
+/** What a group with these extensions lacks, compared with a new group without C++ members. */
+export function missingExtensions(names: ReadonlySet<ExtensionName>): readonly ExtensionName[] {
+  return [...extensionsOfNewGroup([...names, 'safe_rules'])].filter((name) => !names.has(name))
 }
 
 /** The flag of an extension, such as `--hidden-transfers`. */

@@ -44,9 +44,9 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
   },
   invalidNonce: { cause: NEVER, evidence: 'Status `0x6`. Used nonces give 15.', remedy: ASK_AGAIN },
   notEnoughCash: {
-    cause: NEVER,
-    evidence: 'Status `0x7`. Value is not moved on these chains.',
-    remedy: ASK_AGAIN,
+    cause: 'The transaction carries a value, but the group has no coin.',
+    evidence: 'Receipt with status `0x7`, in a group with the extension `safe_rules`.',
+    remedy: 'Send the value 0, and pay with a token contract.',
   },
   outOfGasBase: {
     cause:

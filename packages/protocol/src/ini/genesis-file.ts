@@ -9,7 +9,7 @@ import { GENESIS_DEFAULTS, type GenesisParameters, type VersionRules } from '../
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT } from '../limits.ts'
 import { withHiddenTransfers } from '../version.ts'
 import { EmptyGenesisError } from './errors.ts'
-import { type IniFile, parseIni } from './ini.ts'
+import { type IniEntry, type IniFile, parseIni } from './ini.ts'
 
 const ANY = { min: 1, max: Number.MAX_SAFE_INTEGER }
 const APPROVALS_MAX = 1000
@@ -53,6 +53,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ...ethereumOf(ini),
     ...extensionListsOf(plainExtensionsIn(ini)),
     ...termsOf(ini),
+    ...ownerOf(ini),
   }
   return {
     genesis,
@@ -101,12 +102,19 @@ function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
     rule === 'majority' || rule === 'all'
       ? rule
       : ini.integer('extensions.approvals', 1, { min: 1, max: APPROVALS_MAX })
-  const members = ini.list('extensions', 'member').map((entry) => {
-    const account = entry.value.toLowerCase().replace(/^0x/, '')
-    if (/^[0-9a-f]{40}$/.test(account)) return account
-    throw ini.invalid(entry, 'an account of 40 hexadecimal digits')
-  })
+  const members = ini.list('extensions', 'member').map((entry) => accountIn(ini, entry))
   return { closed: { approvals, members } }
+}
+
+function ownerOf(ini: IniFile): Pick<GenesisParameters, 'owner'> {
+  const entry = ini.entry('extensions.owner')
+  return entry === undefined ? {} : { owner: accountIn(ini, entry) }
+}
+
+function accountIn(ini: IniFile, entry: IniEntry): string {
+  const account = entry.value.toLowerCase().replace(/^0x/, '')
+  if (/^[0-9a-f]{40}$/.test(account)) return account
+  throw ini.invalid(entry, 'an account of 40 hexadecimal digits')
 }
 
 function ethereumOf(ini: IniFile): Pick<GenesisParameters, 'ethereum'> {

@@ -13,6 +13,7 @@ export {
 } from '../extensions/fields.ts'
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
 export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
+export { COMMITTEE_VOTES, rowsOfOwner } from '../extensions/owner.ts'
 export {
   DOCUMENT_DAYS_MAX,
   giverOf,
@@ -28,6 +29,7 @@ export {
   extensionsIncludedIn,
   extensionsOfNewGroup,
   flagOfExtension,
+  missingExtensions,
   optionalExtensions,
 } from '../extensions/table.ts'
 export { proposalFieldsOf } from '../extensions/vote.ts'

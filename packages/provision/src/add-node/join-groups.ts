@@ -2,12 +2,13 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import { systemRandom, type Timers } from '@bcos-ts/common'
+import { isBcosError, systemRandom, type Timers } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/protocol/internal/ini'
-import { accountOf, Client, Consensus } from '@bcos-ts/sdk'
+import { accountOf, Client, Consensus, type SigningAccount } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf, NodeNotAddedError, readText } from '@bcos-ts/shell/internal'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
@@ -25,6 +26,10 @@ export interface JoinRequest {
   readonly groups: readonly number[]
   readonly role: 'sealer' | 'observer'
   readonly suite: CryptoSuite
+  /** An account that may add nodes. @default that of `ownerFile`; without one, any */
+  readonly account?: SigningAccount | undefined
+  /** The key of the chain's owner, without a password. */
+  readonly ownerFile?: string | undefined
   readonly progress: (text: string) => void
   /** @default systemTimers */
   readonly timers?: Timers | undefined
@@ -80,27 +85,36 @@ async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
     groupId,
     suite,
   })
-  const account = accountOf(systemRandom.bytes(32), suite)
+  const { ownerFile } = request
+  const owner =
+    ownerFile === undefined || request.account
+      ? undefined
+      : privateKeyFromPem(await readText(ownerFile))
+  const account = request.account ?? accountOf(owner?.secretKey ?? systemRandom.bytes(32), suite)
   const consensus = new Consensus({ client, account })
   progress(`group ${groupId}: waiting for the connection to its members`)
   await waitOrFail(request, 'its members do not see it', async () =>
     (await client.node.getNodeIDList()).includes(nodeId),
   )
   progress(`group ${groupId}: becoming an observer`)
-  accept(await consensus.addObserver(nodeId), groupId)
+  await accept(consensus.addObserver(nodeId), groupId)
   if (role === 'observer') return
   await waitOrFail(request, 'it does not fetch the blocks of the group', async () => {
     const [own, all] = await Promise.all([self.getBlockNumber(), client.getBlockNumber()])
     progress(`group ${groupId}: fetching blocks, ${own} of ${all}`)
     return own >= all
   })
-  accept(await consensus.addSealer(nodeId), groupId)
+  await accept(consensus.addSealer(nodeId), groupId)
 }
 
-function accept(
-  { code, message }: { readonly code: number; readonly message: string },
+async function accept(
+  change: Promise<{ readonly code: number; readonly message: string }>,
   groupId: number,
-) {
+): Promise<void> {
+  const { code, message } = await change.catch((error: unknown) => {
+    if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
+    throw new NodeNotAddedError(`group ${groupId} refuses it: ${error.message}`, error)
+  })
   if (code < 0) throw new NodeNotAddedError(`group ${groupId} refuses it: ${message} (${code})`)
 }
 

@@ -12,6 +12,7 @@ import { COMPOSE_FILE, composeText, serviceText } from '../build-chain/container
 import { parseAddress, type Ports } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
 import { endpointText } from '../build-chain/node-ini.ts'
+import { ownerFileOf } from '../build-chain/owner.ts'
 import { dataFile, type PlannedFile, programFile, within } from '../build-chain/planned-file.ts'
 import { hostScripts, LAUNCHER, launcherScript, nodeScripts } from '../build-chain/scripts.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
@@ -51,6 +52,8 @@ export interface NewNode {
   readonly url?: string
   /** The folders of the two nodes, which hold the access tokens for `url` and `neighbour`. */
   readonly tokenFolders?: readonly [own: string, neighbour: string]
+  /** The key of the account that adds the node to its groups, if the folder of the chain has it. */
+  readonly ownerFile?: string | undefined
   /**
    * If the node is the first on its host: the other files for the host's folder, which are scripts and certificates for
    * SDKs.
@@ -92,6 +95,7 @@ export async function planNode(request: NewNodeRequest): Promise<NewNode> {
     ports,
     groups: groups.flatMap(({ path }) => /(\d+)\.genesis$/.exec(path)?.slice(1).map(Number) ?? []),
     tokenFolders: [folder, model.folder],
+    ownerFile: ownerFileOf(chain),
     neighbour: urlOf(model.config),
     url: urlOf(parseNodeConfig(config, join(folder, 'config.ini'))),
     files: [

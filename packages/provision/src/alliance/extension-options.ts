@@ -13,7 +13,7 @@ interface Options {
   /** The organisation's folder. By default, the one in the current folder whose node listens at `rpc`. */
   readonly folder?: string
   readonly group?: string
-  readonly account?: string
+  readonly account?: string | undefined
 }
 
 /** The folder of the organisation that the options name. */

@@ -3,7 +3,7 @@
  * @module
  */
 import { genesisText } from '@bcos-ts/node/internal'
-import { versionRules } from '@bcos-ts/protocol'
+import type { Address } from '@bcos-ts/protocol'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
 import { COMPOSE_FILE, composeText } from './containers.ts'
@@ -11,6 +11,7 @@ import { sectionOfChain } from './extensions.ts'
 import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
 import { nodeIni } from './node-ini.ts'
 import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
+import { planOwner } from './owner.ts'
 import { type NodePlace, placeNodes } from './places.ts'
 import { dataFile, type PlannedFile, programFile, secretFile, within } from './planned-file.ts'
 import { hostScripts, LAUNCHER, launcherScript } from './scripts.ts'
@@ -27,6 +28,8 @@ export interface ChainPlan {
   /** All files to write. Folders are implied by their paths. */
   readonly files: readonly PlannedFile[]
   readonly nodes: readonly PlannedNode[]
+  /** The account that administers the groups. A closed chain and one with C++ members have none. */
+  readonly owner?: Address | undefined
 }
 
 /** A node of the new chain: its address and folder, and its keys. */
@@ -50,13 +53,19 @@ export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
       credentials: await makeCredentials(authorities, place, 'node', settings),
     })),
   )
+  const owner = planOwner(settings)
   const hosts = await Promise.all(
     [...new Set(places.map(({ host }) => host))].map(async (host) =>
-      hostFiles(host, { members, authorities, settings }),
+      hostFiles(host, {
+        members,
+        authorities,
+        settings: { ...settings, ...(owner && { owner: owner.address }) },
+      }),
     ),
   )
   return {
-    files: [...authorityTree(authorities), ...hosts.flat()],
+    files: [...authorityTree(authorities), ...(owner?.files ?? []), ...hosts.flat()],
+    owner: owner?.address,
     nodes: members.map(plannedNode),
   }
 }
@@ -128,7 +137,10 @@ function memberFiles(
       timestamp: BigInt(settings.nowMs),
       isFreeStorage: settings.isFreeStorage,
     })
-    return [groupId, text + sectionOfChain(settings, groupId, owners)]
+    return [
+      groupId,
+      text + sectionOfChain(settings, groupId, { members: owners, owner: settings.owner }),
+    ]
   })
   const all = members.map((member) => member.place)
   const contents = {
@@ -136,8 +148,7 @@ function memberFiles(
     configIni: nodeIni(place, all, settings),
     genesis: new Map(genesis),
     storage: settings.storage,
-    // Use the settings for C++ sealers on chains before 2.6 too, where an observer cannot tell which peers have proofs.
-    hasCppMembers: settings.hasCppMembers || !versionRules(settings.supportedVersion).statusHasTime,
+    hasCppMembers: settings.hasCppMembers,
     launcher: settings.hasContainers
       ? undefined
       : `${settings.isDeployment ? '.' : '..'}/${LAUNCHER}`,

@@ -24,12 +24,14 @@ import { UsageError } from '@bcos-ts/shell/internal'
 import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 
 const ADDRESS_BYTES = 20
+const SAFE_RULES = ['safe_rules'] as const
 
 /** The parameters of those extensions that need more than an on/off switch. */
 interface ExtensionSettings {
   readonly closed: GenesisParameters['closed']
   readonly ethereum: EthereumGenesis | undefined
   readonly terms?: GroupTerms | undefined
+  readonly owner?: string | undefined
 }
 
 /** The settings of `build-chain` that concern extensions. */
@@ -46,9 +48,9 @@ interface ChainChoices {
 /** Returns the section `[extensions]`, to be appended to a genesis file. Empty for a group without extensions. */
 export function extensionsSection(
   extensions: ReadonlySet<ExtensionName>,
-  { closed, ethereum, terms }: ExtensionSettings,
+  { closed, ethereum, terms, owner }: ExtensionSettings,
 ): string {
-  const keys = { ...genesisKeysOf(extensions), ...keysOfTerms(terms) }
+  const keys = { ...genesisKeysOf(extensions), ...keysOfTerms(terms), ...(owner && { owner }) }
   const lines = [
     closed === undefined ? '' : closedKeys(closed),
     ethereum === undefined ? '' : ethereumKeys(ethereum),
@@ -77,16 +79,21 @@ export function settingsOfAllianceGroup(group: {
 }
 
 /**
- * Returns the section `[extensions]` for one group of `build-chain`. For a closed group, `owners` lists the account of
+ * Returns the section `[extensions]` for one group of `build-chain`. For a closed group, `members` lists the account of
  * each sealer's organisation.
  */
 export function sectionOfChain(
   settings: ChainChoices,
   groupId: number,
-  owners: readonly string[] | undefined,
+  {
+    members,
+    owner,
+  }: { readonly members?: readonly string[] | undefined; readonly owner?: string | undefined },
 ): string {
-  return extensionsSection(extensionsOfNewGroup(extensionsOf(settings)), {
-    closed: owners && { approvals: 'majority', members: owners.map(accountOf) },
+  const chosen = [...extensionsOf(settings), ...(settings.hasCppMembers ? [] : SAFE_RULES)]
+  return extensionsSection(extensionsOfNewGroup(chosen), {
+    owner,
+    closed: members && { approvals: 'majority', members: members.map(accountOf) },
     ethereum: settings.ethereum && ethereumOfGroup(settings.ethereum, groupId),
   })
 }
@@ -96,7 +103,7 @@ const accountOf = (text: string): string => bareHex(text.trim())
 /** Throws `CLI_USAGE` when the nodes would refuse the extensions of this chain, or when a flag is missing. */
 export function assertFitsExtensions(settings: ChainChoices): void {
   const { extensions = [], closedGroupMembers, ethereum } = settings
-  const [first] = closedGroupMembers === undefined ? extensions : (['closed_group'] as const)
+  const [first] = extensionsOf({ extensions, ethereum, closed: closedGroupMembers })
   if (first !== undefined && settings.hasCppMembers)
     throw new UsageError(flagOfExtension(first), 'C++ nodes cannot run it; leave out --cpp-members')
   for (const name of extensionsOfNewGroup(extensionsOf(settings))) {

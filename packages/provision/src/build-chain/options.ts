@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bareHex, isHex, type RandomSource, systemRandom } from '@bcos-ts/common/internal'
 import type { Authority, Certificate } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/internal/node'
 import type { StorageType } from '@bcos-ts/node/internal'
@@ -75,8 +75,13 @@ export interface ChainOptions {
   /** Whether nodes flush their log after each line. @default true */
   readonly isLogFlushed?: boolean
   readonly isFreeStorage?: boolean
-  /** Whether some sealers will be C++ nodes. Chains with a format before 2.6 are always set up for that. */
+  /**
+   * Whether some members will be C++ nodes. The chain then has the rules of 2.x, and no owner. Chains with a format before
+   * 2.6 are always set up for that.
+   */
   readonly hasCppMembers?: boolean
+  /** The account that administers the open groups. @default a new one, whose key is `owner.pem` */
+  readonly owner?: Address
   /** Switches the extension `ethereum` on. The chain id is that of group 1, and counts up with the group id. */
   readonly ethereum?: EthereumGenesis
   /** Additional extensions for every group. Their prerequisites are added automatically, except for `closed_group`. */
@@ -105,6 +110,7 @@ type Optional =
   | 'ethereum'
   | 'extensions'
   | 'closedGroupMembers'
+  | 'owner'
 
 const DEFAULTS = {
   ports: { p2p: 30_300, channel: 20_200, rpc: 8545 },
@@ -136,7 +142,7 @@ const DEFAULTS = {
 export function chainSettings(options: ChainOptions): ChainSettings {
   const version = (options.supportedVersion ?? DEFAULTS.supportedVersion).replace(/^v/i, '')
   const given = { ...DEFAULTS, ...options, supportedVersion: version }
-  const { hasRsaChannel } = versionRules(given.supportedVersion)
+  const { hasRsaChannel, statusHasTime } = versionRules(given.supportedVersion)
   // Create no RSA certificates for older format versions, whose nodes do not use them.
   const settings = { ...given, isRsaChannel: given.isRsaChannel && hasRsaChannel }
   if (!settings.isGuomi && settings.isGuomiChannel) {
@@ -147,6 +153,9 @@ export function chainSettings(options: ChainOptions): ChainSettings {
   }
   if (settings.ethereum !== undefined) assertFitsEthereum(settings)
   assertFitsExtensions(settings)
+  // Before 2.6, an observer cannot tell which peers have proofs.
+  const hasCppMembers = settings.hasCppMembers || !statusHasTime
+  if (settings.owner !== undefined) assertFitsOwner(settings.owner, { ...settings, hasCppMembers })
   const v6 = settings.hosts.find(({ host }) => host.includes(':'))
   if (v6 !== undefined && !settings.isIpv6) {
     throw new UsageError(v6.host, 'nodes listen on IPv6 addresses only with -6')
@@ -157,5 +166,17 @@ export function chainSettings(options: ChainOptions): ChainSettings {
       `"${settings.listenAddress}" is not an IP address, such as 127.0.0.1`,
     )
   }
-  return settings
+  return { ...settings, hasCppMembers }
+}
+
+function assertFitsOwner(
+  owner: string,
+  { hasCppMembers, closedGroupMembers }: ChainSettings,
+): void {
+  if (!isHex(bareHex(owner), 20))
+    throw new UsageError('--owner', `"${owner}" is not an account of 40 hexadecimal digits`)
+  if (closedGroupMembers !== undefined)
+    throw new UsageError('--owner', 'a closed group has none, because its sealers vote')
+  if (hasCppMembers)
+    throw new UsageError('--owner', 'a chain for C++ nodes, as each before 2.6, cannot name one')
 }

@@ -3,7 +3,7 @@ import { isBcosError, recordOf } from '@bcos-ts/common/internal'
 import type { StoredGroup } from '@bcos-ts/node/internal'
 import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/protocol/internal'
 import { extensionNames, extensionsOf } from '@bcos-ts/protocol/internal/groups'
-import type { Client } from '@bcos-ts/sdk'
+import { type Client, generateAccount, Permission } from '@bcos-ts/sdk'
 
 /** The extensions that a group has, from its genesis or by vote, with its height and number of sealers. */
 export interface GroupExtensions {
@@ -11,6 +11,8 @@ export interface GroupExtensions {
   readonly chainId: number | undefined
   readonly height: number
   readonly sealerCount: number
+  /** Whether some account is in the committee, or before 2.5 on the access list that guards permissions. */
+  readonly hasCommittee: boolean
 }
 
 const NAMES = extensionNames()
@@ -20,6 +22,7 @@ const IN_TEMPLATE: readonly ExtensionName[] = [
   'consent',
   'asset_creators',
   'own_mandates',
+  'safe_rules',
 ]
 
 /**
@@ -42,17 +45,20 @@ export async function readExtensions(
     chainId: found?.chainId ?? ethereum?.chainId,
     height: found?.height ?? 0,
     sealerCount: found?.sealerCount ?? sealers.length,
+    hasCommittee: found?.hasCommittee ?? group.genesis.owner !== undefined,
   }
 }
 
 async function running(client: Client): Promise<GroupExtensions | undefined> {
   try {
     const known = recordOf(await client.request('getExtensions'))
+    const permission = new Permission({ client, account: generateAccount(await client.suite()) })
     return {
       names: new Set(NAMES.filter((name) => recordOf(known[name])['isOn'] === true)),
       chainId: await client.getEthereumChainId(),
       height: await client.getBlockNumber(),
       sealerCount: (await client.getSealerList()).length,
+      hasCommittee: (await permission.list('permission')).length > 0,
     }
   } catch (error) {
     // The node is not in the group, or is a C++ node, which lacks `getExtensions`.
@@ -87,7 +93,10 @@ async function stored(group: StoredGroup): Promise<GroupExtensions | undefined> 
     const sealerCount = data.storage
       .select(SystemTableName.consensus, 'node')
       .filter(({ isRemoved, fields }) => !isRemoved && fields.get('type') !== 'observer').length
-    return { names, chainId: Number(valueOf('ethereum')) || undefined, height, sealerCount }
+    const { tableAccess } = SystemTableName
+    const hasCommittee = data.storage.select(tableAccess, tableAccess).some((row) => !row.isRemoved)
+    const chainId = Number(valueOf('ethereum')) || undefined
+    return { names, chainId, height, sealerCount, hasCommittee }
   } finally {
     await data.stop()
   }

@@ -46,8 +46,12 @@ export interface VoteOptions extends AccessFiles {
   readonly rpc: string
   /** The folder of a running node whose key signs the proposal. */
   readonly node?: string
+  /** Replaces the token of `tokenFile`. */
+  readonly getToken?: NodeAddress['getToken']
+  /** Whether `signProposal` leaves out the table of the signatures. */
+  readonly isQuiet?: boolean
   /** The key file or PKCS#11 address of the account that signs. */
-  readonly account?: string
+  readonly account?: string | undefined
   readonly passwordFile?: string
   readonly encoding?: string
 }
@@ -71,7 +75,7 @@ export async function signProposal(
   }
   const signed = await readProposal([file])
   const node = options.node === undefined ? undefined : await openNodeKey(options.node, signed)
-  const address = node ?? { url: options.rpc, ...(await readAccess(options)) }
+  const address = node ?? (await addressIn(options))
   await withGroup(address, signed, async (client, suite) => {
     const digest = extensionDigest(signed.genesis, signed.proposal, suite)
     const signature = await withSigner(
@@ -100,8 +104,12 @@ export async function signProposal(
       )
     }
     await writeJson(file, proposalJson({ ...signed, signatures: signaturesOf(voters) }))
-    printVoters(terminal, signed, voters)
+    if (options.isQuiet !== true) printVoters(terminal, signed, voters)
   })
+}
+
+async function addressIn({ rpc, getToken, ...files }: VoteOptions): Promise<NodeAddress> {
+  return { url: rpc, ...(await readAccess(files)), ...(getToken && { getToken }) }
 }
 
 /**
@@ -135,7 +143,7 @@ export async function applyProposal(
 ): Promise<boolean> {
   const signed = await readProposal(files)
   const { name, firstBlock } = signed.proposal
-  const address = { url: options.rpc, ...(await readAccess(options)) }
+  const address = await addressIn(options)
   return withGroup(address, signed, async (client, suite) => {
     const voters = await votersOf(client, signed)
     printVoters(terminal, signed, voters)
@@ -296,8 +304,9 @@ async function openNodeKey(
   }
 }
 
-async function withSigner<T>(
-  source: EcKeyPair | VoteOptions,
+/** Opens a key, or the account that the options name, for the time of `use`. */
+export async function withSigner<T>(
+  source: EcKeyPair | Pick<VoteOptions, 'account' | 'passwordFile' | 'encoding'>,
   { suite, terminal }: { readonly suite: CryptoSuite; readonly terminal: Terminal },
   use: (signer: Signer) => Promise<T>,
 ): Promise<T> {

@@ -3,11 +3,14 @@ import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/internal/ini'
+import { type Account, accountOf } from '@bcos-ts/sdk'
 import { PortInUseError } from '@bcos-ts/shell/internal'
 import { buildChain } from '../build-chain/build-chain.ts'
 import { parseHostList, type Ports } from '../build-chain/host-list.ts'
 import type { ChainOptions } from '../build-chain/options.ts'
+import { OWNER_FILE } from '../build-chain/owner.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
 import { isFree, reserve } from '../free-port.ts'
 import { NodeProcess } from './node-process.ts'
@@ -34,6 +37,8 @@ export interface NodeEndpoints {
 export interface LocalChain {
   readonly folder: string
   readonly sdkFolder: string
+  /** Reads the account that administers the chain, if its folder has the key. */
+  readonly owner: () => Account | undefined
   readonly suite: CryptoSuite
   readonly nodes: readonly NodeProcess[]
   readonly endpoints: readonly NodeEndpoints[]
@@ -72,6 +77,9 @@ export async function prepareChain(init: {
       ports,
       command: [process.execPath, init.command],
       nowMs: systemClock.nowMs(),
+      hasCppMembers: Array.from({ length: nodeCount }, (_, at) => init.programOf?.(at)).some(
+        Boolean,
+      ),
       ...init.options,
     })
     await writeChain(plan, init.folder)
@@ -117,7 +125,12 @@ function openChain({
     })
   })
   const suite = isGuomi ? guomiSuite : standardSuite
-  return { folder, sdkFolder: join(place, 'sdk'), suite, nodes, endpoints }
+  const keyFile = join(folder, OWNER_FILE)
+  const owner = (): Account | undefined =>
+    existsSync(keyFile)
+      ? accountOf(privateKeyFromPem(readFileSync(keyFile, 'utf8')).secretKey, suite)
+      : undefined
+  return { folder, sdkFolder: join(place, 'sdk'), owner, suite, nodes, endpoints }
 }
 
 function readEndpoints(name: string, ini: IniFile): NodeEndpoints {

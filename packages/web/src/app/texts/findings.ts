@@ -166,6 +166,13 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '未启用 ownership 扩展：任何成员都能重新登记被盗的密钥，密钥丢失后资产无法找回，更换根密钥会丢失文档，单独一方即可锁住金库，或在监管方取得文档之前将其删除',
   noAssetCreators:
     '未启用 asset_creators 扩展：如果监管方丢失查看密钥，由 "asset create" 创建的资产无法更换审计方',
+  noSafeRules:
+    '未启用 safe_rules 扩展：任何账户都能写入没有访问列表的表，合约会看到发送方随意声明的金额，陌生账户还能为他人的 CNS 名称添加版本',
+  noSafeRulesRemedy:
+    '请升级群组的所有节点，然后运行：bcos-ts extension adopt CHAIN_FOLDER。在联盟中请运行：bcos-ts extension propose {name} -g {group} --folder FOLDER',
+  noCommittee: '没有委员会，任何账户都能移除共识节点，或让自己成为委员会',
+  noCommitteeRemedy:
+    '请运行：bcos-ts extension adopt CHAIN_FOLDER。如果有 C++ 节点，请改为在控制台输入 grantCommitteeMember ACCOUNT。',
   noExtension: '缺少新群组会具有的扩展 {name}',
   noExtensionRemedy:
     '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}。请用 --folder 指定机构的目录，或用 --rpc 指定节点的地址。',

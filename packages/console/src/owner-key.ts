@@ -1,0 +1,40 @@
+/**
+ * Finds the key with which the console administers a group when its user has chosen no account.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { accountOf, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
+import type { AccountStore, LoadedAccount } from './account-store.ts'
+
+/** Keys that may be those of the owner: files, and the public secret keys of development chains. */
+export type OwnerKeys = (suite: CryptoSuite) => Promise<readonly (string | Uint8Array)[]>
+
+/** The first of the keys whose account is in the committee of the client's group. */
+export async function ownerAmong(
+  keys: OwnerKeys,
+  client: Client,
+  store: AccountStore,
+): Promise<LoadedAccount | undefined> {
+  const suite = await client.suite()
+  const governance = new Governance({ client, account: generateAccount(suite) })
+  // A group before 2.5 has no contract for a committee.
+  const members = await governance.listCommitteeMembers().catch(nothingIf('SDK_CALL_FAILED'))
+  if (members === undefined || members.length === 0) return undefined
+  for (const key of await keys(suite)) {
+    // A file of another chain may be for the other suite.
+    const loaded =
+      typeof key === 'string'
+        ? await store.load(key).catch(nothingIf('CONSOLE_STATE'))
+        : { account: accountOf(key, suite), file: 'the first key of the development chain' }
+    if (members.some(({ address }) => address === `0x${loaded?.account.address}`)) return loaded
+  }
+  return undefined
+}
+
+function nothingIf(code: string): (error: unknown) => undefined {
+  return (error) => {
+    if (isBcosError(error, code)) return undefined
+    throw error
+  }
+}
