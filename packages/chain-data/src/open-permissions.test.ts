@@ -17,6 +17,10 @@ it.each([
   }))
   const records: unknown[] = []
   const logger = createLogger({ isOn: () => true, write: (record) => void records.push(record) })
-  warnOfOpenPermissions({ select: () => rows }, { rules: versionRules(version) }, logger)
+  warnOfOpenPermissions(
+    { select: (table) => (table === '_sys_table_access_' ? rows : []) },
+    { rules: versionRules(version) },
+    logger,
+  )
   expect(records).toHaveLength(count)
 })

@@ -111,7 +111,7 @@ describe('the bank', () => {
       2171,
       ['switch ownership', 'key retire', 'key a payment by delegation refused', 'key new root'],
     ],
-    [3066, ['table written', 'table refused', 'table grant', 'seat witness']],
+    [3066, ['table written', 'table refused', 'table grant', 'table claimValue', 'seat witness']],
     [
       4004,
       [

@@ -35,7 +35,13 @@ export interface TestChain extends LocalChain {
 export interface TestChainSetup extends Partial<
   Pick<
     ChainOptions,
-    'isRsaChannel' | 'isGuomi' | 'isGuomiChannel' | 'hosts' | 'consensus' | 'supportedVersion'
+    | 'isRsaChannel'
+    | 'isGuomi'
+    | 'isGuomiChannel'
+    | 'hosts'
+    | 'consensus'
+    | 'supportedVersion'
+    | 'hasCppMembers'
   >
 > {
   /** The Node.js that runs a node, by position. */

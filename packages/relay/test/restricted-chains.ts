@@ -2,9 +2,16 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { startDevNode } from '@bcos-ts/node'
+import { devAccountOf, startDevNode } from '@bcos-ts/node/internal'
 import { type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
-import { type Account, Client, Contract, generateAccount, Governance } from '@bcos-ts/sdk'
+import {
+  type Account,
+  accountOf,
+  Client,
+  Contract,
+  generateAccount,
+  Governance,
+} from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
@@ -28,7 +35,8 @@ export const FUNDS = 100_000
 
 /** The same accounts on both chains. Only `operator` and `committee` have permissions. */
 export const operator: Account = generateAccount(standardSuite)
-export const committee: Account = generateAccount(standardSuite)
+/** The owner of both chains. */
+export const committee: Account = accountOf(devAccountOf(standardSuite, 0).secretKey, standardSuite)
 export const relayer: Account = generateAccount(standardSuite)
 export const stranger: Account = generateAccount(standardSuite)
 export const user: Account = generateAccount(standardSuite)
@@ -98,7 +106,6 @@ export async function deploy(
 
 export async function restrictDeployment(client: Client): Promise<void> {
   const governance = new Governance({ client, account: committee })
-  await governance.grantCommitteeMember(committee.address)
   await governance.grantOperator(operator.address)
 }
 

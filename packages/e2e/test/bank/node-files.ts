@@ -91,7 +91,7 @@ export function genesisOf(
       : ['hidden_settlement=true', `asset_creators=${features.isOlder !== true}`]),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
     ...(access === 'closed' && features.groups[groupId].hasTableOwners
-      ? ['table_owners=true']
+      ? [features.groups[groupId].hasSafeRules ? 'safe_rules=true' : 'table_owners=true']
       : []),
     ...(access === 'closed' && features.groups[groupId].hasDocuments ? ['documents=true'] : []),
   ]

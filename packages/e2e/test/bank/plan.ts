@@ -34,6 +34,8 @@ export interface GroupFeatures {
   readonly hasHidden: boolean
   readonly hasDocuments?: boolean
   readonly hasTableOwners?: boolean
+  /** Its tables have owners through `safe_rules`, instead of `table_owners`. */
+  readonly hasSafeRules?: boolean
   /** With the extension `hidden_settlement`: what its vault keeps. */
   readonly settles?: 'token' | 'coin'
   /** Whether it has the holders of `key-plan.ts`. */
@@ -102,7 +104,7 @@ export type SeatAction = 'exchange' | 'newKey' | 'newAccount' | 'witness'
 /** `grant` is the vote that puts the direct caller on the access list of the table. */
 export interface TableAction {
   readonly kind: 'table'
-  readonly act: 'create' | 'insert' | 'grant'
+  readonly act: 'create' | 'insert' | 'grant' | 'claimValue'
   readonly table: string
   readonly by: AccountName
   /** The contract that makes the call. */

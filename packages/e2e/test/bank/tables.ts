@@ -41,9 +41,12 @@ export function withTableOwners(plan: Plan): Plan {
   const steps = [...plan.steps]
   const places = own.map(() => random.below(steps.length + 1)).toSorted((a, b) => a - b)
   for (const [at, step] of own.entries()) steps.splice(places[at]! + at, 0, step)
+  const hasSafeRules = seed % 2 === 0
+  if (hasSafeRules)
+    steps.push({ kind: 'table', group, act: 'claimValue', table: '', by: 'member2' })
   const groups = {
     ...features.groups,
-    [group]: { ...features.groups[group], hasTableOwners: true },
+    [group]: { ...features.groups[group], hasTableOwners: true, hasSafeRules },
   }
   return { seed, features: { ...features, groups }, steps }
 }
@@ -76,6 +79,7 @@ export class OwnedTables {
         this.#tables.set(name, { owner: caller, listed: new Set() })
       return act
     }
+    if (act === 'claimValue') return this.#claimValue(by)
     if (table === undefined) return 'missing'
     if (act === 'insert') return this.#insert(step, table)
     const vote = group.message(
@@ -114,6 +118,21 @@ export class OwnedTables {
     if (rows.length === 0 && mayWrite && isSent)
       report('access', 'the owner of a table cannot write it', table)
     return rows.length > 0 ? 'written' : 'refused'
+  }
+
+  /** Calls a contract with more money than exists. */
+  async #claimValue(by: AccountName): Promise<string> {
+    const { group, network, report } = this.#init
+    const account = network.account(by)
+    const sign: typeof account.sign = (fields) => account.sign({ ...fields, value: 10n ** 40n })
+    const call = group.message(group.address('puppet'), 'run(bytes)', new Uint8Array(0))
+    const isTaken = await group.client.send({ ...account, sign }, call).then(
+      () => true,
+      () => false,
+    )
+    await network.agree(group.id)
+    if (isTaken) report('rights', 'a contract has seen a value that nobody has paid', by)
+    return 'claimValue'
   }
 
   #through({ through, isDelegated }: TableAction, call: Message): Message {

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { messageOf } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VersionRules } from '@bcos-ts/protocol'
-import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
+import { parseGenesisFile, parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import type { NewGroup } from '@bcos-ts/protocol/internal/ports'
 import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
 import { parseGroupConfig } from '../config/group-config.ts'
@@ -86,18 +86,18 @@ export class FileGroupRegistry implements GroupRegistry {
     const { genesis, settings } = this.#paths(group.groupId)
     makeFolder(this.#configFolder)
     replaceFile(settings, settingsOfNewGroup(this.#configFolder))
-    replaceFile(genesis, genesisText({ ...group, consensus: 'pbft' }) + this.#rulesOfNewGroup())
+    replaceFile(genesis, this.#withRules(genesisText({ ...group, consensus: 'pbft' })))
   }
 
   /**
    * A group of `generateGroup` has `safe_rules` if block 0 of the first group has it, which holds for all nodes of a chain
    * or for none. It gets no owner, because the key of the first group may have been replaced since.
    */
-  #rulesOfNewGroup(): string {
+  #withRules(genesis: string): string {
     const [first] = this.ids()
     const isSafe =
       first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules')
-    return isSafe === true ? '\n[extensions]\n    safe_rules=true\n' : ''
+    return isSafe === true ? withKeys(genesis, 'extensions', { safe_rules: 'true' }) : genesis
   }
 
   read(groupId: number): GroupSettings {

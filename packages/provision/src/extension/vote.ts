@@ -2,8 +2,8 @@
  * Signs the proposal of an extension, shows whose signatures are missing, and sends it (protocol/extensions).
  * @module
  */
-import { join } from 'node:path'
-import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common/internal'
+import { dirname, join, resolve } from 'node:path'
+import { bareHex, concatBytes, fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
 import { curveOf, type EcKeyPair } from '@bcos-ts/crypto/internal/key-file'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
@@ -34,6 +34,7 @@ import {
   UsageError,
   writeJson,
 } from '@bcos-ts/shell/internal'
+import { isOrganisation } from '../alliance/settings.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
@@ -77,6 +78,7 @@ export async function signProposal(
   const node = options.node === undefined ? undefined : await openNodeKey(options.node, signed)
   const address = node ?? (await addressIn(options))
   await withGroup(address, signed, async (client, suite) => {
+    if (options.node !== undefined) await assertAgentCanGoOn(options.node, signed, client)
     const digest = extensionDigest(signed.genesis, signed.proposal, suite)
     const signature = await withSigner(
       node?.keys ?? options,
@@ -106,6 +108,14 @@ export async function signProposal(
     await writeJson(file, proposalJson({ ...signed, signatures: signaturesOf(voters) }))
     if (options.isQuiet !== true) printVoters(terminal, signed, voters)
   })
+}
+
+/** In an open group of an alliance, agents change the roles with accounts that `safe_rules` would refuse. */
+async function assertAgentCanGoOn(node: string, { proposal }: SignedProposal, client: Client) {
+  if (proposal.name !== 'safe_rules' || !isOrganisation(dirname(resolve(node)))) return
+  const known = recordOf(await client.request('getExtensions'))
+  if (recordOf(known['closed_group'])['isOn'] === true) return
+  throw new ProbeFailedError('close this group of the alliance first: bcos-ts group close --help')
 }
 
 async function addressIn({ rpc, getToken, ...files }: VoteOptions): Promise<NodeAddress> {

@@ -138,7 +138,9 @@ export function warnOfMissingTerms(terminal: Terminal, group: GroupView): void {
   if (documentDays === undefined) {
     const extensions = extensionsOf(group)
     const lacks = [
-      extensions.has('table_owners') ? [] : 'every member can write every table',
+      extensions.has('table_owners') || extensions.has('safe_rules')
+        ? []
+        : 'every member can write every table',
       extensions.has('documents') ? 'a sender can erase its documents' : 'it has no documents',
       extensions.has('hidden_transfers')
         ? 'a hidden asset needs no auditor'
