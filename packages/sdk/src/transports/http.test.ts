@@ -7,14 +7,11 @@ import { webSocketTransport } from '../websocket.ts'
 import { httpTransport, localTransport } from './http.ts'
 
 describe.each([httpTransport, localTransport])('%o', (create) => {
-  // A request that may be redirected always goes through `fetch`.
-  const direct: typeof create = (init) => create({ ...init, followsRedirects: false })
-
   it.each(['', '{"id":'])(
     'keeps its deadline over a garbage collection after %j',
     async (start) => {
       const { url } = await startStalledNode(start)
-      const answer = direct({ url, timeoutMs: 300 }).request('getPeers', [])
+      const answer = create({ url, timeoutMs: 300 }).request('getPeers', [])
       await expect(answer).rejects.toMatchObject({
         code: 'SDK_NO_CONNECTION',
         cause: { name: 'TimeoutError' },
@@ -24,7 +21,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
 
   it('ends a pending request when it is closed, and sends no further one', async () => {
     const { server, url } = await startStalledNode()
-    const transport = direct({ url })
+    const transport = create({ url })
     server.on('request', () => void transport.close())
     await expect(transport.request('getPeers', [])).rejects.toMatchObject({
       cause: { name: 'AbortError' },
@@ -32,16 +29,16 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
     await expect(transport.request('getPeers', [])).rejects.toThrow('the transport was closed')
   })
 
-  it('follows a redirect, unless that is switched off', async () => {
+  it('follows a redirect only if that is switched on', async () => {
     const { server, url } = await startStalledNode()
     const paths: unknown[] = []
     server.removeAllListeners('request').on('request', (request, response) => {
       paths.push(request.url)
       response.writeHead(request.url === '/' ? 307 : 200, { Location: '/node' }).end('{"result":1}')
     })
-    const strict = create({ url, followsRedirects: false })
+    const strict = create({ url })
     await expect(strict.request('getPeers', [])).rejects.toThrow('it redirects the request')
-    expect(await create({ url }).request('getPeers', [])).toBe(1)
+    expect(await create({ url, followsRedirects: true }).request('getPeers', [])).toBe(1)
     expect(paths).toEqual(['/', '/', '/node'])
   })
 
@@ -54,7 +51,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
         requests += 1
         socket.end(start && `HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n${start}`)
       })
-      const send = () => direct({ url }).request('sendRawTransaction', [1, '0x00'])
+      const send = () => create({ url }).request('sendRawTransaction', [1, '0x00'])
       await expect(send()).rejects.toMatchObject({
         code: 'SDK_NO_CONNECTION',
         details: { wasSent: true },
@@ -66,7 +63,7 @@ describe.each([httpTransport, localTransport])('%o', (create) => {
   it('counts a transaction as not sent if nothing listens', async () => {
     const { server, url } = await startStalledNode()
     await new Promise((resolve) => void server.close(resolve))
-    await expect(direct({ url }).request('sendRawTransaction', [1, '0x00'])).rejects.toMatchObject({
+    await expect(create({ url }).request('sendRawTransaction', [1, '0x00'])).rejects.toMatchObject({
       details: { wasSent: false },
     })
   })
@@ -106,7 +103,8 @@ it('sends a login and a token, and neither after a redirect', async () => {
     { url, token: 't' },
     { url: `${url}?token=t` },
   ]) {
-    await expect(httpTransport(init).request('getPeers', [])).rejects.toThrow('it redirects')
+    const transport = httpTransport({ ...init, followsRedirects: true })
+    await expect(transport.request('getPeers', [])).rejects.toThrow('it redirects')
   }
   const authorization = `Basic ${Buffer.from('李:p/@100%').toString('base64')}`
   expect(seen).toMatchObject([

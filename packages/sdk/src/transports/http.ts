@@ -28,9 +28,8 @@ export interface HttpTransportInit extends NodeAddress {
    */
   readonly timeoutMs?: number
   /**
-   * Set it to `false` for the node of another member: a redirect can send the request to any address. Requests with a
-   * token, a login or `ca` never follow one.
-   * @default true
+   * A redirect can send the request to any address. Requests with a token, a login or `ca` never follow one.
+   * @default false
    */
   readonly followsRedirects?: boolean
 }
@@ -82,7 +81,7 @@ export function localTransport(init: HttpTransportInit): Transport {
 }
 
 function transportOver(send: Send, init: HttpTransportInit): Transport {
-  const { url: given, timeoutMs = TIMEOUT_MS_DEFAULT, followsRedirects = true } = init
+  const { url: given, timeoutMs = TIMEOUT_MS_DEFAULT, followsRedirects = false } = init
   assertTimeout(timeoutMs)
   // Other text without a scheme may be a path of the page in a browser.
   const full = /^(?:[^/]*@)?(?:[\w.-]+|\[[\da-f:]+\]):\d+(?:[/?]|$)/i.test(given)
@@ -155,7 +154,7 @@ function withRetryAfter(error: unknown, header: string | null): unknown {
 
 function resultOf(method: string, { url, status, text }: HttpAnswer): unknown {
   if (REDIRECTS.has(status)) {
-    const advice = 'give the address of the node itself'
+    const advice = 'give the address of the node itself, or the option followsRedirects'
     throw new NoConnectionError(url, 'it redirects the request', { wasSent: true, advice })
   }
   if (OUTAGES.has(status))

@@ -37,7 +37,7 @@ export class NodeProxy {
 
   /** A client of a group, with the console's own index if it has one. Close it after use. */
   client(groupId: number): Client {
-    const http = httpTransport({ ...this.#access, url: this.#findUrl(), followsRedirects: false })
+    const http = httpTransport({ ...this.#access, url: this.#findUrl() })
     const request: Transport['request'] = async (method, params) => {
       const own = await this.#followed?.answerOfIndex({ method, params })
       if (own === undefined) return http.request(method, params)
