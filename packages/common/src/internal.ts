@@ -49,6 +49,7 @@ export {
 export { decodeSnappy } from './snappy.ts'
 export { SteadyClock } from './steady-clock.ts'
 export { compareText, fromUtf8, withoutBidi } from './text.ts'
+export { meetsComparison } from './text-comparison.ts'
 export { listenAdvice } from './listen-advice.ts'
 export { JsonTextError, parseJsonText } from './json-text.ts'
 export { monotonicClock } from './clock.ts'

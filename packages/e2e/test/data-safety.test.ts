@@ -25,6 +25,7 @@ import {
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { BlockArchive, writeArchive } from '@bcos-ts/storage-crud/internal/archive'
 import { reservePorts, startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
@@ -244,7 +245,8 @@ describe('a changed file of the archive', () => {
       const node = newNode()
       await node.run(async (tables) => {
         // The second transaction fails, so that its receipt differs.
-        for (const name of ['a', 'a', 'b']) await tables.create(name, 'name', ['price'])
+        for (const name of ['a', 'a', 'b'])
+          await withRefusalAsCode(tables.create(name, 'name', ['price']))
       })
       const folder = node.at('archive')
       await node.command('archive', '--before', '3', '--to', folder)

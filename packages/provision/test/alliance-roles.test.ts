@@ -1,6 +1,7 @@
 import { type Protection, type Registration, stopText } from '@bcos-ts/alliance/internal'
 // @module-tag system
 import { Consensus, generateAccount, Governance, type SigningAccount, Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { register, registeredAccounts } from '../../alliance/src/agent/accounts.ts'
 import { agreedGroups } from '../../alliance/src/log/agreed-group.ts'
@@ -19,7 +20,11 @@ const chain = () => members.listsAt(a).ledger?.chain
 const rolesAre = (...roles: readonly string[]): Promise<void> =>
   members.until(chain, { nodes: roles.map((role) => ({ role, agreedRole: role })) })
 const write = async (account: SigningAccount): Promise<number> =>
-  (await new Tables(members.of(a).client, account).create(`t${tables++}`, 'k', ['v'])).code
+  (
+    await withRefusalAsCode(
+      new Tables(members.of(a).client, account).create(`t${tables++}`, 'k', ['v']),
+    )
+  ).code
 const registrar = (by: TestOrganisation) => ({
   state: log.state,
   self: by.id,

@@ -152,9 +152,12 @@ const GUIDE = {
     remedy: 'Connect with `webSocketTransport` or `channelTransport`.',
   },
   SDK_TABLE_ERROR: {
-    cause: 'A table cannot be read, because the contract returned an error code.',
-    evidence: 'Thrown by the client; the code is in `details.nativeCode`.',
-    remedy: 'Run `bcos-ts explain` with the code.',
+    cause:
+      'The contract refused to create, write or read a table, and changed nothing. For example, the account has no permission, or the table exists already or is missing.',
+    evidence:
+      'Thrown by the client; the code is in `details.nativeCode`, and a write has its `receipt`.',
+    remedy:
+      'Run `bcos-ts explain` with the code. To create a table only if it is missing, ask `desc` first.',
   },
   SDK_UNKNOWN_ADDRESS: {
     cause:

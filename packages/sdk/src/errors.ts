@@ -402,15 +402,20 @@ export class NoPushError extends SdkError<'SDK_NO_PUSH', { readonly what: string
   }
 }
 
-/** A table cannot be read, with the code of the contract. */
+/** The contract has refused to read or write a table, and nothing has changed. */
 export class TableError extends SdkError<
   'SDK_TABLE_ERROR',
   { readonly table: string; readonly nativeCode: number }
 > {
-  constructor(table: string, nativeCode: number, reason: string) {
-    super('SDK_TABLE_ERROR', `table ${table} cannot be read: ${reason} (${nativeCode})`, {
+  /** That of the refused transaction; `undefined` for a read. */
+  readonly receipt: TransactionReceipt | undefined
+
+  constructor(table: string, nativeCode: number, receipt?: TransactionReceipt) {
+    const failure = receipt === undefined ? 'cannot be read' : 'was not changed'
+    super('SDK_TABLE_ERROR', withCode(`table ${table} ${failure}`, nativeCode), {
       details: { table, nativeCode },
     })
+    this.receipt = receipt
   }
 }
 

@@ -15,6 +15,7 @@ export {
   withoutLogin,
 } from './transports/credentials.ts'
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
+export { withRefusalAsCode } from './services/tables.ts'
 export { uploadDocument } from './documents/documents.ts'
 export { functionNamed } from './contract/find-item.ts'
 export {

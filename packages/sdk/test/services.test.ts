@@ -23,6 +23,7 @@ import {
   SystemConfig,
   Tables,
 } from '../src/index.ts'
+import { withRefusalAsCode } from '../src/services/tables.ts'
 import { NOTES_ABI, notesCode, setup } from './support.ts'
 import { SEALER, suiteOf } from './test-chain.ts'
 
@@ -32,6 +33,13 @@ const ok = { code: 1, message: 'success' }
 const refused = (code: number, words: RegExp) => ({
   code,
   message: expect.stringMatching(words) as unknown,
+})
+
+const unchanged = (nativeCode: number, words: RegExp) => ({
+  code: 'SDK_TABLE_ERROR',
+  message: expect.stringMatching(words) as unknown,
+  details: { nativeCode },
+  receipt: { status: 0 },
 })
 
 describe.each(SUITES)('services of a %s chain', (suiteName) => {
@@ -117,9 +125,23 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     await tables.create('t_mine', 'k', ['v'])
     expect(await service.grantUserTable('t_mine', account.address)).toMatchObject(ok)
     expect(await service.listUserTable('t_mine')).toMatchObject([{ tableName: 'u_t_mine' }])
-    expect(await new Tables(client, other).insert('t_mine', 'a', { v: '1' })).toMatchObject(
-      refused(-50_000, /no permission/),
+    await expect(new Tables(client, other).insert('t_mine', 'a', { v: '1' })).rejects.toMatchObject(
+      unchanged(-50_000, /no permission/),
     )
+    const written = await tables.insert('t_mine', 'a', { v: '0' })
+    const [ofOther, denied] = [
+      new Tables(client, other),
+      unchanged(-50_000, /t_mine was not changed/),
+    ]
+    await expect(ofOther.update('t_mine', 'a', { v: '1' })).rejects.toMatchObject(denied)
+    await expect(ofOther.remove('t_mine', 'a')).rejects.toMatchObject(denied)
+    await expect(new KvTables(client, other).set('t_mine', 'a', { v: '1' })).rejects.toMatchObject(
+      denied,
+    )
+    const { receipt } = await withRefusalAsCode(ofOther.remove('t_mine', 'a'))
+    expect(() => tables.resultOf('t_mine', receipt)).toThrow('no permission')
+    expect(tables.resultOf('t_mine', written.receipt)).toEqual(written)
+    expect(await ofOther.select('t_mine', 'a')).toEqual([{ k: 'a', v: '0' }])
     expect(await service.revokeUserTable('t_mine', account.address)).toMatchObject(ok)
     const { address } = await deploy({ client, account })
     expect(await service.grantContractWrite(address, other.address)).toMatchObject(ok)
@@ -136,8 +158,8 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const { client, account } = await user()
     const tables = new Tables(client, account)
     expect(await tables.create('t_fruit', 'name', ['item', 'price'])).toMatchObject({ code: 0 })
-    expect(await tables.create('t_fruit', 'name', ['item'])).toMatchObject(
-      refused(-50_001, /exists/),
+    await expect(tables.create('t_fruit', 'name', ['item'])).rejects.toMatchObject(
+      unchanged(-50_001, /exists/),
     )
     expect(await tables.desc('t_fruit')).toEqual({
       keyField: 'name',
@@ -162,8 +184,8 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
       code: 2,
     })
     expect(await tables.select('t_fruit', 'apple')).toEqual([row('3')])
-    expect(await tables.insert('t_none', 'a', {})).toMatchObject(
-      refused(-50_100, /table does not exist/),
+    await expect(tables.insert('t_none', 'a', {})).rejects.toMatchObject(
+      unchanged(-50_100, /table does not exist/),
     )
     await expect(tables.select('t_none', 'a')).rejects.toMatchObject({
       code: 'SDK_TABLE_ERROR',
@@ -180,7 +202,9 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const tables = new KvTables(client, account)
     expect(await tables.exists('t_kv')).toBe(false)
     expect(await tables.create('t_kv', 'id', ['v'])).toMatchObject({ code: 0 })
-    expect(await tables.create('t_kv', 'id', ['v'])).toMatchObject(refused(-50_001, /exists/))
+    await expect(tables.create('t_kv', 'id', ['v'])).rejects.toMatchObject(
+      unchanged(-50_001, /exists/),
+    )
     expect(await tables.exists('t_kv')).toBe(true)
     expect(await tables.get('t_kv', 'a')).toBeUndefined()
     for (const v of ['1', '2']) {

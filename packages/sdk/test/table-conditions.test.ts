@@ -1,5 +1,6 @@
 // @module-tag system
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
+import { expect, it, vi } from 'vitest'
 import { generateAccount, NativeAddress, type TableCondition, Tables } from '../src/index.ts'
 import { NativeContract } from '../src/services/native-contract.ts'
 import { setup } from './support.ts'
@@ -15,7 +16,7 @@ async function shop() {
     ['9.50', 'b'],
   ] as const)
     await tables.insert('t', 'k', { type_: price, price, limit })
-  const prices = async (...args: [TableCondition?, { count: number }?]) =>
+  const prices = async (...args: [TableCondition?, { offset?: number; count: number }?]) =>
     (await tables.select('t', 'k', ...args)).map((row) => row['price'])
   return { client, account, tables, prices }
 }
@@ -57,15 +58,40 @@ it('sends no condition that the contract would drop or compare wrongly', async (
   expect(await prices()).toEqual(['3', '5', '9.50'])
 })
 
-it('warns a read of a doubtful stored value once, and refuses a write', async () => {
+it('selects every stored number of a range, whatever else is stored', async () => {
   const { tables, prices } = await shop()
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  onTestFinished(() => warn.mockRestore())
+  const large = '18446744073709551616'
+  for (const price of ['', 'none', '12 kg', '05', '-0.5', large])
+    await tables.insert('t', 'k', { type_: '', price, limit: 'c' })
+  expect(await prices({ price: { gt: '4' } })).toEqual(['5', '9.50', '05', large])
+  expect(await prices({ price: { lt: '4' } })).toEqual(['3', '-0.5'])
+  expect(await prices({ price: { ge: '5', le: '5' } })).toEqual(['5', '05'])
+  expect(await prices({ price: { gt: '4' }, limit: { ne: 'c' } })).toEqual(['5', '9.50'])
+  expect(await prices({ price: { gt: '4' } }, { offset: 1, count: 2 })).toEqual(['9.50', '05'])
+})
+
+it.each([false, true])(
+  'selects a range from many pages; a row is removed meanwhile: %s',
+  async (isRemoved) => {
+    const { client, tables, prices } = await shop()
+    const stored = Array.from({ length: 4500 }, (_, at) => ({ name: 'k', price: `${at}.5` }))
+    const description = await tables.desc('t')
+    vi.spyOn(tables, 'desc').mockResolvedValue(description)
+    vi.spyOn(client, 'read').mockImplementation((_from, _to, data) => {
+      const [, , condition] = decodeAbi(['string', 'string', 'string'], data.subarray(4))
+      const [, offset = 0, count = Infinity] = /(\d+),(\d+)/.exec(String(condition)) ?? []
+      const rows = stored.slice(Number(offset), Number(offset) + Number(count))
+      if (isRemoved && stored.length === 4500) stored.shift()
+      return Promise.resolve(encodeAbi(['string'], [JSON.stringify(rows)]))
+    })
+    const expected = stored.slice(10).map(({ price }) => price)
+    expect(await prices({ price: { gt: '10' } })).toEqual(expected)
+  },
+)
+
+it('refuses a write whose range the chain would misread', async () => {
+  const { tables, prices } = await shop()
   const [where, words] = [{ price: { gt: '4' } }, 'stored value "9.50"']
-  expect([await prices(where), await prices(where)]).toEqual([['5'], ['5']])
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining(words), { code: 'PROTOCOL_INVALID_CONDITION' }],
-  ])
   await expect(tables.update('t', 'k', { price: '0' }, where)).rejects.toThrow(words)
   await expect(tables.remove('t', 'k', where)).rejects.toThrow(words)
   expect(await prices()).toEqual(['3', '5', '9.50'])

@@ -6,6 +6,7 @@ import { Buffer } from 'node:buffer'
 import { bytesToBigInt, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { addressOf, Contract, generateAccount, registerContract, Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { compileText, readPublishedSource } from '@bcos-ts/solidity/internal'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -168,9 +169,9 @@ describe.skipIf(reason !== undefined)(`published contracts${note}`, { tags: 'lon
   })
 
   it('calls a refusal of a native contract refused, in the list and on the page', async () => {
-    const { receipt } = await new Tables(test.client, test.account).insert('t_missing', 'a', {
-      memo: '',
-    })
+    const { receipt } = await withRefusalAsCode(
+      new Tables(test.client, test.account).insert('t_missing', 'a', { memo: '' }),
+    )
     await visit(reader, `block/${receipt.blockNumber}`)
     await reader.getByRole('row', { name: /refused .* insert/ }).waitFor()
     await check(reader, 'block')

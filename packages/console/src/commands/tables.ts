@@ -3,6 +3,7 @@
  * @module
  */
 import { type TableDescription, type TableRow, Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, SqlMeaningError } from '../errors.ts'
 import { accepted } from '../native.ts'
@@ -100,7 +101,8 @@ async function insert(
   const full: TableRow = Object.fromEntries(
     valueFields.map((field) => [field, row.get(field) ?? '']),
   )
-  const result = accepted('insert', await (await tables(session)).insert(name, key, full))
+  const found = await withRefusalAsCode((await tables(session)).insert(name, key, full))
+  const result = accepted('insert', found)
   return message(`Insert OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
     transactionHash: result.receipt.transactionHash,
@@ -132,7 +134,9 @@ async function update(session: Session, statement: StatementOf<'update'>): Promi
     requireField(name, valueFields, field)
   }
   const row: TableRow = Object.fromEntries(assignments.map(({ field, value }) => [field, value]))
-  const found = await (await tables(session)).update(name, key, row, where, limit)
+  const found = await withRefusalAsCode(
+    (await tables(session)).update(name, key, row, where, limit),
+  )
   const result = accepted('update', found)
   return message(`Update OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
@@ -143,7 +147,7 @@ async function update(session: Session, statement: StatementOf<'update'>): Promi
 async function remove(session: Session, statement: StatementOf<'delete'>): Promise<Output> {
   const { table: name, limit } = statement
   const { key, where } = await conditions(session, statement)
-  const found = await (await tables(session)).remove(name, key, where, limit)
+  const found = await withRefusalAsCode((await tables(session)).remove(name, key, where, limit))
   const result = accepted('delete', found)
   return message(`Remove OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
@@ -161,7 +165,9 @@ export const TABLE_COMMANDS: readonly ConsoleCommand[] = [
         'create table t_demo (name varchar, item_id varchar, item varchar, primary key (name))',
     },
     async (session, { table: name, keyField, valueFields }) => {
-      const found = await (await tables(session)).create(name, keyField, valueFields)
+      const found = await withRefusalAsCode(
+        (await tables(session)).create(name, keyField, valueFields),
+      )
       const { receipt } = accepted('create', found)
       return message(`Create '${name}' Ok.`, {
         table: name,

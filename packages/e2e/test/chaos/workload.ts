@@ -58,8 +58,7 @@ export class Workload {
   static async prepare(client: Client, account: Account): Promise<Workload> {
     const { abi, code } = compileText(COUNTER_SOURCE, 'Counter')
     const contract = await Contract.deploy<Abi>({ client, account, abi }, code, ['chaos'])
-    const { code: made, message } = await new Tables(client, account).create(TABLE, 'k', ['v'])
-    if (made !== 0) throw new Error(`no table: ${message}`)
+    await new Tables(client, account).create(TABLE, 'k', ['v'])
     const users = new DagTransfer({ client, account })
     await Promise.all(userNames().map((name) => users.userAdd(name, MONEY)))
     return new Workload(account, contract, abi)

@@ -62,8 +62,7 @@ export class Load {
     const { abi, code } = compileText(COUNTER_SOURCE, 'Counter', this.#suite.name)
     const { address } = await Contract.deploy<Abi>({ client, account, abi }, code, ['mixed'])
     const table = `t_mixed_${await client.getBlockNumber()}`
-    const { code: made, message } = await new Tables(client, account).create(table, 'k', ['v'])
-    if (made !== 0) throw new Error(`no table: ${message}`)
+    await new Tables(client, account).create(table, 'k', ['v'])
     return [
       async (at, count) =>
         (await new DagTransfer({ client: at, account }).userSave(`u${count % USERS}`, 1)).receipt,

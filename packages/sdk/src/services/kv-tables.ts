@@ -1,7 +1,7 @@
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { NativeAddress, NativeContract, type NativeResult } from './native-contract.ts'
-import { type TableRow, Tables } from './tables.ts'
+import { accepted, type TableRow, Tables } from './tables.ts'
 
 /**
  * Tables with one row per key: `KVTableFactory` (protocol/system-contracts §11). Rows are read and written like those of other tables.
@@ -16,10 +16,15 @@ export class KvTables {
     this.#tables = new Tables(client, account)
   }
 
-  /** Codes: -50001 the table exists. Other errors throw `SDK_TRANSACTION_FAILED`. */
-  create(name: string, keyField: string, valueFields: readonly string[]): Promise<NativeResult> {
+  /** Throws `SDK_TABLE_ERROR` with -50001 if the table exists. Other errors throw `SDK_TRANSACTION_FAILED`. */
+  async create(
+    name: string,
+    keyField: string,
+    valueFields: readonly string[],
+  ): Promise<NativeResult> {
     const values = [name, keyField, valueFields.join(',')]
-    return this.#factory.write({ signature: 'createTable(string,string,string)', values })
+    const signature = 'createTable(string,string,string)'
+    return accepted(name, await this.#factory.write({ signature, values }))
   }
 
   /** Creates or replaces the row of a key. */

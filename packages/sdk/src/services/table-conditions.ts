@@ -16,11 +16,14 @@ type Range = { readonly offset?: number; readonly count: number }
 
 /** The contract reads 32 bits, and no key has more rows. */
 const ROWS_MAX = 2 ** 31 - 1
+const ALL_ROWS = { start: 0, end: Infinity }
 
 /** What a transaction or call sends, and what that says. */
 export interface ReadCondition {
   readonly json: string
   readonly comparisons: readonly Comparison[]
+  /** The number of matching rows that are skipped. */
+  readonly start: number
   /** The number of matching rows after which no row counts. */
   readonly end: number
 }
@@ -67,7 +70,7 @@ export function readCondition(
   }
   // A table can have a field with this name.
   if (range) sent['limit'] = { ...sent['limit'], limit: limits[0] }
-  return { json: jsonOf(sent), comparisons, end: endOf(limits, isWrite) }
+  return { json: jsonOf(sent), comparisons, ...windowOf(limits, isWrite) }
 }
 
 /** Programs pass `select` their own page objects, which have further members. */
@@ -105,12 +108,13 @@ function textOf(field: string, value: unknown): string {
   throw new InvalidArgumentError(`the value for ${field}`, "must be text, such as '0.1'")
 }
 
-function endOf(limits: readonly string[], isWrite: boolean): number {
+function windowOf(limits: readonly string[], isWrite: boolean): { start: number; end: number } {
   const [limit] = limits
-  if (limit === undefined) return Infinity
+  if (limit === undefined) return ALL_ROWS
   if (limits.some((other) => other !== limit))
     throw new InvalidArgumentError('a condition', 'has several limits; keep one')
   const [, offset, count] = /^([+-]?\d+),([+-]?\d+)$/.exec(limit) ?? []
   assertLimit(Number(offset), Number(count), isWrite)
-  return Number(count) < 0 ? Infinity : Number(offset) + Number(count)
+  const start = Number(offset)
+  return Number(count) < 0 ? ALL_ROWS : { start, end: start + Number(count) }
 }

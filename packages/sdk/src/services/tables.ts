@@ -1,19 +1,20 @@
+import { meetsComparison } from '@bcos-ts/common/internal'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { resultCodeMessage, type VersionRules, versionRules } from '@bcos-ts/protocol/internal'
 import {
   assertCondition,
   type Comparison,
-  Doubts,
   isOrder,
   rowCheck,
 } from '@bcos-ts/protocol/internal/conditions'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
-import { codeOf } from '../client/failure.ts'
-import { TableError } from '../errors.ts'
+import { codeOf, reasonOf } from '../client/failure.ts'
+import { TableError, TransactionFailedError } from '../errors.ts'
 import { readJson } from '../json/read.ts'
+import type { TransactionReceipt } from '../receipt.ts'
 import { NativeAddress, NativeContract, type NativeResult } from './native-contract.ts'
-import { jsonOf, type ReadCondition, readCondition } from './table-conditions.ts'
+import { jsonOf, readCondition } from './table-conditions.ts'
 
 /** One row. Every value is text. */
 export type TableRow = Readonly<Record<string, string>>
@@ -42,22 +43,49 @@ export interface TableDescription {
 }
 
 const WORD = 32
-/** Rows that one call reads for the check of a range. */
+/** Rows that one call reads for a range. */
 const PAGE = 2000
+/** Rows that a page repeats, to show that they have not moved. */
+const OVERLAP = 20
+
+interface Search {
+  readonly comparisons: readonly Comparison[]
+  readonly matches: (row: TableRow) => boolean
+  readonly end: number
+}
+
+const valueOf = (row: TableRow, field: string): string | undefined =>
+  Object.hasOwn(row, field) ? row[field] : undefined
+
+/** The result of a write to a table. Throws `SDK_TABLE_ERROR` if the contract has refused it. */
+export function accepted(table: string, result: NativeResult): NativeResult {
+  if (result.code >= 0) return result
+  throw new TableError(table, result.code, result.receipt)
+}
+
+/** The result of a write, with a refusal as its negative code: for consoles, which show all native contracts alike. */
+export async function withRefusalAsCode(write: Promise<NativeResult>): Promise<NativeResult> {
+  try {
+    return await write
+  } catch (error) {
+    if (!(error instanceof TableError) || error.receipt === undefined) throw error
+    const code = error.details.nativeCode
+    return { receipt: error.receipt, code, message: resultCodeMessage(code) }
+  }
+}
 
 /**
  * CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). A condition that the contract
- * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent. Where a stored value is the
- * cause, `select` only warns.
+ * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent. A refusal of the contract
+ * throws `SDK_TABLE_ERROR`, with its code in `details.nativeCode`.
  */
 export class Tables {
   readonly #factory: NativeContract
   readonly #crud: NativeContract
   readonly #checksRows: boolean
-  readonly #doubts = new Doubts()
   #version: string | undefined
 
-  /** Before a range, the rows of the key are read, to find values that are no whole numbers. `checksRows: false` saves that. */
+  /** For a range, the rows of the key are read. With `checksRows: false` the chain compares, and misses all but whole numbers. */
   constructor(
     client: Client,
     account: SigningAccount,
@@ -68,110 +96,135 @@ export class Tables {
     this.#crud = new NativeContract({ client, account }, NativeAddress.crud)
   }
 
-  /** Codes: -50000, -50001 the table exists. An invalid name throws `SDK_TRANSACTION_FAILED`. */
-  create(name: string, keyField: string, valueFields: readonly string[]): Promise<NativeResult> {
+  /** Refusals: -50000 no permission, -50001 the table exists. An invalid name throws `SDK_TRANSACTION_FAILED`. */
+  async create(
+    name: string,
+    keyField: string,
+    valueFields: readonly string[],
+  ): Promise<NativeResult> {
     const values = [name, keyField, valueFields.join(',')]
-    return this.#factory.write({ signature: 'createTable(string,string,string)', values })
+    const signature = 'createTable(string,string,string)'
+    return accepted(name, await this.#factory.write({ signature, values }))
   }
 
-  /** Codes: -50000, -50100 unknown table; otherwise the number of rows. */
+  /** The `code` of the result is the number of rows. Refusals: -50000 no permission, -50100 unknown table. */
   async insert(name: string, key: string, row: TableRow): Promise<NativeResult> {
     const values = [name, key, jsonOf(row), '']
-    return this.#crud.write({ signature: 'insert(string,string,string,string)', values })
+    const signature = 'insert(string,string,string,string)'
+    return accepted(name, await this.#crud.write({ signature, values }))
   }
 
-  /** Codes: those of {@link insert}, -51502, -51503 the new values contain the key. */
+  /** As {@link insert}. Further refusals: -51502, -51503 the new values contain the key. */
   async update(
     name: string,
     key: string,
     row: TableRow,
     ...[where = {}, range]: [where?: TableCondition | undefined, range?: RowRange | undefined]
   ): Promise<NativeResult> {
-    const values = [
-      name,
-      key,
-      jsonOf(row),
-      await this.#checked(name, key, readCondition(where, range, true)),
-      '',
-    ]
-    return this.#crud.write({ signature: 'update(string,string,string,string,string)', values })
+    const values = [name, key, jsonOf(row), await this.#forWrite(name, key, where, range), '']
+    const signature = 'update(string,string,string,string,string)'
+    return accepted(name, await this.#crud.write({ signature, values }))
   }
 
+  /** As {@link insert}. */
   async remove(
     name: string,
     key: string,
     where: TableCondition = {},
     range?: RowRange,
   ): Promise<NativeResult> {
-    const values = [
-      name,
-      key,
-      await this.#checked(name, key, readCondition(where, range, true)),
-      '',
-    ]
-    return this.#crud.write({ signature: 'remove(string,string,string,string)', values })
+    const values = [name, key, await this.#forWrite(name, key, where, range), '']
+    const signature = 'remove(string,string,string,string)'
+    return accepted(name, await this.#crud.write({ signature, values }))
   }
 
-  /** Matching rows of a key. Throws `SDK_TABLE_ERROR` with the code of the contract. */
+  /** What a write to this table returns or throws, for a receipt of `Client.resend`, `replace` or `waitForReceipt`. */
+  resultOf(name: string, receipt: TransactionReceipt): NativeResult {
+    if (receipt.status !== 0)
+      throw new TransactionFailedError(receipt, reasonOf(receipt, this.#crud.account.suite))
+    const code = codeOf(receipt.output) ?? 0
+    return accepted(name, { receipt, code, message: resultCodeMessage(code) })
+  }
+
+  /** Matching rows of a key. A range finds every stored number in it, also `9.50`. */
   async select(
     name: string,
     key: string,
     where: TableCondition = {},
     range?: RowRange,
   ): Promise<readonly TableRow[]> {
-    return this.#select(
-      name,
-      key,
-      await this.#checked(name, key, readCondition(where, range, false), this.#doubts),
-    )
+    const { json, comparisons, start, end } = readCondition(where, range, false)
+    const own = await this.#comparedHere(name, key, comparisons)
+    if (own === undefined) return this.#select(name, key, json)
+    const matches = (row: TableRow) =>
+      own.every((one) => meetsComparison(valueOf(row, one.field), one))
+    return (await this.#find(name, key, { comparisons: own, matches, end })).slice(start)
   }
 
-  /** The text to send. The contract itself reports an unknown table. With `doubts`, no stored value makes it throw. */
-  async #checked(
+  /** The text to send. Throws `PROTOCOL_INVALID_CONDITION` if the chain would misread a stored value. */
+  async #forWrite(
     name: string,
     key: string,
-    condition: ReadCondition,
-    doubts?: Doubts,
+    where: TableCondition,
+    range?: RowRange,
   ): Promise<string> {
-    const { json, comparisons, end } = condition
-    const table = comparisons.length === 0 ? undefined : await this.desc(name)
-    if (table === undefined) return json
-    const hasNe = comparisons.some(({ operation }) => operation === 'ne')
-    assertCondition(comparisons, { ...table, key }, hasNe ? await this.#rules() : undefined)
-    const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
-    if (!this.#checksRows || !ofValues.some(isOrder)) return json
-    try {
-      await this.#checkRows(name, key, ofValues, end)
-    } catch (error) {
-      if (doubts === undefined) throw error
-      doubts.warn(error)
-    }
+    const { json, comparisons, end } = readCondition(where, range, true)
+    const own = await this.#comparedHere(name, key, comparisons)
+    if (own === undefined) return json
+    const check = rowCheck(own)
+    const matches = (row: TableRow) => check((field) => valueOf(row, field))
+    await this.#find(name, key, { comparisons: own, matches, end })
     return json
   }
 
-  /** Throws `PROTOCOL_INVALID_CONDITION` if a range would misread a row before `end` rows have matched. */
-  async #checkRows(
+  /**
+   * Checks the comparisons, and returns those of value fields if they contain a range. `undefined` leaves them to the
+   * contract, which also reports an unknown table.
+   */
+  async #comparedHere(
     name: string,
     key: string,
-    ofValues: readonly Comparison[],
-    end: number,
-  ): Promise<void> {
-    const matches = rowCheck(ofValues)
-    const equal = ofValues.filter(({ field }) =>
-      ofValues.every((one) => one.field !== field || one.operation === 'eq'),
+    comparisons: readonly Comparison[],
+  ): Promise<readonly Comparison[] | undefined> {
+    const table = comparisons.length === 0 ? undefined : await this.desc(name)
+    if (table === undefined) return undefined
+    const hasNe = comparisons.some(({ operation }) => operation === 'ne')
+    assertCondition(comparisons, { ...table, key }, hasNe ? await this.#rules() : undefined)
+    const ofValues = comparisons.filter(({ field }) => field !== table.keyField)
+    return this.#checksRows && ofValues.some(isOrder) ? ofValues : undefined
+  }
+
+  /** Reads the rows of a key until `end` of them have matched. The contract applies only the equalities. */
+  async #find(
+    name: string,
+    key: string,
+    { comparisons, matches, end }: Search,
+  ): Promise<TableRow[]> {
+    const equal = comparisons.filter(({ field }) =>
+      comparisons.every((one) => one.field !== field || one.operation === 'eq'),
     )
     const where = Object.fromEntries(equal.map(({ field, value }) => [field, { eq: value }]))
-    for (let offset = 0, found = 0; found < end; offset += PAGE) {
-      const rows = await this.#select(
-        name,
-        key,
-        readCondition(where, { offset, count: PAGE }, false).json,
-      )
-      for (const row of rows)
-        if (found < end && matches((field) => (Object.hasOwn(row, field) ? row[field] : undefined)))
-          found++
-      if (rows.length < PAGE) break
+    const read = (range?: RowRange) =>
+      this.#select(name, key, readCondition(where, range, false).json)
+    const found: TableRow[] = []
+    const take = (rows: readonly TableRow[]): void => {
+      for (const row of rows) if (found.length < end && matches(row)) found.push(row)
     }
+    let page = await read({ count: PAGE })
+    take(page)
+    for (let offset = 0; page.length === PAGE && found.length < end;) {
+      const seen = JSON.stringify(page.slice(-OVERLAP))
+      offset += PAGE - OVERLAP
+      page = await read({ offset, count: PAGE })
+      if (JSON.stringify(page.slice(0, OVERLAP)) !== seen) {
+        // A block has moved the rows between two pages. A single call sees a single block.
+        found.length = 0
+        take(await read())
+        break
+      }
+      take(page.slice(OVERLAP))
+    }
+    return found
   }
 
   /** `undefined` for a version that this release does not know. */
@@ -188,10 +241,7 @@ export class Tables {
     const values = [name, key, condition, '']
     const signature = 'select(string,string,string,string)'
     const output = await this.#crud.readOutput({ signature, values })
-    if (output.length === WORD) {
-      const code = codeOf(output) ?? 0
-      throw new TableError(name, code, resultCodeMessage(code))
-    }
+    if (output.length === WORD) throw new TableError(name, codeOf(output) ?? 0)
     const [text] = decodeAbi(['string'], output)
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the contract answers with a list of rows
     return readJson('select', String(text)) as readonly TableRow[]

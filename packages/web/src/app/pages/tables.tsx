@@ -1,4 +1,5 @@
 import { Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -97,7 +98,8 @@ function CreatePanel({ onCreated }: { readonly onCreated: () => void }) {
       .map((one) => one.trim())
     void action.run(async (account) => {
       const tables = new Tables(client, account)
-      const outcome = outcomeOf(await tables.create(text('name'), text('key'), fields), t('done'))
+      const result = await withRefusalAsCode(tables.create(text('name'), text('key'), fields))
+      const outcome = outcomeOf(result, t('done'))
       if (outcome.isGood) onCreated()
       return outcome
     })

@@ -1,5 +1,6 @@
 import { utf8ToText } from '@bcos-ts/common'
 import { Tables } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { type Action, type Outcome, outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { type TextName, type Translate, useText } from '../state/language.ts'
@@ -78,7 +79,8 @@ function RowForm(
       }
       const values = Object.fromEntries(others.map(({ column, text }) => [column, text]))
       const tables = new Tables(source.client, account)
-      return counted(t, 'rowsAdded', await tables.insert(source.name, key?.text ?? '', values))
+      const result = await withRefusalAsCode(tables.insert(source.name, key?.text ?? '', values))
+      return counted(t, 'rowsAdded', result)
     })
   }
   const remove = (shown: ShownRow): void =>
