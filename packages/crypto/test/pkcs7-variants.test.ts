@@ -192,18 +192,16 @@ describe('an envelope with key ids', () => {
   })
 })
 
-describe('a caller can refuse', () => {
-  const usage = (oid: string) => critical(OID.extendedKeyUsage, der.sequence(der.oid(oid)))
-  const server = usage('1.3.6.1.5.5.7.3.1')
-  const extendedKeyUsages = ['emailProtection', '1.3.6.1.5.5.7.3.36'] as const
+describe('without options, verifyMessage refuses', () => {
+  const server = x509.extendedKeyUsage(['serverAuth'])
 
   it('signed attributes without the content type', () => {
     const message = ofOthers['Bouncy Castle: no content type']
-    const strict = { ...byAlice, checksContentType: true }
-    expect(verifyMessage(message, byAlice).content).toEqual(content)
-    expect(() => verifyMessage(message, strict)).toThrow('without the content type')
+    const lenient = { ...byAlice, checksContentType: false }
+    expect(verifyMessage(message, lenient).content).toEqual(content)
+    expect(() => verifyMessage(message, byAlice)).toThrow('without the content type')
     for (const hasAttributes of [true, false])
-      expect(verifyMessage(sign(alice, { hasAttributes }), strict).content).toEqual(content)
+      expect(verifyMessage(sign(alice, { hasAttributes }), byAlice).content).toEqual(content)
   })
 
   it('a signer or an authority with another extended key usage', () => {
@@ -214,17 +212,17 @@ describe('a caller can refuse', () => {
       [sign(signer), { trustedSigners: [signer.certificate], atMs }],
       [below, byCa],
     ] as const) {
-      expect(verifyMessage(message, trust).content).toEqual(content)
-      expect(() => verifyMessage(message, { ...trust, extendedKeyUsages })).toThrow(
-        'permits only [serverAuth]',
-      )
+      const named = { ...trust, extendedKeyUsages: ['serverAuth'] as const }
+      expect(verifyMessage(message, named).content).toEqual(content)
+      expect(() => verifyMessage(message, trust)).toThrow('permits only [serverAuth]')
     }
   })
 
   it('no signer whose certificate permits a wanted usage, or all', () => {
     const usages = ['1.3.6.1.5.5.7.3.4', '1.3.6.1.5.5.7.3.36', '2.5.29.37.0']
+    const usage = (oid: string) => critical(OID.extendedKeyUsage, der.sequence(der.oid(oid)))
     for (const signer of [erin, ...usages.map((oid) => certified('erin', [usage(oid)]))])
-      expect(verifyMessage(sign(signer), { ...byCa, extendedKeyUsages }).content).toEqual(content)
+      expect(verifyMessage(sign(signer), byCa).content).toEqual(content)
   })
 })
 
@@ -232,6 +230,8 @@ it.each<[string, (wrong: never) => unknown]>([
   ['extendedKeyUsages', (one) => verifyMessage(sign(alice), { ...byCa, extendedKeyUsages: [one] })],
   ['checksContentType', (one) => verifyMessage(sign(alice), { ...byCa, checksContentType: one })],
   ['hasSignerCertificates', (one) => sign(alice, { hasSignerCertificates: one })],
+  ['extensions', (one) => certified('erin', one)],
+  ['extendedKeyUsages', (one) => x509.extendedKeyUsage([one])],
   ['profile', (one) => seal({ profile: one })],
   ['recipientId', (one) => seal({ recipientId: one })],
 ])('refuses a wrong value of %s', (name, call) => {

@@ -122,6 +122,14 @@ export type ExtendedKeyUsage =
   | 'documentSigning'
   | `${number}.${string}`
 
+/** The critical extension that limits a certificate to these purposes. */
+export function extendedKeyUsage(purposes: readonly ExtendedKeyUsage[]): Extension {
+  assertExtendedKeyUsages(purposes)
+  if (!purposes?.length) throw new InvalidArgumentError('extendedKeyUsages', 'must name a purpose')
+  const value = der.sequence(...purposes.map((one) => der.oid(PURPOSES[one] ?? one)))
+  return extension(OID.extendedKeyUsage, value, true)
+}
+
 /** The name of a purpose, or its object identifier if it has none. */
 export function purposeNameOf(oid: string): string {
   return Object.keys(PURPOSES).find((name) => PURPOSES[name] === oid) ?? oid

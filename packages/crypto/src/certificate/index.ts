@@ -23,6 +23,7 @@ export {
   parseCertificate,
 } from './certificate.ts'
 export { certificatesOfFile, pemOfFile } from './certificate-file.ts'
+export { extendedKeyUsage } from './extension.ts'
 export {
   type Authority,
   issueAgency,
@@ -31,5 +32,7 @@ export {
   type IssueOptions,
   type LeafRole,
 } from './issue.ts'
-export type { CertificateVerifier } from './signer.ts'
+export { makeCertificate } from './make.ts'
+export { encodeName } from './name.ts'
+export { type CertificateVerifier, ecSigner } from './signer.ts'
 export { type ChainOptions, verifyChain } from './verify-chain.ts'

@@ -128,12 +128,13 @@ describe.each(['secp256k1', 'sm2'] as const)('a chain on %s', (curve) => {
     expect(() => verify(leaf, { atMs: FROM_MS - 1 })).toThrow(failure('not-yet-valid'))
     expect(verify(leaf, { atMs: leaf.notAfterMs })).toHaveLength(3)
     expect(() => verify(leaf, { atMs: leaf.notAfterMs + 1 })).toThrow(failure('expired'))
-    expect(verify(leaf, { atMs: undefined })).toHaveLength(3)
+    expect(() => verify(leaf, { atMs: Number.NaN })).toThrow('atMs must be')
     const brief = issueLeaf({ name: 'n', role: 'node' }, keyOf(curve, 4), agency, {
       ...options,
       days: 1,
     })
     expect(() => verify(brief, { atMs: FROM_MS + 86_400_001 })).toThrow(failure('expired'))
+    expect(() => verify(brief, { atMs: undefined })).toThrow(failure('expired'))
   })
 
   it('breaks without the agency, and without trust', () => {

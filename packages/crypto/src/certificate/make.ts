@@ -2,6 +2,8 @@
  * Creates certificates (RFC 5280 §4.1).
  * @module
  */
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { objectArgument } from '../arguments.ts'
 import * as der from '../der/write.ts'
 import { type Certificate, parseCertificate } from './certificate.ts'
 import { encodeExtensions, type Extension } from './extension.ts'
@@ -22,8 +24,9 @@ export interface CertificateInit {
   readonly extensions: readonly Extension[]
 }
 
-/** Signs a certificate. */
+/** Signs a certificate. Throws `COMMON_INVALID_ARGUMENT`. */
 export function makeCertificate(init: CertificateInit, signer: CertificateSigner): Certificate {
+  assertComplete(objectArgument(init, 'init'), signer)
   const hasExtensions = init.extensions.length > 0
   const tbs = der.sequence(
     ...(hasExtensions ? [der.explicit(0, der.integer(2))] : []),
@@ -37,4 +40,16 @@ export function makeCertificate(init: CertificateInit, signer: CertificateSigner
   )
   const signature = der.bitString(signer.sign(tbs))
   return parseCertificate(der.sequence(tbs, signer.algorithm, signature))
+}
+
+function assertComplete(init: CertificateInit, signer: CertificateSigner): void {
+  for (const name of ['notBeforeMs', 'notAfterMs'] as const)
+    if (!Number.isFinite(init[name]))
+      throw new InvalidArgumentError(name, 'must be a number of milliseconds')
+  if (typeof init.serialNumber !== 'bigint' && !Number.isSafeInteger(init.serialNumber))
+    throw new InvalidArgumentError('serialNumber', 'must be a bigint')
+  if (!Array.isArray(init.extensions))
+    throw new InvalidArgumentError('extensions', 'must be an array')
+  if (typeof signer?.sign !== 'function')
+    throw new InvalidArgumentError('signer', 'must be a result of ecSigner')
 }

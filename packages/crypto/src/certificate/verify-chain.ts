@@ -1,4 +1,5 @@
-import { equalBytes, isBcosError } from '@bcos-ts/common'
+import { equalBytes, isBcosError, systemClock } from '@bcos-ts/common'
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import { OID } from '../der/oid.ts'
 import { type ChainFailure, CertificateChainError } from '../errors.ts'
 import type { Certificate } from './certificate.ts'
@@ -50,7 +51,7 @@ export interface ChainOptions {
   readonly intermediates?: readonly Certificate[]
   /** Trusted certificates, usually `ca.crt`. */
   readonly trust: readonly Certificate[]
-  /** Time at which the chain must be valid, in milliseconds since 1970. Not checked when absent. */
+  /** Time at which the chain must be valid, in milliseconds since 1970. By default, it is the present time. */
   readonly atMs?: number
   /**
    * Signature algorithms to accept. `allVerifiers` of `@bcos-ts/crypto/node` has RSA and other curves too.
@@ -74,10 +75,15 @@ export interface ChainOptions {
  */
 export function verifyChain(leaf: Certificate, options: ChainOptions): readonly Certificate[] {
   assertExtendedKeyUsages(options.extendedKeyUsages)
-  return complete([], leaf, { ...options, attempts: 0 })
+  const { atMs = systemClock.nowMs() } = options
+  // No certificate expires at NaN.
+  if (!Number.isFinite(atMs))
+    throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
+  return complete([], leaf, { ...options, atMs, attempts: 0 })
 }
 
 interface Search extends ChainOptions {
+  readonly atMs: number
   attempts: number
 }
 
@@ -121,10 +127,10 @@ function isTrusted(certificate: Certificate, trust: readonly Certificate[]): boo
   return trust.some((one) => isSame(one, certificate))
 }
 
-function checkAlone(certificate: Certificate, options: ChainOptions): void {
+function checkAlone(certificate: Certificate, options: Search): void {
   const { atMs, purpose, extendedKeyUsages } = options
-  if (atMs !== undefined && atMs < certificate.notBeforeMs) fail('not-yet-valid', certificate)
-  if (atMs !== undefined && atMs > certificate.notAfterMs) fail('expired', certificate)
+  if (atMs < certificate.notBeforeMs) fail('not-yet-valid', certificate)
+  if (atMs > certificate.notAfterMs) fail('expired', certificate)
   const unknown = certificate.extensions
     .filter(({ isCritical, oid }) => isCritical && !KNOWN_EXTENSIONS.has(oid))
     .map(({ oid }) =>

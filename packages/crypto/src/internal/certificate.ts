@@ -12,6 +12,5 @@ export {
   subjectKeyIdentifier,
 } from '../certificate/extension.ts'
 export { issueChannelCa, issueChannelLeaf } from '../certificate/issue.ts'
-export { makeCertificate } from '../certificate/make.ts'
-export { encodeName, nameText } from '../certificate/name.ts'
-export { type CertificateSigner, ecSigner, ecVerifiers } from '../certificate/signer.ts'
+export { nameText } from '../certificate/name.ts'
+export { type CertificateSigner, ecVerifiers } from '../certificate/signer.ts'

@@ -4,12 +4,5 @@
  */
 export * from '../key-file/index.ts'
 export { curveOf } from '../curve.ts'
-export {
-  decodePkcs8,
-  decodeSec1,
-  decodeSpki,
-  ecKeyPair,
-  encodeSec1,
-  encodeSpki,
-} from '../key-file/ec-key.ts'
+export { decodePkcs8, decodeSec1, decodeSpki, ecKeyPair, encodeSec1 } from '../key-file/ec-key.ts'
 export type { KeyFileFormat } from '../key-file/open-key-file.ts'

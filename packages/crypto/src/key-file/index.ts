@@ -13,7 +13,7 @@
  * @module
  */
 export type { Curve } from '../curve.ts'
-export { type EcKeyPair, type EcPublicKey, encodePkcs8 } from './ec-key.ts'
+export { type EcKeyPair, type EcPublicKey, encodePkcs8, encodeSpki } from './ec-key.ts'
 export {
   privateKeyFromPem,
   privateKeyToEncryptedPem,

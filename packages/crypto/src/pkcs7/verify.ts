@@ -33,10 +33,11 @@ export interface VerifyMessageOptions {
   readonly userId?: Uint8Array | string | undefined
   /**
    * What the signers' certificates must be for. A signer or authority with an extended key usage must permit one of
-   * these. Not checked when absent, so that the certificate of a TLS server can sign too.
+   * these.
+   * @default ['documentSigning', 'emailProtection']
    */
   readonly extendedKeyUsages?: readonly ExtendedKeyUsage[]
-  /** Whether signed attributes must name the type of the content (RFC 5652 §5.3). A signature may still have none. @default false */
+  /** Whether signed attributes must name the type of the content (RFC 5652 §5.3). A signature may still have none. @default true */
   readonly checksContentType?: boolean
   /** The algorithms with which authorities may sign certificates. @default ecVerifiers */
   readonly verifiers?: readonly CertificateVerifier[]
@@ -59,6 +60,8 @@ export interface VerifiedMessage {
   /** Each key appears once. Anybody can remove a signature from a message, so check for all that you require. */
   readonly signers: readonly [VerifiedSigner, ...VerifiedSigner[]]
 }
+
+const USAGES_OF_MESSAGES: readonly ExtendedKeyUsage[] = ['documentSigning', 'emailProtection']
 
 const OPTIONS = [
   'trustedSigners',
@@ -85,7 +88,8 @@ export function verifyMessage(
 ): VerifiedMessage {
   const { pinned, authorities, atMs, checksContentType } = trustOf(options)
   const { verifiers = ecVerifiers, engines = portablePkcs7Engines } = options
-  const { userId, extendedKeyUsages } = options
+  const { userId } = options
+  const extendedKeyUsages = options.extendedKeyUsages ?? USAGES_OF_MESSAGES
   const known = certificatesArgument(options.intermediates ?? [], 'intermediates')
   const data = readSignedData(message)
   const content = contentOf(data.content, options.content)
@@ -128,7 +132,7 @@ export function verifyMessage(
     if (checksContentType && info.attributes?.hasContentType === false)
       throw refusal(
         certificate,
-        'has signed attributes without the content type, which checksContentType demands',
+        'has signed attributes without the content type: have it signed again, or pass checksContentType: false',
       )
     signers.set(toHex(publicKey), { certificate, chain, claimedTimeMs: info.attributes?.timeMs })
   }
@@ -151,7 +155,7 @@ function trustOf(options: VerifyMessageOptions = {}) {
   // No certificate expires at NaN.
   if (!Number.isFinite(atMs))
     throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
-  const { checksContentType = false } = options
+  const { checksContentType = true } = options
   assertChoice(checksContentType, 'checksContentType', [true, false])
   return { pinned, authorities, atMs, checksContentType }
 }
