@@ -39,7 +39,7 @@ async function commitBlock(ledger: Ledger, write: (tables: StateTables) => void)
   })
   write(tables)
   tables.endTransaction()
-  tables.stateRoot()
+  tables.stateRootOf2x()
   ledger.height += 1
   await ledger.storage.commit(tables.finish(ledger.height))
 }

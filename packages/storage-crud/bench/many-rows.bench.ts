@@ -20,7 +20,7 @@ async function commitBlock(write: (tables: StateTables) => void): Promise<void> 
   const tables = createBlockTables({ storage, parentNumber: height, hash: standardSuite.hash })
   write(tables)
   tables.endTransaction()
-  tables.stateRoot()
+  tables.stateRootOf2x()
   height += 1
   await storage.commit(tables.finish(height))
 }

@@ -153,6 +153,11 @@ const GUIDE = {
     evidence: 'Only programs that use the tables directly see this error.',
     remedy: 'Commit the batch, and call `createBlockTables` for the next block.',
   },
+  STATE_NOT_AUTHORIZED: {
+    cause: 'A program wrote or created a table on behalf of an account that the access list lacks.',
+    evidence: 'Only programs that use the tables directly see this error. Nothing was written.',
+    remedy: 'Write as an account of `table.accessList`, or ask `table.isAuthorized(writer)` first.',
+  },
   STATE_REVERTED_TABLE: {
     cause:
       'A program wrote to a table whose creation a rollback has undone. No later block would find these rows.',
@@ -162,7 +167,7 @@ const GUIDE = {
   },
   STATE_STALE_SAVEPOINT: {
     cause:
-      'A program rolled back to a value that `savepoint()` did not return, or to a savepoint that `endTransaction()` or an earlier rollback has discarded.',
+      'A program rolled back to a value that `savepoint()` of this block did not return, or to a savepoint that `endTransaction()` or an earlier rollback has discarded.',
     evidence: 'Only programs that use the tables directly see this error. Nothing was rolled back.',
     remedy:
       'Take a new savepoint in each transaction, and roll back inner savepoints before outer ones.',

@@ -51,6 +51,20 @@ export class RevertedTableError extends StorageError<
   }
 }
 
+/** A program writes on behalf of an account that the access list of the table lacks. */
+export class NotAuthorizedError extends StorageError<
+  'STATE_NOT_AUTHORIZED',
+  { readonly table: string; readonly writer: string }
+> {
+  constructor(table: string, writer = '') {
+    super(
+      'STATE_NOT_AUTHORIZED',
+      `${writer} may not write the table ${table}, so nothing was written; use an account of its access list`,
+      { details: { table, writer } },
+    )
+  }
+}
+
 /** A name, key or value is not a string, or has a character above 255. */
 export class NotByteTextError extends StorageError<
   'STATE_NOT_BYTE_TEXT',
@@ -81,7 +95,7 @@ export class StaleSavepointError extends StorageError<'STATE_STALE_SAVEPOINT'> {
   constructor() {
     super(
       'STATE_STALE_SAVEPOINT',
-      'this is not a savepoint of the current transaction; nothing was rolled back',
+      'this is not a valid savepoint of this block and transaction; nothing was rolled back',
       { details: {} },
     )
   }

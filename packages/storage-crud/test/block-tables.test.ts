@@ -24,7 +24,7 @@ beforeEach(async () => {
   height = -1
 })
 
-const nextBlock = (): StateTables => createBlockTables({ storage, parentNumber: height, hash })
+const nextBlock = () => createBlockTables({ storage, parentNumber: height, hash })
 
 async function commit(tables: StateTables): Promise<void> {
   height += 1
@@ -131,7 +131,7 @@ describe('tables of a block', () => {
     expect(() => insert(tables, 'apple', { color: 'red' })).toThrow(
       expect.objectContaining({ code: 'STATE_UNDECLARED_FIELD' }),
     )
-    expect(toHex(tables.stateRoot())).toBe('00'.repeat(32))
+    expect(toHex(tables.stateRootOf2x())).toBe('00'.repeat(32))
   })
 
   it('changes the live row of this block through what select returned', async () => {
@@ -193,7 +193,7 @@ describe('rollback', () => {
     insert(tables, 'apple', { item: 'lost' })
     tables.rollback(savepoint)
     // A table that was written counts, with the hash of nothing (protocol/state §2).
-    expect(toHex(tables.stateRoot())).toBe(toHex(hash(hash(new Uint8Array(0)))))
+    expect(toHex(tables.stateRootOf2x())).toBe(toHex(hash(hash(new Uint8Array(0)))))
   })
 
   it('keeps a table that a failed transaction created open for contracts', async () => {
@@ -390,8 +390,18 @@ describe('access lists', () => {
     expect(write(tables, BOB)).toBe(1)
     await commit(tables)
     const later = nextBlock()
-    expect(write(later, BOB)).toBe(NOT_AUTHORIZED)
     expect(write(later, ALICE)).toBe(1)
+    const [table, row, before] = [fruits(later), later.newEntry(), later.stateRoot()]
+    const writes = [
+      () => write(later, BOB),
+      () => table.update('apple', row, { writer: BOB }),
+      () => table.updateField('apple', 'item', 'new', BOB),
+      () => table.remove('apple', { writer: BOB }),
+    ]
+    for (const one of writes) expect(one).toThrow(`${BOB} may not write the table u_fruits`)
+    expect(later.stateRoot()).toEqual(before)
+    later.skipConditionChecks()
+    for (const one of writes) expect(one()).toBe(NOT_AUTHORIZED)
   })
 
   it('is not in force in the block that grants it, even for a table opened later', async () => {
@@ -405,14 +415,18 @@ describe('access lists', () => {
     await block(createFruits)
     await block((tables) => grant(tables, 'u_fruits', '0x12', height + 1))
     const tables = nextBlock()
+    tables.skipConditionChecks()
     expect(write(tables, ALICE)).toBe(NOT_AUTHORIZED)
-    expect(toHex(tables.stateRoot())).toBe('00'.repeat(32))
+    expect(toHex(tables.stateRootOf2x())).toBe('00'.repeat(32))
   })
 
   it('governs the creation of tables', async () => {
     await block((tables) => grant(tables, '_sys_tables_', ALICE, 0))
     const definition = { name: 'u_fruits', keyField: 'name', valueFields: 'item' }
-    expect(nextBlock().create(definition, BOB)).toBe(NOT_AUTHORIZED)
+    const tables = nextBlock()
+    expect(() => tables.create(definition, BOB)).toThrow('may not write the table _sys_tables_')
+    tables.skipConditionChecks()
+    expect(tables.create(definition, BOB)).toBe(NOT_AUTHORIZED)
     expect(nextBlock().create(definition, ALICE)).toBe(0)
   })
 })
@@ -430,7 +444,7 @@ describe('state hash', () => {
     const preimage = 'itemchangednamepear\u0000itemnewnamefig\u0001'
     const [table] = tables.hashedTables()
     expect(table?.preimage).toEqual(textToBytes(preimage))
-    expect(tables.stateRoot()).toEqual(hash(hash(textToBytes(preimage))))
+    expect(tables.stateRootOf2x()).toEqual(hash(hash(textToBytes(preimage))))
   })
 
   it('does not depend on the order of insertion', async () => {
@@ -443,7 +457,7 @@ describe('state hash', () => {
         const root = (list: readonly (readonly [string, string])[]): string => {
           const tables = nextBlock()
           for (const [name, item] of list) insert(tables, name, { item })
-          return toHex(tables.stateRoot())
+          return toHex(tables.stateRootOf2x())
         }
         expect(root(all)).toBe(root(all.toReversed()))
       }),
@@ -455,6 +469,6 @@ describe('state hash', () => {
     const entry = tables.newEntry()
     entry.set('value', '1')
     tables.open('_sys_current_state_')?.insert('current_number', entry, undefined)
-    expect(tables.stateRoot()).toEqual(fromHex('00'.repeat(32)))
+    expect(tables.stateRootOf2x()).toEqual(fromHex('00'.repeat(32)))
   })
 })

@@ -3,7 +3,7 @@ import { versionRules } from '@bcos-ts/protocol'
 import type { Condition } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import * as fc from 'fast-check'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it } from 'vitest'
 
 const OPERATIONS = ['eq', 'ne', 'gt', 'ge', 'lt', 'le'] as const
 type Part = readonly [operation: (typeof OPERATIONS)[number], field: string, value: string]
@@ -13,12 +13,6 @@ const refusal = (words: string) =>
     code: 'PROTOCOL_INVALID_CONDITION',
     message: expect.stringContaining(words),
   })
-
-function warnings(): () => string[] {
-  const spy = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  onTestFinished(() => spy.mockRestore())
-  return () => spy.mock.calls.map(([message]) => String(message))
-}
 
 /** The key `a` has one row for each price. */
 function shop(prices: readonly string[], version = '2.9.0') {
@@ -73,22 +67,19 @@ it.each([
 })
 
 it.each([
-  ['9.50', 'gt price 5'],
-  ['2026-02-01', 'gt price 5'],
-  ['9223372036854775808', 'gt price 5'],
-  ['', 'lt price 5'],
-  ['05', 'ge price 5, le price 5'],
-  ['05', 'eq price 5, gt price 4'],
+  ['9.50', 'gt price 5', ['9.50']],
+  ['-0.5', 'lt price 5', ['-0.5']],
+  ['2026-02-01', 'gt price 5', []],
+  ['9223372036854775808', 'gt price 5', ['9223372036854775808']],
+  ['', 'lt price 5', []],
+  ['05', 'ge price 5, le price 5', ['05', '5']],
+  ['05', 'eq price 5, gt price 4', ['5']],
 ])(
-  'warns a read of the stored value "%s" under "%s" once, and refuses a write that does not exclude its row',
-  (stored, text) => {
-    const [{ tables, table, where, found }, warned] = [shop([stored, '5']), warnings()]
+  'reads the stored value "%s" under "%s" rightly, and refuses a write that does not exclude its row',
+  (stored, text, prices) => {
+    const { tables, table, where, found } = shop([stored, '5'])
     const condition = where(...partsOf(text))
-    const contract = shop([stored, '5'])
-    contract.tables.skipConditionChecks()
-    const of2x = contract.found(contract.where(...partsOf(text)))
-    expect([found(condition), found(condition)]).toEqual([of2x, of2x])
-    expect(warned()).toEqual([expect.stringContaining(`stored value "${stored}"`)])
+    expect(found(condition)).toEqual(prices)
     const refused = refusal(`stored value "${stored}"`)
     expect(() => table.remove('a', { condition })).toThrow(refused)
     expect(() => table.update('a', tables.newEntry(), { condition })).toThrow(refused)
@@ -118,20 +109,17 @@ it.each([
   expect(table.remove('a', { condition: where(...partsOf(text)) })).toBe(prices.length)
 })
 
-it.each([
-  ['ne price 3, ne price 5', ['3', '7']],
-  ['gt price 4, ne price 7', ['3', '5']],
-  ['ne price 5, ge price 4, le price 9', ['5', '7']],
-])('reads "%s" as a replacement with a warning, and refuses to write', (text, prices) => {
-  const [{ table, where, found }, warned] = [shop(['3', '5', '7']), warnings()]
-  const condition = where(...partsOf(text))
-  expect(found(condition)).toEqual(prices)
-  expect(warned()).toEqual([expect.stringContaining('replaces the earlier')])
-  expect(() => table.remove('a', { condition })).toThrow(refusal('cannot be kept together'))
-})
+it.each(['ne price 3, ne price 5', 'gt price 4, ne price 7', 'ne price 5, ge price 4, le price 9'])(
+  'refuses "%s", which could be a replacement or mean "and"',
+  (text) => {
+    const { table, where, found } = shop(['3', '5', '7'])
+    const condition = where(...partsOf(text))
+    expect(() => found(condition)).toThrow(refusal('replaces the earlier'))
+    expect(() => table.remove('a', { condition })).toThrow(refusal('cannot be kept together'))
+  },
+)
 
 it('finds what the comparisons say that no later one has replaced, or refuses them', async () => {
-  warnings()
   const prices = ['-1', '0', '1', '2', '3', '4', '5']
   const { where, found } = shop(prices)
   const holds = (a: number, [operation, , value]: Part, b = Number(value)): boolean =>
@@ -153,12 +141,15 @@ it('finds what the comparisons say that no later one has replaced, or refuses th
     } catch (error) {
       result = error
     }
-    expect(result).toEqual(isRight(of2x) ? of2x : refusal('cannot be kept together'))
+    // After `ne`, or with it, a replacement could also mean "and".
+    const isUnclear = parts.some(([name]) => name === 'ne') && parts.length > 1
+    const isRefused = !isRight(of2x) || (isUnclear && result instanceof Error)
+    expect(result).toEqual(isRefused ? refusal('cannot be kept together') : of2x)
   })
   await fc.assert(property, { numRuns: 2000 })
 })
 
-it('takes a used condition with another key, value or window, but writes with no second ne', () => {
+it('takes a used condition with another key, value or window, but no second ne', () => {
   const { table, where, found } = shop(['3', '5', '7'])
   const [equal, window, unequal] = ['eq price 3', 'ge price 6, lt price 9', 'ne price 3'].map(
     (text) => where(...partsOf(text)),

@@ -102,7 +102,7 @@ it('has the same rows and roots on disk as in memory, whatever blocks do to many
               tables.create({ name: 'u_t', keyField: 'key', valueFields: 'value' }, undefined)
             }
             for (const [index, one] of calls.entries()) run(tables, one, 100 * number + index)
-            const root = tables.stateRoot()
+            const root = tables.stateRootOf2x()
             await storage.commit(tables.finish(number))
             return root
           })

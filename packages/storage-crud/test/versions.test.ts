@@ -73,6 +73,7 @@ describe('a state root', () => {
   it('counts tables that were only read before 2.5', async () => {
     const roots = ['2.4.0', '2.5.0'].map(async (version) => {
       const tables = await blockOf(version)
+      tables.skipConditionChecks()
       tables.open('u_t')
       return tables.stateRoot()
     })

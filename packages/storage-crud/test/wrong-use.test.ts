@@ -3,7 +3,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
+import {
+  cachedStorage,
+  beginBlock,
+  createBlockTables,
+  createMemoryStorage,
+} from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { expect, it, onTestFinished } from 'vitest'
@@ -103,6 +108,57 @@ it('refuses savepoints that it cannot return to', async () => {
   expect(table.select('shop')).toHaveLength(0)
   tables.rollback(outer)
   expect(table.select('shop')).toHaveLength(2)
+})
+
+it('refuses the savepoint of another block, and a discarded one whose place is used again', async () => {
+  const storage = await started(createMemoryStorage)
+  const [block, other] = [0, 1].map(() => beginBlock({ storage, hash: (bytes) => bytes }))
+  const foreign = other!.savepoint()
+  const table = block!.table({ name: 'notes', keyField: 'id', valueFields: ['text'] })
+  const insert = (text: string) => block!.step(() => table.insert('a', { text }))
+  const outer = block!.savepoint()
+  insert('undone')
+  const discarded = block!.savepoint()
+  block!.rollback(outer)
+  for (const text of ['one', 'two', 'three']) insert(text)
+  for (const savepoint of [foreign, discarded, 0, 1, 2])
+    expect(() => block!.rollback(savepoint)).toThrow(coded('STATE_STALE_SAVEPOINT'))
+  expect(table.select('a')).toHaveLength(3)
+})
+
+it('keeps a savepoint of a program when its tables begin to serve contracts', async () => {
+  const storage = await started(createMemoryStorage)
+  const [{ tables, table }, other] = [order(storage, 'rice'), order(storage, 'rice').tables]
+  const [own, foreign] = [tables.savepoint(), other.savepoint()]
+  table.remove('shop')
+  expect(() => tables.undo(foreign)).toThrow(coded('STATE_STALE_SAVEPOINT'))
+  tables.skipConditionChecks()
+  expect(() => tables.rollback(foreign)).toThrow(coded('STATE_STALE_SAVEPOINT'))
+  tables.rollback(own)
+  expect(table.select('shop')).toHaveLength(2)
+})
+
+it.each([
+  ['tables', ['debits', 'a', '500'], ['credits', 'a', '500']],
+  ['lengths', ['debits', 'acents1', '2'], ['debits', 'a', '1cents2']],
+])('gives a program different roots for changes that differ in %s', async (_, ...changes) => {
+  const storage = await started(createMemoryStorage)
+  const next = () => createBlockTables({ storage, hash: (bytes) => bytes })
+  const first = next()
+  for (const name of ['debits', 'credits'])
+    first.create({ name, keyField: 'account', valueFields: ['cents'] })
+  await storage.commit(first.finish(first.parentNumber + 1))
+  const [one, other] = changes.map(([name = '', key = '', cents = '']) => {
+    const block = next()
+    const row = block.newEntry()
+    row.set('cents', cents)
+    block.open(name)!.insert(key, row)
+    return block
+  })
+  expect(one!.stateRoot()).not.toEqual(other!.stateRoot())
+  expect(one!.stateRootOf2x()).toEqual(other!.stateRootOf2x())
+  one!.skipConditionChecks()
+  expect(one!.stateRoot()).toEqual(other!.stateRootOf2x())
 })
 
 it('refuses arguments of another form, and changes nothing', async () => {

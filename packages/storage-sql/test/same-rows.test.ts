@@ -103,7 +103,7 @@ async function carryOut(
       const chosen = definitions[one.table % definitions.length]
       if (chosen !== undefined) run(tables, chosen, one)
     }
-    roots.push(tables.stateRoot())
+    roots.push(tables.stateRootOf2x())
     await storage.commit(tables.finish(number))
   }
   return roots

@@ -31,7 +31,7 @@ import {
   type Writer,
 } from '@bcos-ts/protocol/internal/ports'
 import { withLentCells } from '../cache/cell-cache.ts'
-import { BlockGapError, StorageReadError } from '../errors.ts'
+import { BlockGapError, NotAuthorizedError, StorageReadError } from '../errors.ts'
 import { BlockReads } from './block-reads.ts'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
 import { type PutRows, type ReservedIds, batchOf } from './block-writes.ts'
@@ -43,6 +43,7 @@ import type { EditableTable, EditableTables, NewTable } from './editable-tables.
 import { ProgramEntry } from './program-entry.ts'
 import { ProgramTable } from './program-table.ts'
 import { Row } from './row.ts'
+import { isOfProgram, Savepoints } from './savepoints.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { assertNoWriterIn } from './table-arguments.ts'
 import { TableCopies } from './table-copies.ts'
@@ -100,7 +101,7 @@ export class BlockTables implements EditableTables {
   readonly copies: TableCopies = new TableCopies(this, this.#tables, this.#log)
   readonly #put: (PutRows | ReservedIds)[] = []
   /** Tables of the current transaction. */
-  readonly #created: { readonly name: string; readonly savepoint: number }[] = []
+  readonly #created: { readonly name: string; readonly position: number }[] = []
   /** Tables opened before recording started. Their access lists are fixed. */
   readonly #settled = new Set<string>()
 
@@ -110,7 +111,8 @@ export class BlockTables implements EditableTables {
    */
   readonly #absent = new Map<string, number>()
 
-  /** The next two exist only for programs. */
+  /** The next three exist only for programs. */
+  #savepoints: Savepoints | undefined
   #reads: BlockReads | undefined
   #ofProgram: Map<BlockTable, ProgramTable> | undefined
 
@@ -149,13 +151,16 @@ export class BlockTables implements EditableTables {
     row.set('key_field', definition.keyField)
     const { valueFields } = definition
     row.set('value_field', fieldsAsText(valueFields))
-    const savepoint = this.savepoint()
-    if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
+    const position = this.#log.savepoint()
+    if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) {
+      if (this.#log.servesProgram) throw new NotAuthorizedError(catalogue.name, writer)
+      return NOT_AUTHORIZED
+    }
     // Opened immediately: for contracts it stays open for the rest of the block even when its creation is reverted.
     const table = this.#open(definition.name, writer !== undefined)
     if (table?.isClosed === true) this.#reopen(table)
     this.#log.meter?.create()
-    this.#created.push({ name: definition.name, savepoint })
+    this.#created.push({ name: definition.name, position })
     return 0
   }
 
@@ -206,16 +211,29 @@ export class BlockTables implements EditableTables {
   }
 
   savepoint(): number {
-    return this.#log.savepoint()
+    const position = this.#log.savepoint()
+    return this.#log.servesProgram ? (this.#savepoints ??= new Savepoints()).at(position) : position
+  }
+
+  /** Reverts the writes since a savepoint, and returns its position in the change log. */
+  #revert(savepoint: number): number {
+    this.#log.assertUnfinished()
+    const isNumbered = savepoint !== 0 && (this.#log.servesProgram || isOfProgram(savepoint))
+    const position = isNumbered
+      ? (this.#savepoints ??= new Savepoints()).positionOf(savepoint)
+      : savepoint
+    this.#log.rollback(position)
+    this.#savepoints?.discardAfter(this.#log.savepoint())
+    return position
   }
 
   rollback(savepoint: number): void {
-    this.#log.rollback(savepoint)
+    const position = this.#revert(savepoint)
     if (!this.#log.servesProgram) return
     // A closed table stays among the tables, because its reverted writes are part of the state root.
     for (let at = this.#created.length - 1; at >= 0; at--) {
       const created = this.#created[at]!
-      if (created.savepoint < savepoint) break
+      if (created.position < position) break
       this.#close(created.name)
     }
   }
@@ -227,8 +245,8 @@ export class BlockTables implements EditableTables {
   }
 
   undo(savepoint: number): void {
-    this.#log.rollback(savepoint)
-    for (let last; (last = this.#created.at(-1)) && last.savepoint >= savepoint;) {
+    const position = this.#revert(savepoint)
+    for (let last; (last = this.#created.at(-1)) && last.position >= position;) {
       this.#created.pop()
       const table = this.#tables.get(last.name)
       if (table !== undefined) table.isClosed = true
@@ -240,6 +258,7 @@ export class BlockTables implements EditableTables {
 
   endTransaction(): void {
     if (this.#created.length > 0) this.#created.length = 0
+    this.#savepoints = undefined
     this.#log.clear()
   }
 
@@ -290,6 +309,10 @@ export class BlockTables implements EditableTables {
   }
 
   stateRoot(): Uint8Array {
+    return this.#log.servesProgram ? this.changeHash() : this.stateRootOf2x()
+  }
+
+  stateRootOf2x(): Uint8Array {
     return rootOf(this.hashedTables(), this.#hash)
   }
 

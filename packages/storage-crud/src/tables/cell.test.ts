@@ -126,7 +126,7 @@ async function observe(storage: TableStorage, blocks: readonly Step[][], usesCel
       noteCppCrash: () => {},
     })
     for (const one of steps) note(run(tables, one, usesCells))
-    note(tables.stateRoot())
+    note(tables.stateRootOf2x())
     const batch = tables.finish(tables.parentNumber + 1)
     note(batch.writes.map(shown).toSorted(), tables.hashedRows!())
     const isDecided = index % 3 < 2
@@ -165,7 +165,7 @@ it('shares on copies are merged into the result of serial execution, or not at a
     return seen
   }
   const resultOf = (tables: EditableTables) => [
-    tables.stateRoot(),
+    tables.stateRootOf2x(),
     tables.finish(1).writes.map(shown).toSorted(),
   ]
   const segment = fc.array(fc.array(step, { maxLength: 4 }), { minLength: 2, maxLength: 3 })

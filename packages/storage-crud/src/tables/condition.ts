@@ -1,12 +1,11 @@
 import type { ByteText } from '@bcos-ts/common'
-import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import { InvalidArgumentError, meetsComparison } from '@bcos-ts/common/internal'
 import type { VersionRules } from '@bcos-ts/protocol'
 import {
   assertCondition,
   assertLimit,
   type Comparison,
   type ConditionTarget,
-  type Doubts,
   type FieldRange,
   isOrder,
   isOrdinaryField,
@@ -67,6 +66,8 @@ export class TableCondition implements Condition, Matcher {
   readonly #checksArguments: boolean
   /** The comparisons of a program, without those that it has replaced. Contracts have no list. */
   #given: readonly Given[] | undefined
+  /** In the copy for a program's selection: what decides in place of the ranges. */
+  #exact: readonly Comparison[] | undefined
   #offset = -1
   #count = -1
   #hasLimit = false
@@ -137,23 +138,38 @@ export class TableCondition implements Condition, Matcher {
     return this
   }
 
-  /**
-   * A copy for one operation. Throws `PROTOCOL_INVALID_CONDITION` if it would not find what the program has asked for.
-   * A selection passes `doubts`, and only warns where the result depends on a stored value or on an unclear replacement.
-   */
-  checked(target: ConditionTarget, rows: () => readonly Entry[], doubts?: Doubts): TableCondition {
+  /** A copy for one selection of a program. Its ranges find every stored number, also one that 2.x would miss. */
+  forRead(target: ConditionTarget): TableCondition {
+    const ofValues = this.#ofValues(target, false)
+    const copy = this.#copy(ofValues)
+    const ofKey = { field: target.keyField, operation: 'eq', value: target.key } as const
+    copy.#exact = isOrdinaryField(ofKey.field) ? [ofKey, ...ofValues] : ofValues
+    return copy
+  }
+
+  /** A copy for one write of a program. Throws `PROTOCOL_INVALID_CONDITION` if 2.x would misread one of the rows. */
+  forWrite(target: ConditionTarget, rows: () => readonly Entry[]): TableCondition {
+    const ofValues = this.#ofValues(target, true)
+    if (ofValues.some(isOrder)) {
+      const check = rowCheck(ofValues)
+      for (const row of rows()) check((field) => row.get(field))
+    }
+    return this.#copy(ofValues)
+  }
+
+  /** Throws `PROTOCOL_INVALID_CONDITION` if the comparisons have two meanings, or 2.x would misread them for any rows. */
+  #ofValues(target: ConditionTarget, isWrite: boolean): readonly Given[] {
     if (this.#given === undefined)
       throw new InvalidArgumentError('a condition', 'must come from newCondition of these tables')
     assertCondition(this.#given, target, this.#rules)
-    if (this.#hasLimit) assertLimit(this.#offset, this.#count, doubts === undefined)
+    if (this.#hasLimit) assertLimit(this.#offset, this.#count, isWrite)
     const ofValues = this.#given.filter(({ field }) => field !== target.keyField)
-    const candidates = ofValues.some(isOrder) ? rows() : []
-    try {
-      assertClear(ofValues, candidates)
-    } catch (error) {
-      if (doubts === undefined) throw error
-      doubts.warn(error)
-    }
+    const unclear = ofValues.find(({ isUnclear }) => isUnclear)
+    if (unclear !== undefined) refuseReplacement(unclear.field)
+    return ofValues
+  }
+
+  #copy(ofValues: readonly Comparison[]): TableCondition {
     // A selection writes its key into the condition.
     const copy = new TableCondition({ ...this.#rules, capsLimits: true }, UNCHECKED)
     for (const { field, operation, value } of ofValues) copy.#add(field, operation, value)
@@ -200,6 +216,8 @@ export class TableCondition implements Condition, Matcher {
       const field = this.#keyField ?? ''
       return !isOrdinaryField(field) || row.get(field) === this.#key
     }
+    if (this.#exact !== undefined)
+      return this.#exact.every((one) => meetsComparison(row.get(one.field), one))
     for (const [field, range] of this.#ranges) {
       if (!isOrdinaryField(field)) continue
       const value = row.get(field)
@@ -229,13 +247,4 @@ function withReplacement(given: readonly Given[], next: Comparison): readonly Gi
       : old.operation === 'ne')
   const isUnclear = next.operation !== 'eq' && replaced.some(couldStay)
   return [...given.filter((old) => !replaced.includes(old)), { ...next, isUnclear }]
-}
-
-/** Throws `PROTOCOL_INVALID_CONDITION` if the comparisons have two meanings, or would misread one of the rows. */
-function assertClear(given: readonly Given[], rows: readonly Entry[]): void {
-  const unclear = given.find(({ isUnclear }) => isUnclear)
-  if (unclear !== undefined) refuseReplacement(unclear.field)
-  if (rows.length === 0) return
-  const check = rowCheck(given)
-  for (const row of rows) check((field) => row.get(field))
 }

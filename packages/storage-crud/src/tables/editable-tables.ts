@@ -35,9 +35,13 @@ export interface NewTable extends Omit<TableDefinition, 'valueFields'> {
 export interface EditableTables extends TrackedTables {
   open(name: string): EditableTable | undefined
   create(definition: NewTable, writer?: Writer): number
+  /** For a program, the {@link changeHash}. Once the tables serve contracts, the root of their chain: {@link stateRootOf2x}. */
+  stateRoot(): Uint8Array
   /**
-   * The hash of what the block changes, for comparing replicas. Unlike `stateRoot`, it covers the names of tables, the
-   * places of rows and all lengths, and a rollback leaves no trace in it. The tables of `createBlockTables` have it.
+   * The hash of what the block changes, for comparing replicas. It covers the names of tables, the places of rows and
+   * all lengths, and a rollback leaves no trace in it.
    */
-  changeHash?(): Uint8Array
+  changeHash(): Uint8Array
+  /** The root of FISCO BCOS 2.x, which different changes can share (protocol/state §4). */
+  stateRootOf2x(): Uint8Array
 }

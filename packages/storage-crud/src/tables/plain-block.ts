@@ -6,6 +6,7 @@ import { assert, toHex } from '@bcos-ts/common'
 import { catchRejection, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { isOrdinaryField } from '@bcos-ts/protocol/internal/conditions'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
+import { StaleSavepointError } from '../errors.ts'
 import { type BlockTables, openBlockTables } from './block-tables.ts'
 import {
   decodeText,
@@ -34,7 +35,7 @@ export interface PlainBlock {
   ): PlainTable<TKey, TField>
   /** Runs a synchronous function. If that throws, its writes are undone and the error is passed on. Steps can be nested. */
   step<T>(run: () => T): T
-  /** A point to return to. It is valid until a rollback to an earlier one. */
+  /** A point to return to. It is valid in this block, until a rollback to an earlier one. */
   savepoint(): number
   /** Undoes all writes since a savepoint. */
   rollback(savepoint: number): void
@@ -65,7 +66,11 @@ export function beginBlock(init: PlainBlockInit): PlainBlock {
       }
     },
     savepoint: () => tables.savepoint(),
-    rollback: (savepoint) => tables.rollback(savepoint),
+    rollback(savepoint) {
+      // The tables of a chain would read 0 as the start of the block.
+      if (savepoint === 0) throw new StaleSavepointError()
+      tables.rollback(savepoint)
+    },
     hash: () => toHex(tables.changeHash()),
     commit() {
       // A rejection would not fail the step, which cannot await it.

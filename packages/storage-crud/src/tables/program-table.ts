@@ -1,14 +1,13 @@
 import type { ByteText } from '@bcos-ts/common'
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
-import { Doubts } from '@bcos-ts/protocol/internal/conditions'
 import {
   type Condition,
   type Entry,
   NOT_AUTHORIZED,
   type Writer,
 } from '@bcos-ts/protocol/internal/ports'
-import { RevertedTableError } from '../errors.ts'
+import { NotAuthorizedError, RevertedTableError } from '../errors.ts'
 import type { BlockTable } from './block-table.ts'
 import { assertPlace } from './byte-text.ts'
 import type { ChangeLog } from './change-log.ts'
@@ -28,7 +27,6 @@ export class ProgramTable implements EditableTable {
   readonly accessList: readonly Address[]
   readonly #table: BlockTable
   readonly #log: ChangeLog
-  readonly #doubts = new Doubts()
 
   constructor(table: BlockTable, log: ChangeLog) {
     this.name = table.name
@@ -56,7 +54,7 @@ export class ProgramTable implements EditableTable {
   }
 
   select(key: ByteText, condition?: Condition): readonly Entry[] {
-    const rows = this.#table.select(key, this.#checked(key, condition, this.#doubts))
+    const rows = this.#table.select(key, this.#checked(key, condition, 'read'))
     return this.#log.servesProgram ? rows.map((row) => new ProgramEntry(row, this.#log)) : rows
   }
 
@@ -66,6 +64,7 @@ export class ProgramTable implements EditableTable {
 
   insert(key: ByteText, entry: Entry, writer?: Writer): number {
     const table = this.writable()
+    if (!this.#admits(writer)) return NOT_AUTHORIZED
     return this.#use(entry, (row) => table.insert(key, row, writer))
   }
 
@@ -73,7 +72,7 @@ export class ProgramTable implements EditableTable {
     const table = this.writable()
     if (this.#log.checksArguments) assertWriteOptions(write, surplus)
     return this.#use(values, (row) => {
-      if (!table.isAuthorized(write.writer)) return NOT_AUTHORIZED
+      if (!this.#admits(write.writer)) return NOT_AUTHORIZED
       // An entry that was selected or inserted has its former key, which the program has not asked to write.
       if (values instanceof ProgramEntry) this.#assertKey(key, values.edited(this.keyField))
       return table.update(key, row, this.#options(key, write))
@@ -82,14 +81,22 @@ export class ProgramTable implements EditableTable {
 
   updateField(key: ByteText, field: string, value: ByteText, writer?: Writer): number {
     if (field === this.keyField) this.#assertKey(key, value)
-    return this.writable().updateField(key, field, value, writer)
+    const table = this.writable()
+    return this.#admits(writer) ? table.updateField(key, field, value, writer) : NOT_AUTHORIZED
   }
 
   remove(key: ByteText, write: WriteOptions = {}, surplus?: never): number {
     const table = this.writable()
     if (this.#log.checksArguments) assertWriteOptions(write, surplus)
-    if (!table.isAuthorized(write.writer)) return NOT_AUTHORIZED
+    if (!this.#admits(write.writer)) return NOT_AUTHORIZED
     return table.remove(key, this.#options(key, write))
+  }
+
+  /** A program could overlook the code that a contract gets, so it gets `STATE_NOT_AUTHORIZED`. */
+  #admits(writer: Writer): boolean {
+    if (this.#table.isAuthorized(writer)) return true
+    if (this.#log.servesProgram) throw new NotAuthorizedError(this.name, writer)
+    return false
   }
 
   #use(entry: Entry, write: (values: Row) => number): number {
@@ -103,16 +110,22 @@ export class ProgramTable implements EditableTable {
   }
 
   #options(key: ByteText, write: WriteOptions): WriteOptions {
-    const condition = this.#checked(key, write.condition)
+    const condition = this.#checked(key, write.condition, 'write')
     return condition === undefined ? {} : { condition }
   }
 
-  #checked(key: ByteText, given: Condition | undefined, doubts?: Doubts): Condition | undefined {
+  #checked(
+    key: ByteText,
+    given: Condition | undefined,
+    use: 'read' | 'write',
+  ): Condition | undefined {
     const condition = asCondition(given)
     if (condition === undefined || !this.#log.servesProgram) return condition
     assertPlace(this.name, key)
-    const { keyField, valueFields } = this
-    return condition.checked({ keyField, valueFields, key }, () => this.#table.select(key), doubts)
+    const target = { keyField: this.keyField, valueFields: this.valueFields, key }
+    return use === 'read'
+      ? condition.forRead(target)
+      : condition.forWrite(target, () => this.#table.select(key))
   }
 }
 

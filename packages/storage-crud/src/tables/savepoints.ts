@@ -1,0 +1,34 @@
+import { StaleSavepointError } from '../errors.ts'
+
+/** Contracts use the positions in the change log as savepoints, and these stay far below. */
+const FIRST = 2 ** 40
+
+/** Shared by all blocks, so that none accepts the savepoint of another. */
+let next = FIRST
+
+/** Whether a savepoint was given to a program. */
+export const isOfProgram = (savepoint: number): boolean => savepoint >= FIRST
+
+/** The valid savepoints of a program. No number is given twice, so a discarded one never becomes valid again. */
+export class Savepoints {
+  /** By ascending position in the change log. */
+  readonly #valid: { readonly savepoint: number; readonly position: number }[] = []
+
+  at(position: number): number {
+    const last = this.#valid.at(-1)
+    if (last?.position === position) return last.savepoint
+    this.#valid.push({ savepoint: next, position })
+    return next++
+  }
+
+  /** Throws `STATE_STALE_SAVEPOINT` for a number that is not valid here. */
+  positionOf(savepoint: number): number {
+    const found = this.#valid.findLast((one) => one.savepoint === savepoint)
+    if (found === undefined) throw new StaleSavepointError()
+    return found.position
+  }
+
+  discardAfter(position: number): void {
+    while ((this.#valid.at(-1)?.position ?? position) > position) this.#valid.pop()
+  }
+}
