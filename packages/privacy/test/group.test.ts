@@ -60,6 +60,20 @@ describe('a new group', () => {
     created = createSignatureGroup()
   })
 
+  it('neither verifies nor opens a signature for a longer text that hashes alike', () => {
+    const { group: own, openingKey, issuingKey } = created
+    const signature = own.sign('pay 1', own.createMember(issuingKey).key)
+    // The hash of 2.x repeats a message, with a counter in between.
+    const repeated = Array.from({ length: 30 }, (_, at) => `pay 1${String.fromCharCode(at)}`).join(
+      '',
+    )
+    expect(own.verify(signature, 'pay 1')).toBe(true)
+    for (const message of [`${repeated} and pay 1,000`, 'pay 1\0pay 1', '']) {
+      expect(own.verify(signature, message)).toBe(false)
+      expect(own.open(signature, message, openingKey)).toBeUndefined()
+    }
+  })
+
   it('verifies its members in the contract, and opens their signatures', () => {
     const { group: own, openingKey, issuingKey } = created
     const { groupKey, parameters } = own

@@ -25,7 +25,12 @@ describe('a ring signature', () => {
     const privateKey = writeTexts({ pos: '1', prk_x: `${secret}.` })
     const random = fixedRandom(...[u, responses['2'], responses['0']].map(BigInt))
     const members = { publicKeys: keysIn(one.signature), parameters: one.paramInfo }
-    const signature = signInRing(one.message, privateKey, members, random)
+    const signature = signInRing(
+      one.message,
+      privateKey,
+      { ...members, revealsSigner: true },
+      random,
+    )
     expect(textsIn(signature)).toEqual(textsIn(one.signature))
   })
 
@@ -38,18 +43,26 @@ describe('a ring signature', () => {
     }
   })
 
+  it.each([undefined, false, 'false'])('is not made with revealsSigner: %s', (revealsSigner) => {
+    const { publicKey, privateKey } = createRingKey()
+    const options = { publicKeys: [publicKey], revealsSigner: revealsSigner as never }
+    expect(() => signInRing('a', privateKey, options)).toThrow('use signLinkable')
+  })
+
   it('is made and verified with new keys', () => {
     const keys = [createRingKey(), createRingKey(), createRingKey()]
     const publicKeys = keys.map(({ publicKey }) => publicKey)
     for (const [i, { privateKey }] of keys.entries()) {
-      const signature = signInRing('转账', privateKey, { publicKeys })
+      const signature = signInRing('转账', privateKey, { publicKeys, revealsSigner: true })
       expect(verifyInRing(signature, '转账', { publicKeys })).toBe(true)
       expect(verifyInRing(signature, '转帐', { publicKeys })).toBe(false)
       expect(verifyInRing(signature, '转账', { publicKeys: publicKeys.toReversed() })).toBe(false)
       expect(findRingSigner(signature)).toBe(i)
     }
     const stranger = createRingKey()
-    expect(() => signInRing('a', stranger.privateKey, { publicKeys })).toThrow(invalid)
+    expect(() => signInRing('a', stranger.privateKey, { publicKeys, revealsSigner: true })).toThrow(
+      invalid,
+    )
   })
 
   it('of an empty ring is invalid, although the contract accepts it', () => {

@@ -1,4 +1,4 @@
-import { type RandomSource, systemRandom, utf8ToText } from '@bcos-ts/common'
+import { type ByteText, type RandomSource, systemRandom, utf8ToText } from '@bcos-ts/common'
 import { InvalidPrivacyInputError, UnsignableMessageError } from '../errors.ts'
 import { readBase64, readTexts, type Texts, writeBase64, writeTexts } from '../texts.ts'
 import { createPairing, type PairingSize } from './create.ts'
@@ -75,19 +75,25 @@ export class SignatureGroup implements GroupTexts {
   /** Throws `PRIVACY_UNSIGNABLE_MESSAGE` for messages that the contract would read in another way. */
   sign(message: string, memberKey: string, random: RandomSource = systemRandom): string {
     const text = utf8ToText(message)
-    const max = this.#scheme.messageBytes
-    if (text === '') throw new UnsignableMessageError('it is empty')
-    if (/[*\0]/.test(text)) throw new UnsignableMessageError('it contains * or a NUL character')
-    if (text.length > max) {
-      throw new UnsignableMessageError(`only the first ${max} of its ${text.length} bytes count`)
-    }
+    const problem = this.#whyUnsignable(text)
+    if (problem !== undefined) throw new UnsignableMessageError(problem)
     const member = textsOfKey(memberKey, 'member key')
     return writeTexts(this.#scheme.sign(text, { groupKey: this.#key, member }, random))
   }
 
+  #whyUnsignable(text: ByteText): string | undefined {
+    const max = this.#scheme.messageBytes
+    if (text === '') return 'it is empty'
+    if (/[*\0]/.test(text)) return 'it contains * or a NUL character'
+    return text.length > max ? `only the first ${max} of its ${text.length} bytes count` : undefined
+  }
+
+  /** `false` for every message that {@link sign} refuses, because the signature of another message could fit it. */
   verify(signature: string, message: string): boolean {
+    const text = utf8ToText(message)
+    if (this.#whyUnsignable(text) !== undefined) return false
     const texts = readTexts(readBase64(signature) ?? '')
-    return texts !== undefined && this.#scheme.verify(texts, utf8ToText(message), this.#key)
+    return texts !== undefined && this.#scheme.verify(texts, text, this.#key)
   }
 
   /** The certificate of the signer; `undefined` for an invalid signature. */

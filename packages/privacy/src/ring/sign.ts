@@ -34,15 +34,23 @@ export function createRingKey(
 }
 
 /**
- * Signs as the member of a ring to whom the private key belongs. This signature does not hide its signer: see
- * {@link findRingSigner}.
+ * Signs as the member of a ring to whom the private key belongs. Anyone can compute the signer with
+ * {@link findRingSigner}, so this throws `PRIVACY_INVALID_INPUT` without `revealsSigner: true`.
  */
 export function signInRing(
   message: string,
   privateKey: string,
-  { publicKeys, parameters = RING_PARAMETERS }: RingMembers,
+  options: RingMembers & { readonly revealsSigner: true },
   random: RandomSource = systemRandom,
 ): string {
+  const { publicKeys, parameters = RING_PARAMETERS } = options
+  const revealsSigner: unknown = options.revealsSigner
+  if (revealsSigner !== true) {
+    throw new InvalidPrivacyInputError(
+      'ring for a hidden signer',
+      'anyone can compute who has made a ring signature of 2.x; use signLinkable, or accept that with revealsSigner: true',
+    )
+  }
   const numbers = usableNumbers(parameters)
   const secret = readSecret(privateKey)
   const keys = publicKeys.map(readPublicKey)
