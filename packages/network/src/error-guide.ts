@@ -69,6 +69,12 @@ const GUIDE = {
     evidence: '`send` returns `false`, and `onProblem` gets this error at most once a minute.',
     remedy: 'Await `drain` and send the message again, or raise `queueBytesMax`.',
   },
+  NETWORK_NO_LISTENER: {
+    cause: 'A peer without a listener has received more than `queueBytesMax`.',
+    evidence:
+      '`onProblem` gets this error. The messages are kept, and their senders have to wait. After 20 s the connections close.',
+    remedy: 'Call `onMessage`. To discard all messages, pass a function that does nothing.',
+  },
   NETWORK_LISTENER_FAILED: {
     cause: 'A function given to `onMessage`, `onConnection` or `isAllowed` has thrown.',
     evidence: 'Given to `onProblem` at most once a minute, with the thrown error as `cause`.',

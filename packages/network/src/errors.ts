@@ -136,6 +136,20 @@ export class QueueFullError extends NetworkError<
   }
 }
 
+/** A peer has stopped reading, because too many messages wait for a listener. */
+export class NoListenerError extends NetworkError<
+  'NETWORK_NO_LISTENER',
+  { readonly bytesMax: number }
+> {
+  constructor(bytesMax: number) {
+    super(
+      'NETWORK_NO_LISTENER',
+      `more than ${bytesMax} bytes of messages wait for a listener, so this peer reads no further ones; call onMessage`,
+      { details: { bytesMax } },
+    )
+  }
+}
+
 /** A function that the program gave to a peer has thrown `cause`. */
 export class ListenerFailedError extends NetworkError<
   'NETWORK_LISTENER_FAILED',

@@ -91,6 +91,13 @@ export class StreamLink implements SecureLink {
     this.#stream.once('close', () => clearTimeout(force))
   }
 
+  /** Reads nothing until then, so that the peer has to wait. */
+  pauseUntil(end: Promise<void>): void {
+    if (this.#closeReason !== undefined) return
+    this.#stream.pause()
+    void end.then(() => this.#stream.resume())
+  }
+
   abort(): void {
     this.#stream.destroy()
   }

@@ -3,6 +3,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { LinkFailedError } from '@bcos-ts/secure-link/internal'
 import { ConnectionRefusedError, DialFailedError, type NetworkError } from '../errors.ts'
 import { tlsTransport } from '../tls/index.ts'
+import { LinkConnection } from '../tls/transport.ts'
 import type { Connection, ConnectionHandler, Transport } from '../transport.ts'
 import type { Identity } from './identity.ts'
 
@@ -37,6 +38,8 @@ export interface GuardInit {
   readonly listen: string
   readonly isAllowed: (nodeId: NodeId) => boolean
   readonly isConnected: (nodeId: NodeId) => boolean
+  /** A promise while no connection may read. */
+  readonly room: () => Promise<void> | undefined
   readonly onDialled: (address: string, result: DialResult) => void
   readonly onRefused: (error: NetworkError, reason: string) => void
 }
@@ -73,7 +76,8 @@ export function guardedTransport(init: GuardInit): Transport {
     listen: (onConnection) =>
       tls.listen((connection) => {
         if (connection.peer.nodeId === tls.self.nodeId) callsOfItself += 1
-        if (isAllowed(connection.peer.nodeId)) return onConnection(connection)
+        if (isAllowed(connection.peer.nodeId))
+          return onConnection(paced(connection, init.room, 'inbound'))
         connection.close(NOT_ALLOWED)
         refused(connection.remote, `${NOT_ALLOWED} ${connection.peer.nodeId}`)
       }),
@@ -89,7 +93,7 @@ export function guardedTransport(init: GuardInit): Transport {
         fail(address, `${NOT_ALLOWED} ${nodeId}`, true)
       }
       unanswered.add(connection)
-      const { held, hasAnswered } = await firstAnswer(connection)
+      const { held, hasAnswered } = await firstAnswer(paced(connection, init.room, 'outbound'))
       unanswered.delete(connection)
       const isSelf = nodeId === tls.self.nodeId
       if (isSelf && callsOfItself === callsBefore) fail(address, SAME_IDENTITY, true)
@@ -128,26 +132,53 @@ function explain(error: unknown): { readonly reason: string; readonly isRefusal:
   }
 }
 
+/** A connection that stops reading while there is no room. An outbound one still reads the first answer. */
+function paced(
+  connection: Connection,
+  room: GuardInit['room'],
+  direction: 'inbound' | 'outbound',
+): Connection {
+  const pace = (): void => {
+    const end = room()
+    if (end !== undefined && connection instanceof LinkConnection) connection.pauseUntil(end)
+  }
+  return withOpen(connection, (handler) => {
+    connection.open({
+      onData(piece) {
+        handler.onData(piece)
+        pace()
+      },
+      onClose: (reason) => handler.onClose(reason),
+    })
+    if (direction === 'inbound') pace()
+  })
+}
+
+function withOpen(connection: Connection, open: Connection['open']): Connection {
+  return {
+    peer: connection.peer,
+    remote: connection.remote,
+    get pendingBytes() {
+      return connection.pendingBytes
+    },
+    write: (bytes) => connection.write(bytes),
+    close: (reason) => connection.close(reason),
+    open,
+  }
+}
+
 /** Waits for the first data, which a host sends on each connection that it accepts, and keeps them for the next reader. */
 function firstAnswer(connection: Connection): Promise<{ held: Connection; hasAnswered: boolean }> {
   return new Promise((resolve) => {
     const early: ((handler: ConnectionHandler) => void)[] = []
     let reader: ConnectionHandler | undefined
-    const held: Connection = {
-      peer: connection.peer,
-      remote: connection.remote,
-      get pendingBytes() {
-        return connection.pendingBytes
-      },
-      write: (bytes) => connection.write(bytes),
-      close: (reason) => connection.close(reason),
-      // The host announces the connection after `open`, and no message may come before that.
-      open: (handler) =>
-        queueMicrotask(() => {
-          reader = handler
-          for (const event of early.splice(0)) event(handler)
-        }),
-    }
+    // The host announces the connection after `open`, and no message may come before that.
+    const held = withOpen(connection, (handler) =>
+      queueMicrotask(() => {
+        reader = handler
+        for (const event of early.splice(0)) event(handler)
+      }),
+    )
     const cancel = systemTimers.after(ANSWER_MS, () => connection.close('no answer'))
     const keep = (event: (typeof early)[number], hasAnswered: boolean): void => {
       early.push(event)

@@ -12,7 +12,7 @@ export interface PeerInit {
   readonly peers?: readonly string[]
   /** Asked for each new connection with a valid certificate. @default every such peer is allowed */
   readonly isAllowed?: (publicKey: Uint8Array) => boolean
-  /** `send` refuses messages while more than this waits for their receiver. @default 67_108_864 */
+  /** `send` refuses messages while more than this waits for their receiver, and this peer reads none while more waits for a listener. @default 67_108_864 */
   readonly queueBytesMax?: number
   /** Gets failures that no call can throw. Repetitions are limited. @default a warning on stderr */
   readonly onProblem?: (error: NetworkError) => void
@@ -39,7 +39,7 @@ export interface Peer {
   readonly broadcast: (bytes: Uint8Array) => number
   /** Resolves when the queue for this peer is empty. Throws `NETWORK_NOT_CONNECTED` without a connection. */
   readonly drain: (to: Uint8Array) => Promise<void>
-  /** TLS has proven `from`. A message that arrives while there is no listener is dropped. */
+  /** TLS has proven `from`. Messages that arrive while there is no listener wait for the next one. */
   readonly onMessage: (listener: (bytes: Uint8Array, from: Uint8Array) => unknown) => () => void
   readonly onConnection: (
     listener: (publicKey: Uint8Array, isConnected: boolean) => unknown,

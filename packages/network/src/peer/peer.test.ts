@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { setTimeout } from 'node:timers/promises'
 import { concatBytes, equalBytes, systemClock, toHex, utf8 } from '@bcos-ts/common'
 import {
   certificatesFromPem,
@@ -57,6 +58,38 @@ describe.each(['standard', 'guomi'] as const)('peers of the suite %s', (suite) =
     Identity,
   ]
   const stranger = issueIdentity(createAuthority({ suite }))
+
+  it.each(['dials', 'is dialled'])(
+    'keep messages for a late listener that %s, and make the sender wait instead of dropping any',
+    async (role) => {
+      const problems: NetworkError[] = []
+      const late = await startPeer({
+        identity: one,
+        queueBytesMax: 10_000,
+        onProblem: (error) => problems.push(error),
+      })
+      onTestFinished(late.stop)
+      const sender = await start(two)
+      await (role === 'dials'
+        ? late.connect(sender.address, PATIENT)
+        : sender.connect(late.address, PATIENT))
+      await sender.waitFor(late.publicKey, PATIENT)
+      // More than the buffers of the system take.
+      const numbers = Array.from({ length: 250 }, (_, number) => number)
+      for (const number of numbers)
+        expect(sender.send(late.publicKey, new Uint8Array(65_536).fill(number))).toBe(true)
+      const drained = sender.drain(late.publicKey).then(() => 'drained')
+      await expect.poll(() => problems).toMatchObject([failure('NETWORK_NO_LISTENER', /onMessage/)])
+      expect(await Promise.race([drained, setTimeout(500, 'waits')])).toBe('waits')
+
+      const got: unknown[] = []
+      const remove = late.onMessage((bytes) => (got.push(bytes[0]), remove()))
+      await expect.poll(() => got).toEqual([0])
+      late.onMessage((bytes) => got.push(bytes[0]))
+      await drained
+      await expect.poll(() => got).toEqual(numbers)
+    },
+  )
 
   it('exchange messages of any size in order, with the proven sender', async () => {
     const a = await start(JSON.parse(JSON.stringify(one)) as Identity)

@@ -26,6 +26,7 @@ import {
   ListenFailedError,
   ListenerFailedError,
   type NetworkError,
+  NoListenerError,
   NotConnectedError,
   QueueFullError,
 } from '../errors.ts'
@@ -33,6 +34,7 @@ import { FRAME_HEADER_BYTES } from '../frame.ts'
 import { P2pHost } from '../host.ts'
 import { type DialResult, guardedTransport } from './guarded-transport.ts'
 import { checkIdentity, objectArgument } from './identity.ts'
+import { Inbox } from './inbox.ts'
 import type { Peer, PeerInit, WaitOptions } from './init.ts'
 import { signerOf } from './signer.ts'
 
@@ -124,7 +126,7 @@ class RunningPeer {
   readonly host: P2pHost
   readonly #queueBytesMax: number
   readonly #onProblem: (error: NetworkError) => void
-  readonly #messages = new Emitter<{ payload: Uint8Array; from: NodeId }>()
+  readonly #inbox: Inbox
   /** Tells the waiting calls to look again. */
   readonly #changes = new Emitter<void>()
   readonly #dials = new Map<string, LastDial>()
@@ -148,12 +150,16 @@ class RunningPeer {
     functionArgument(isAllowed, 'isAllowed')
     this.#queueBytesMax = integerArgument(queueBytesMax, 'queueBytesMax')
     this.#onProblem = functionArgument(onProblem, 'onProblem')
+    this.#inbox = new Inbox(this.#queueBytesMax, () =>
+      this.#report('no listener', new NoListenerError(this.#queueBytesMax)),
+    )
     const transport = guardedTransport({
       identity,
       listen: textArgument(listen, 'listen'),
       // Only `true` allows: the promise of an async function would allow everybody.
       isAllowed: (nodeId) => this.#call('isAllowed', () => isAllowed(fromHex(nodeId))) === true,
       isConnected: (nodeId) => this.host.isConnected(nodeId),
+      room: () => this.#inbox.room,
       onDialled: (address, result) => this.#onDialled(address, result),
       onRefused: (error, reason) => this.#report(reason, error, this.#refusals),
     })
@@ -173,7 +179,7 @@ class RunningPeer {
         metrics: noMetrics,
       },
     )
-    this.host.register(PROTOCOL_ID, ({ payload }, from) => this.#messages.emit({ payload, from }))
+    this.host.register(PROTOCOL_ID, ({ payload }, from) => this.#inbox.add({ payload, from }))
     this.host.onConnection(() => this.#changes.emit())
   }
 
@@ -203,7 +209,7 @@ class RunningPeer {
     functionArgument(listener, 'listener')
     // Messages come in runs from one sender, and a copy of its key is cheaper than reading the digits again.
     let sender = { nodeId: '', publicKey: EMPTY_BYTES }
-    return this.#messages.on(({ payload, from }) => {
+    return this.#inbox.listen(({ payload, from }) => {
       if (from !== sender.nodeId) sender = { nodeId: from, publicKey: fromHex(from) }
       this.#call('onMessage', () => listener(payload, sender.publicKey.slice()))
     })
@@ -269,6 +275,7 @@ class RunningPeer {
 
   async stop(): Promise<void> {
     this.#isStopped = true
+    this.#inbox.clear()
     await this.host.stop()
     this.#changes.emit()
   }

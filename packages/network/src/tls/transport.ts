@@ -5,6 +5,7 @@ import {
   type LinkFailedError,
   type RenewableLinks,
   secureLinks,
+  StreamLink,
 } from '@bcos-ts/secure-link/internal'
 import { formatEndpoint, parseEndpoint } from '../endpoint.ts'
 import { DialFailedError, InvalidCertificateError, ListenFailedError } from '../errors.ts'
@@ -127,7 +128,7 @@ function reasonOf(error: unknown): string {
     : messageOf(error)
 }
 
-class LinkConnection implements Connection {
+export class LinkConnection implements Connection {
   readonly peer: PeerIdentity
   readonly remote: string
   readonly #link: SecureLink
@@ -146,6 +147,11 @@ class LinkConnection implements Connection {
 
   open(handler: ConnectionHandler): void {
     this.#link.open(handler)
+  }
+
+  /** Reads nothing until then. */
+  pauseUntil(end: Promise<void>): void {
+    if (this.#link instanceof StreamLink) this.#link.pauseUntil(end)
   }
 
   write(bytes: Uint8Array): void {
