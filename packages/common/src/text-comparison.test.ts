@@ -7,13 +7,13 @@ const ORDERS = ['gt', 'ge', 'lt', 'le'] as const
 const met = (stored: string, value: string): string =>
   ORDERS.filter((operation) => meetsComparison(stored, { operation, value })).join()
 
-it('orders decimals as their numbers', () => {
+it('orders decimals as their numbers', async () => {
   const cents = fc.integer({ min: -20_000, max: 20_000 })
   const property = fc.property(cents, cents, (a, b) => {
     const expected = a === b ? 'ge,le' : a > b ? 'gt,ge' : 'lt,le'
     expect(met((a / 100).toFixed(2), String(b / 100))).toBe(expected)
   })
-  fc.assert(property, { numRuns: 2000 })
+  await fc.assert(property, { numRuns: 2000 })
 })
 
 it.each(['100', '0100', '+100', '100.', '100.00', ' 100 ', '1e2', '.1E+3', '１００．０'])(

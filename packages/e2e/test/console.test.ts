@@ -203,7 +203,7 @@ select * from t_fruit where name = nuts
       'insert into t_traps values (a, y, 12)',
       'delete from t_traps where k = a and type_ = x',
       'delete from t_traps where k = a and price > 5',
-      'select price from t_traps where k = a',
+      'select price from t_traps where k = a and price > 5',
     ]
     const { out, err } = await run(['--url', url, '--keep-going'], script.join('\n'))
     expect(err.trimEnd().split('\n')).toEqual([

@@ -86,10 +86,9 @@ export function verifyMessage(
   options: VerifyMessageOptions &
     ({ readonly trustedSigners: object } | { readonly trustedAuthorities: object }),
 ): VerifiedMessage {
-  const { pinned, authorities, atMs, checksContentType } = trustOf(options)
+  const { pinned, authorities, atMs, checksContentType, extendedKeyUsages } = trustOf(options)
   const { verifiers = ecVerifiers, engines = portablePkcs7Engines } = options
   const { userId } = options
-  const extendedKeyUsages = options.extendedKeyUsages ?? USAGES_OF_MESSAGES
   const known = certificatesArgument(options.intermediates ?? [], 'intermediates')
   const data = readSignedData(message)
   const content = contentOf(data.content, options.content)
@@ -157,7 +156,8 @@ function trustOf(options: VerifyMessageOptions = {}) {
     throw new InvalidArgumentError('atMs', 'must be a number of milliseconds')
   const { checksContentType = true } = options
   assertChoice(checksContentType, 'checksContentType', [true, false])
-  return { pinned, authorities, atMs, checksContentType }
+  const extendedKeyUsages = options.extendedKeyUsages ?? USAGES_OF_MESSAGES
+  return { pinned, authorities, atMs, checksContentType, extendedKeyUsages }
 }
 
 function refusal({ subject }: Certificate, problem: string): MessageSignatureError {
