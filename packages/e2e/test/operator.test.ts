@@ -51,8 +51,10 @@ it('takes the names of groups while the agent is stopped', async () => {
   expect((await bank.run('export', 'alliance', '-g', 'loans', '-t', 'x')).err).toContain(
     'Trade (2)',
   )
-  await bank.do('token', 'create', 'alliance', 'shop', '--groups', '1,trade')
-  expect(await bank.do('token', 'list', 'alliance')).toContain('1,2')
+  expect((await bank.run('token', 'create', 'alliance', 'shop')).err).toContain(
+    'bcos-ts close-ports alliance',
+  )
+  expect(await bank.do('token', 'list', 'alliance')).toContain('There are no tokens.')
 })
 
 it('reports an outage to the service, and no empty alliance, while the agent waits for its node', async () => {
@@ -68,6 +70,8 @@ it('serves only its own commands after close-ports', async () => {
   await until('node and agent run', isUp)
   // The agent has started before its node, and knows names only when it has read the log.
   await eventually(() => serviceInitOf(folder)!.host.groups())
+  await bank.do('token', 'create', 'alliance', 'shop', '--groups', '1,trade')
+  expect(await bank.do('token', 'list', 'alliance')).toContain('1,2')
   expect((await fetch(`${url}/metrics`)).status).toBe(401)
   expect(await bank.ask('getBlockNumber', 2)).toBeUndefined()
   expect(await bank.do('console', '--url', url, '-c', 'switch trade')).toContain('group 2')

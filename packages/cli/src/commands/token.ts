@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { readNodeFolder } from '@bcos-ts/node/internal'
-import { resolveGroup } from '@bcos-ts/provision/internal/organisation'
+import { isOrganisation, resolveGroup } from '@bcos-ts/provision/internal/organisation'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   lintRights,
@@ -11,7 +11,7 @@ import {
   type TokenEntry,
   TokenFolder,
 } from '@bcos-ts/rpc/internal'
-import { tableOf, type Terminal, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell/internal'
+import { tableOf, UsageError, utcTime, wholeNumber } from '@bcos-ts/shell/internal'
 import { organisationOf } from '../organisation-of.ts'
 import type { CommandContext } from './context.ts'
 
@@ -44,7 +44,8 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     .action(async (folder: string, name: string, options: CreateOptions) => {
       const groups = await numbersOf(folder, options.groups)
       const entry = { name, ...rightsOf({ ...options, groups }, clock.nowMs()) }
-      terminal.print(tokensIn(folder, terminal).create(entry))
+      assertHasRules(folder)
+      terminal.print(tokensIn(folder).create(entry))
       for (const warning of lintRights(entry)) terminal.say(`warning: ${warning}`)
     })
   token
@@ -52,7 +53,7 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     .description('show the tokens and their rights')
     .argument(...FOLDER)
     .action((folder: string) => {
-      const entries = tokensIn(folder, terminal).list()
+      const entries = tokensIn(folder).list()
       const rows = entries.map((entry) => rowOf(entry, clock.nowMs()))
       const head = ['name', 'methods', 'groups', 'rate', 'expires']
       terminal.print(rows.length === 0 ? 'There are no tokens.' : tableOf(terminal, head, rows))
@@ -63,7 +64,7 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     .argument(...FOLDER)
     .argument('<name>', 'name of the token')
     .action((folder: string, name: string) => {
-      tokensIn(folder, terminal).revoke(name)
+      tokensIn(folder).revoke(name)
       terminal.print(`${name} is revoked.`)
     })
 }
@@ -76,14 +77,20 @@ async function numbersOf(place: string, list: string): Promise<string> {
   return (await Promise.all(items.map((item) => resolveGroup(folder, item, '--groups')))).join(',')
 }
 
-function tokensIn(place: string, terminal: Terminal): TokenFolder {
-  const { folder, config } = readNodeFolder(join(nodeFolderOf(place), 'config.ini'))
-  if (config.rpc.access === undefined) {
-    terminal.say(
-      `warning: this node serves every client and ignores tokens, except for documents; set rpc.anonymous_methods in ${config.file} and start it again`,
-    )
-  }
-  return new TokenFolder(folder)
+const nodeIn = (place: string) => readNodeFolder(join(nodeFolderOf(place), 'config.ini'))
+const tokensIn = (place: string): TokenFolder => new TokenFolder(nodeIn(place).folder)
+
+/** Throws `CLI_USAGE` for a node on which the holder of a token would get more by leaving it out. */
+function assertHasRules(place: string): void {
+  const { rpc, file } = nodeIn(place).config
+  if (rpc.access !== undefined) return
+  const remedy = isOrganisation(place)
+    ? `Run "bcos-ts close-ports ${place}"`
+    : `Set anonymous_methods=none in [rpc] of ${file}`
+  throw new UsageError(
+    place,
+    `this node serves every client without a login, so a token would limit nobody. ${remedy}, and restart the node`,
+  )
 }
 
 function rightsOf(options: CreateOptions, nowMs: number): Omit<TokenEntry, 'name'> {

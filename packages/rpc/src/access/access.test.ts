@@ -160,6 +160,20 @@ it.each([undefined, { anonymous: { methods: ['all', 'documents'] } }])(
   },
 )
 
+it('enforces a token also on a port without rules, and refuses it after its end', async () => {
+  const { ask, dial, tokens, clock } = await serve(undefined)
+  const reader = bearer(tokens.create({ name: 'reader', methods: ['read'] }))
+  const expires = new Date(clock.ms + 1000).toISOString()
+  const brief = bearer(tokens.create({ name: 'brief', methods: ['read'], expires }))
+  expect(await ask(reader, [HEIGHT, ['getPeers', 1]])).toEqual([OK, DENIED])
+  const { end } = await dial('/', reader)
+  tokens.revoke('reader')
+  clock.ms += 1000
+  expect([await ask(reader), await ask(brief)]).toEqual([[REFUSED], [REFUSED]])
+  expect(await end).toContain('revoked')
+  expect([await ask({}), await ask(bearer('for-a-proxy'))]).toEqual([[OK], [OK]])
+})
+
 it('does not show the pool to readers, or another group at a mistyped path', async () => {
   const { ask } = await serve({ anonymous: { methods: ['read'] } })
   const calls = [['eth_newPendingTransactionFilter'], ['eth_subscribe', 'newPendingTransactions']]

@@ -20,8 +20,8 @@ import { Grant, type GrantRates, type Holder } from './grant.ts'
 import { JwtIssuer, type JwtSettings } from './jwt.ts'
 import { Rates } from './rates.ts'
 import { EXPIRED, Refusal, TOO_MUCH } from './refusal.ts'
-import { type Rights, setOf } from './rights.ts'
-import { type TokenEntry, TokenFolder } from './token-folder.ts'
+import type { Rights } from './rights.ts'
+import { TOKEN_START, type TokenEntry, TokenFolder } from './token-folder.ts'
 
 /** The rights of clients without a token, and of those with a JWT. */
 export interface AccessRules {
@@ -33,7 +33,7 @@ export interface AccessRules {
 export interface GateInit {
   /** With the folder of the node, which has its tokens. @default every client may call every method */
   readonly access?: (AccessRules & { readonly folder: string }) | undefined
-  /** The folder of the node. Without `access`, its tokens matter only for documents. */
+  /** The folder of the node, whose tokens are enforced also without `access`. */
   readonly tokenFolder?: string | undefined
   /** Addresses or ranges of the proxies whose `X-Forwarded-For` or `Forwarded` is believed. @default none */
   readonly trustedProxies?: readonly string[] | undefined
@@ -135,18 +135,14 @@ export class Gate {
       : ': send what is in local.token, in the folder of the node, as "Authorization: Bearer …"'
   }
 
-  /** Without rules of access, only a token for documents counts. */
-  #ofOpenPort(client: string, token: string | undefined): Visitor {
+  /** Without rules of access, a client needs no token. One of this node still has only its rights, and can end. */
+  #ofOpenPort(client: string, token: string | undefined): Visitor | Refusal {
     if (token === undefined) return { client }
     if (isSame(token, this.#init.localToken)) return { client, hasToken: true }
+    // Another token is that for management, or is meant for a proxy.
+    if (!token.startsWith(TOKEN_START)) return { client }
     const holder = this.#ofToken(token)
-    if (
-      holder instanceof Refusal ||
-      !holder.methods.some((one) => (setOf(one) ?? one) === 'documents')
-    )
-      return { client }
-    const visitor = this.#visitorOf(holder)
-    return visitor instanceof Refusal ? { client } : visitor
+    return holder instanceof Refusal ? holder : this.#visitorOf(holder)
   }
 
   #visitorOf(holder: Holder): Visitor | Refusal {

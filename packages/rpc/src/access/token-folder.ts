@@ -10,6 +10,8 @@ import { createFile, makeFolder, removeFile, syncFile } from '@bcos-ts/common/in
 import { AccessFileError } from '../errors.ts'
 import type { Rights } from './rights.ts'
 
+/** How every token of a node begins. */
+export const TOKEN_START = 'bcos_'
 const NAME = /^[a-z\d][a-z\d-]{0,39}$/
 const TOKEN = /^bcos_([a-z\d-]{1,40})_[\da-f]{64}$/
 
@@ -35,7 +37,7 @@ export class TokenFolder {
 
   /** Returns the token. Only its hash is stored. */
   create({ name, ...rights }: TokenEntry): string {
-    const token = `bcos_${name}_${randomBytes(32).toString('hex')}`
+    const token = `${TOKEN_START}${name}_${randomBytes(32).toString('hex')}`
     const text = `${JSON.stringify({ ...rights, sha256: hashOf(token) }, null, 2)}\n`
     this.#with(name, (file) => {
       // The node may run as another user, and a hash is no secret.
