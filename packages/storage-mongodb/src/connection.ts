@@ -20,6 +20,7 @@ export interface Connection {
   readonly db: Driver.Db
   /** For messages; without the password. */
   readonly name: string
+  readonly address: DatabaseAddress
 }
 
 const OPTIONS = {
@@ -64,7 +65,7 @@ export async function createConnection(address: DatabaseAddress): Promise<Connec
       ...(username !== '' && { auth: { username, password }, authSource }),
       ...(tls !== undefined && { tls: true, ...tls }),
     })
-    return { driver, client, db: client.db(database), name }
+    return { driver, client, db: client.db(database), name, address }
   } catch (error) {
     throw new StorageOpenError(name, reasonOf(error))
   }

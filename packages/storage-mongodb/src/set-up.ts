@@ -1,4 +1,5 @@
 import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { assertTlsIsChosen } from '@bcos-ts/storage-crud/internal/server'
 import { codeOf, type Connection } from './connection.ts'
 import { ROWS } from './documents.ts'
 import { assertKnownFormat, FORMAT, NODE, type State } from './state.ts'
@@ -19,9 +20,12 @@ export async function assertUsable({
   client,
   db,
   name,
+  address,
 }: Connection): Promise<{ readonly isSharded: boolean }> {
   await client.connect()
-  const { msg, setName, maxWireVersion } = await db.command({ hello: 1 })
+  const { msg, setName, maxWireVersion, hosts = [] } = await db.command({ hello: 1 })
+  // The driver follows a replica set to the members that the settings do not list.
+  assertTlsIsChosen('mongodb', { ...address, host: hosts.join(',') })
   if (maxWireVersion < WIRE_VERSION_MIN) {
     throw new StorageOpenError(name, 'its server is too old; use MongoDB 6.0 or later')
   }

@@ -31,7 +31,6 @@ import { planWrites, type Write, type WritePlan } from './write-plan.ts'
 
 /** Waiting for a read blocks the node, so it is short. */
 const READ_RETRY_FOR_MS = 4000
-const LOOPBACK = /^(?:localhost|::1|127(?:\.\d+){3})$/
 const NAMES_LOGGED = 20
 
 /** The data of one group in a database, and the right to write to it. */
@@ -150,16 +149,13 @@ export class Database implements ServerDatabase<ScanPosition> {
 
   /** Returns the last block, -1 for an empty database. */
   async open(): Promise<DatabaseHead> {
-    const { startTimeoutMs, system, address } = this.#data
+    const { startTimeoutMs } = this.#data
     const traits = await this.#persistently(
       () => this.#writer.use((connection) => this.#dialect.inspect(connection)),
       startTimeoutMs,
     )
     const { warnings, statementBytesMax, foldsTableNames } = traits
     for (const warning of warnings) this.#events.log('warn', warning)
-    if (system === 'mysql' && address.tls === undefined && !LOOPBACK.test(address.host)) {
-      this.#events.log('warn', UNENCRYPTED, { database: this.#name })
-    }
     const tables = new KnownTables(this.#dialect, {
       statementBytesMax,
       foldsNames: foldsTableNames,
@@ -416,5 +412,3 @@ const TROUBLE = 'The database does not answer or refuses a write; trying again'
 const TROUBLE_IS_OVER = 'The database answers again'
 const HIDDEN_ROWS =
   'Queries with SQL do not see all rows of a table, because the server cannot have them in its columns'
-const UNENCRYPTED =
-  'The connection to the database is not encrypted: whoever can change its traffic can get the password; set db_tls'

@@ -40,3 +40,10 @@ it('takes no key to a server of another kind', () => {
     file('type=postgres', 'db_username=prepared'),
   )
 })
+
+it('does not take the choice of an unencrypted connection to another host', () => {
+  const choice = { type: 'mysql', keys: { db_ip: 'other' } }
+  expect(withStorage(file('type=mysql', 'db_tls=false'), 'mysql', choice)).toBe(
+    file('type=mysql', 'db_ip=other'),
+  )
+})

@@ -26,6 +26,8 @@ export function withStorage(
     const [, key = '', value] = /^\s*(db_\w+)\s*=\s*(\S*)/.exec(line) ?? []
     if (key === '') return false
     if (system !== undefined && system !== type) return true
+    // The consent to an unencrypted connection was given for the former host.
+    if (key === 'db_tls' && 'db_ip' in keys && !TLS.test(line)) return true
     // New files have the port of MySQL.
     if (system === undefined && key === 'db_port' && value === '3306') return true
     return hasPassword && key.startsWith('db_passwd')

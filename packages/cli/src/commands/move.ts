@@ -33,7 +33,8 @@ const KEY_OPTIONS: Readonly<Record<string, string>> = {
   '--db-passwd-file <file>': 'file with the password',
   '--db-passwd-env <name>': 'environment variable with the password',
   '--db-auth-source <name>': 'MongoDB: the database that has the user',
-  '--db-tls <boolean>': 'true: encrypt the connection, and verify the server',
+  '--db-tls <boolean>':
+    'for another host; true: encrypt and verify the connection, false: send all unencrypted',
   '--db-ca <file>': 'authority of the certificate of the server',
   '--db-cert <file>': 'client certificate',
   '--db-key <file>': 'its private key',

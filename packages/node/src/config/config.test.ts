@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import { settingsText } from '@bcos-ts/protocol/internal/templates'
+import { readCredentials } from '@bcos-ts/storage-crud/internal/server'
 import { describe, expect, it } from 'vitest'
 import { parseGroupConfig } from './group-config.ts'
 import { parseNodeConfig } from './node-config.ts'
@@ -148,6 +149,24 @@ describe('the secrets of a database', () => {
       tls: { caFile: '/conf/a', certFile: '/conf/c', keyFile: '/k' },
     })
   })
+
+  /** Opens no connection. */
+  const tlsOf = (lines: string) =>
+    readCredentials('mysql', { ...databaseOf(lines).storage.database!, database: 'n' }).tls
+
+  it.each(['10.0.0.5', 'db.example', '127.0.0.1.example', '127.0.0.1, 10.0.0.5:27018', 'fd00::1'])(
+    'go to %s only with TLS, or with db_tls=false',
+    (host) => {
+      expect(() => tlsOf(`db_ip=${host}`)).toThrow(/another host.*db_tls=true.*db_tls=false/)
+      expect(tlsOf(`db_ip=${host}\ndb_tls=true`)).toEqual({})
+      expect(tlsOf(`db_ip=${host}\ndb_tls=false`)).toBeUndefined()
+    },
+  )
+
+  it.each(['', 'localhost', '127.0.0.2:27018, [::1]:27019', '::1', '/run/postgresql'])(
+    'need no TLS for %j on this machine',
+    (host) => expect(tlsOf(`db_ip=${host}`)).toBeUndefined(),
+  )
 
   it.each(['db_passwd=secret\ndb_passwd_env=P', 'db_cert=c', 'db_tls=false\ndb_ca=a'])(
     'are refused as %j',

@@ -123,6 +123,7 @@ function readSecrets(
   return {
     ...(passwordFile !== undefined && { passwordFile }),
     ...(passwordVariable !== undefined && { passwordVariable }),
+    ...(!hasTls && given('db_tls').length > 0 && { tls: false }),
     ...(hasTls && {
       tls: { caFile: fileOf('db_ca'), certFile: fileOf('db_cert'), keyFile: fileOf('db_key') },
     }),

@@ -107,7 +107,7 @@ function databasesOf(folder: string): TwinFile & { readonly outside: readonly st
         `twins share their databases, and group ${id} is inside the node; stop it, and run "bcos-ts move ${folder} --group ${id} --to …"`,
       )
     }
-    const { caFile, certFile, keyFile } = database.tls ?? {}
+    const { caFile, certFile, keyFile } = database.tls || {}
     return [database.passwordFile, caFile, certFile, keyFile, archive].flatMap((file) => file ?? [])
   })
   return {

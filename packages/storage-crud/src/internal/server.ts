@@ -3,7 +3,7 @@
  * @module
  */
 export * from '../server/index.ts'
-export { databaseNameOf } from '../server/address.ts'
+export { assertTlsIsChosen, databaseNameOf } from '../server/address.ts'
 export type { ThreadData } from '../server/messages.ts'
 export { persistently, reasonOf } from '../server/retry.ts'
 export { serveDatabase } from '../server/serve-database.ts'

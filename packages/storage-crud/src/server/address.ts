@@ -24,8 +24,8 @@ export interface DatabaseAddress {
   readonly passwordFile?: string | undefined
   /** Replaces `password` with the value of this environment variable. */
   readonly passwordVariable?: string | undefined
-  /** @default no encryption */
-  readonly tls?: DatabaseTls | undefined
+  /** Required for a server on another host. `false` sends the password and the data unencrypted. */
+  readonly tls?: DatabaseTls | false | undefined
   /** MongoDB: the database that contains the user. @default 'admin' */
   readonly authSource?: string | undefined
 }
@@ -48,6 +48,22 @@ export interface Credentials {
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | undefined
 }
 
+const NEEDS_TLS =
+  'its server is on another host, and the connection would not be encrypted. Set db_tls=true, with db_ca for a private authority; or set db_tls=false to send the password and the data unencrypted'
+const LOOPBACK = /^(?:(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?|::1)$/i
+
+/** Whether `host` is the folder of a socket, or lists only loopback addresses. */
+function isOnThisMachine(host: string): boolean {
+  if (host.startsWith('/')) return true
+  return host.split(/[\s,;]+/).every((one) => one === '' || LOOPBACK.test(one))
+}
+
+/** Throws `STORAGE_OPEN_FAILED` for a server on another host, unless the address has `tls`. */
+export function assertTlsIsChosen(system: string, address: DatabaseAddress): void {
+  if (address.tls === undefined && !isOnThisMachine(address.host))
+    throw new StorageOpenError(databaseNameOf(system, address), NEEDS_TLS)
+}
+
 /** Only the members of an address, which another thread can receive. */
 export function addressIn(init: DatabaseAddress): DatabaseAddress {
   const { host, port, user, password, database, passwordFile, passwordVariable, tls, authSource } =
@@ -68,6 +84,7 @@ export function databaseNameOf(system: string, { host, port, database }: Databas
 export function readCredentials(system: string, address: DatabaseAddress): Credentials {
   const { passwordFile, passwordVariable, tls } = address
   const refusal = (reason: string) => new StorageOpenError(databaseNameOf(system, address), reason)
+  assertTlsIsChosen(system, address)
   const read = (what: string, file: string): string => {
     try {
       return textOfSettings(readFileSync(file))
@@ -92,9 +109,10 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
     // The name may be the password itself.
     throw refusal('the environment variable for its password (db_passwd_env) is not set')
   }
+  if (tls === undefined || tls === false) return { password, tls: undefined }
   return {
     password,
-    tls: tls && {
+    tls: {
       ...(tls.caFile !== undefined && { ca: pem('authority file', tls.caFile) }),
       ...(tls.certFile !== undefined && { cert: pem('client certificate', tls.certFile) }),
       ...(tls.keyFile !== undefined && { key: pem('client key', tls.keyFile) }),
