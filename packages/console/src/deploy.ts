@@ -21,7 +21,7 @@ export interface DeployedContract {
   readonly libraries: ReadonlyMap<string, string>
 }
 
-/** The name and the ABI are published by default. */
+/** `--publish` publishes the name and the ABI, and `--source` the source too. Without an option, nothing is published. */
 export type PublishOption = string | undefined
 
 /** The source of a contract, if the option asks for it. Throws `CONSOLE_STATE`. */
@@ -132,7 +132,7 @@ async function send(
   const group = await session.chainGroup()
   const { name, abi, errors = [] } = compiled
   const known = [...abi, ...errors]
-  const published = option !== '--private' && {
+  const published = option !== undefined && {
     extraData: publishedData({ name, source: sourceFor(compiled, option) }, known),
   }
   const { contractAddress: address, transactionHash } = await client.send(

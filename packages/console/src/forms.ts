@@ -99,7 +99,7 @@ const FORMS: Readonly<Record<ParameterKind, Form>> = {
   configKey: ANYTHING,
   command: ANYTHING,
   file: { ...ANYTHING, read: (text) => ANYTHING.read(text)?.replace(/^~(?=[/\\])/, homedir) },
-  publish: matching('--source or --private', /^--(?:source|private)$/),
+  publish: matching('--publish or --source', /^--(?:publish|source)$/),
 }
 
 export function formOf(kind: ParameterKind): Form {

@@ -32,7 +32,7 @@ export type ParameterKind =
   | 'configKey'
   | 'command'
   | 'file'
-  /** `--source` or `--private`. */
+  /** `--publish` or `--source`. */
   | 'publish'
 
 export interface Parameter {

@@ -249,7 +249,7 @@ it(
     mkdirSync(join(folder, 'own'))
     writeFileSync(join(folder, 'own', 'Till.sol'), source)
     const [open, hidden] = (
-      await data('deploy --source own/Till.sol 7', 'deploy --private own/Till.sol 8')
+      await data('deploy --source own/Till.sol 7', 'deploy own/Till.sol 8')
     ).map(recordOf)
     const [address, other] = [
       String(open?.['contractAddress']),
@@ -280,6 +280,8 @@ it(
       /Return values: \["7"\][^]*original ones[^]*ran that of this source[^]*\(the deployer\)[^]*Till\.sol:Sums/,
     )
     expect(read.out).not.toContain(other)
+    await data('deploy --publish Shapes')
+    expect((await member('listContracts')).out).toMatch(/Shapes.*false/)
     const [hash] = /0x[0-9a-f]{64}/.exec(read.out) ?? []
     const checked = await member(
       `decodeTransaction ${hash}`,

@@ -13,7 +13,7 @@ import { accepted, resultOutput } from '../native.ts'
 import { fields, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { abiOf, ARGUMENTS, CONTRACT, FUNCTION, nameOf, PUBLISH } from './contracts.ts'
+import { abiOf, ARGUMENTS, CONTRACT, FUNCTION, nameOf, SOURCE } from './contracts.ts'
 import { CONTRACT_ADDRESS } from './shared.ts'
 
 const VERSION: Parameter = {
@@ -57,7 +57,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
     theme: 'contracts',
     summary: 'compile and deploy a contract, and register its name (CNS)',
     parameters: [
-      PUBLISH,
+      SOURCE,
       CONTRACT,
       VERSION,
       { ...ARGUMENTS, help: `${ARGUMENTS.help}, for the constructor` },
@@ -67,7 +67,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
       const compiled = await session.findContract(args.get('contract'))
       const { name, abi } = compiled
       const version = args.get('version')
-      const option = args.optional(PUBLISH.name)
+      const option = args.optional(SOURCE.name)
       const registry = await cns(session)
       const [taken] = await registry.selectByNameAndVersion(name, version)
       if (taken !== undefined) {

@@ -34,12 +34,14 @@ export const CALLABLE: Parameter = {
   help: 'address of the contract, or latest for the newest deployment by this console',
   isContainedIn: isOtherChain,
 }
-export const PUBLISH: Parameter = {
-  name: '--source|--private',
+const PUBLISH: Parameter = {
+  name: '--publish|--source',
   kind: 'publish',
-  help: 'all members can read the name and the ABI; --source publishes the source too, --private nothing',
+  help: '--publish shows the name and the ABI to all members, for ever; --source the source too',
   isOptional: true,
 }
+/** For a command whose purpose is to publish the name and the ABI. */
+export const SOURCE: Parameter = { ...PUBLISH, name: '--source', help: 'publishes the source too' }
 export const FUNCTION: Parameter = {
   name: 'function',
   kind: 'function',

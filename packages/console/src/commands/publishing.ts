@@ -22,7 +22,7 @@ import { fields, type Json, message, type Output, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 import { serveVerifier } from '../verifier-server.ts'
-import { CONTRACT, PUBLISH } from './contracts.ts'
+import { CONTRACT, SOURCE } from './contracts.ts'
 import { CONTRACT_ADDRESS } from './shared.ts'
 
 type Field = readonly [name: string, value: Json]
@@ -33,7 +33,6 @@ const BUILD_INFO: Parameter = {
   help: 'a file in build-info of Hardhat or Foundry, which contains the source and its settings',
   isOptional: true,
 }
-const SOURCE: Parameter = { ...PUBLISH, name: '--source', help: 'publishes the source too' }
 const PORT_MAX = 65_535
 const LISTED_MAX = 1000
 
@@ -76,8 +75,6 @@ async function ownContract(
 
 async function register(session: Session, args: Arguments): Promise<Output> {
   const [option, file] = [args.optional(SOURCE.name), args.optional(BUILD_INFO.name)]
-  if (option === '--private')
-    throw new ArgumentError('registerContract', SOURCE.name, 'a registration is never private')
   const own = await ownContract(session, args.get('contract'), file)
   const source = sourceFor(own, option)
   const { registration, request } = await readPublishedContract(
