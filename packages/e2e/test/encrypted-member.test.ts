@@ -246,7 +246,6 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
       await site.type(
         `add-node alliance --standby --no-start --ports ${site.alliance.portsOf(2).join()}`,
       )
-      await site.type(site.encrypt.replace('alliance', 'alliance-2'))
       expect(findSecrets(join(site.bank.folder, 'alliance-2'), [])).toEqual([])
     })
 

@@ -98,7 +98,8 @@ export async function renewCipher(configFile: string): Promise<void> {
   writeSecurity(configFile, { cipher_data_key: cipher })
 }
 
-async function enableEncryption(init: EncryptNodeInit): Promise<DataEncryption> {
+/** Gives a node a data key, unless it has one. It reads only `config.ini`. Throws `NODE_KEY_MANAGER`. */
+export async function enableEncryption(init: EncryptNodeInit): Promise<DataEncryption> {
   const { configFile, suite, random, keyManager } = init
   const { encryption } = parseNodeConfig(readText(configFile), configFile)
   if (encryption !== undefined) {
@@ -140,10 +141,11 @@ export function writeSecurity(configFile: string, values: Readonly<Record<string
   editFile(file, edit)
 }
 
-/** The files that C++ nodes encrypt too (protocol/key-files §2). */
+/** Encrypts every private key of the node, in the format of protocol/key-files §2. */
 function encryptKeys({ folder, config }: NodeFiles, { files }: DataEncryption): void {
   const certificates = resolve(folder, config.certificates.path)
-  const names = [config.certificates.key, ...(config.chain.isGuomi ? ['origin_cert/node.key'] : [])]
+  const { key, encryptionKey = 'gmennode.key' } = config.certificates
+  const names = [key, encryptionKey, 'origin_cert/node.key', 'channel_cert/node.key']
   for (const file of [
     ...names.map((name) => join(certificates, name)),
     ...ownTlsKey(folder, config),

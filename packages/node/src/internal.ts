@@ -11,7 +11,12 @@ export { writePeers } from './save-peers.ts'
 export { portAccess } from './port-access.ts'
 export { passFirstNodeId } from './parts/first-node-id.ts'
 export { documentPlaceOf } from './groups/document-place.ts'
-export { encryptNewKeys, planNodeEncryption, writeSecurity } from './encrypt-node.ts'
+export {
+  enableEncryption,
+  encryptNewKeys,
+  planNodeEncryption,
+  writeSecurity,
+} from './encrypt-node.ts'
 export { readableKey } from './unlock-files.ts'
 export { isAssignedAway } from './node-folder.ts'
 export { votedFunctions } from './chain-crypto.ts'

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync, globSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
@@ -166,11 +166,18 @@ describe.each([standardSuite, guomiSuite])('with an encrypted node of the suite 
       expect.stringMatching(/^[0-9a-f]+$/),
       [],
     ])
+    const plainKeys = [before, stored].flatMap(({ folder }) =>
+      globSync('**/*.key', { cwd: folder }).filter((file) =>
+        readFileSync(join(folder, file), 'utf8').includes('PRIVATE KEY'),
+      ),
+    )
+    expect(plainKeys).toEqual([])
+    await unlockFiles(readNodeFiles(before.config.file), suite)
     const { files } = await unlockFiles(stored, suite)
     expect(toHex(privateKeyFromPem(files.node.key).publicKey)).toBe(nodeId)
   })
 
-  it('certificates are renewed without the key manager, and a further node names the missing step', async () => {
+  it('certificates are renewed without the key manager, and no plain node is added', async () => {
     const { manager, before } = await encrypted()
     await manager.stop()
     await renewCertificates({ folder: at(NODE0), from: at(), days: 10 })
@@ -178,10 +185,6 @@ describe.each([standardSuite, guomiSuite])('with an encrypted node of the suite 
     const [renewed] = certificatesFromPem(readNodeFiles(at(`${NODE0}/config.ini`)).node.certificate)
     expect(renewed.key).toEqual(old.key)
     expect(renewed.notAfterMs).toBeLessThan(old.notAfterMs)
-    const { config, steps } = await add()
-    expect([config.encryption, steps]).toEqual([
-      undefined,
-      [expect.stringContaining('bcos-ts encrypt')],
-    ])
+    await expect(add()).rejects.toMatchObject({ code: 'NODE_KEY_MANAGER' })
   })
 })

@@ -11,7 +11,6 @@ import {
 } from '@bcos-ts/provision/internal'
 import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
 import { UsageError } from '@bcos-ts/shell/internal'
-import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
@@ -127,7 +126,7 @@ async function addToMember(
 ): Promise<void> {
   const command = [process.execPath, MAIN_FILE]
   const onProgress = (text: string): void => terminal.status(text)
-  const { folder, nodeId, settings, isStarted } = await addFurtherNode(request, {
+  const { folder, nodeId, settings, isStarted, keyManager } = await addFurtherNode(request, {
     command,
     clock,
     onProgress,
@@ -135,9 +134,9 @@ async function addToMember(
   const { host, ports } = settings
   terminal.clearStatus()
   terminal.print(`Made ${folder}, node id ${nodeId}`)
-  if (memberKeyId(request.folder) !== undefined)
-    terminal.say(
-      `Unlike the first node, it is not encrypted. Stop it, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT" on its machine.`,
+  if (keyManager !== undefined)
+    terminal.print(
+      `It is encrypted with a data key of its own. Its machine must reach the key manager at ${keyManager}, which ${filesOf(folder).config} names.`,
     )
   if (!isStarted)
     terminal.print(

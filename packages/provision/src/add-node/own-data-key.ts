@@ -1,5 +1,5 @@
 import { createDataEncryption, requestCipher, requestDataKey } from '@bcos-ts/chain-data/internal'
-import { isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { systemRandom, toHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { endpointText } from '../build-chain/node-ini.ts'
@@ -9,9 +9,6 @@ import { type Draft, setKeys } from './own-settings.ts'
 
 const DATA_KEY_BYTES = 32
 
-/** The key files to encrypt. They are the same ones that C++ nodes encrypt (protocol/key-files §2). */
-const ENCRYPTED: ReadonlySet<string> = new Set(['node.key', 'gmnode.key', 'origin_cert/node.key'])
-
 interface NodeSecrets {
   /** Text of `config.ini`. */
   readonly config: string
@@ -20,8 +17,8 @@ interface NodeSecrets {
 }
 
 /**
- * If the model node is encrypted, encrypts the new node's keys with a new data key before they reach the disk. If the
- * key manager is unreachable, returns them unencrypted, and adds a step for the operator to `draft`.
+ * If the model node is encrypted, encrypts the new node's keys with a new data key before they reach the disk.
+ * Throws `NODE_KEY_MANAGER`.
  */
 export async function withOwnDataKey(draft: Draft, plain: NodeSecrets): Promise<NodeSecrets> {
   const { model, host, notes, steps } = draft
@@ -32,27 +29,19 @@ export async function withOwnDataKey(draft: Draft, plain: NodeSecrets): Promise<
   const section = /^\s*\[storage_security\]/m.test(plain.config)
     ? 'storage_security'
     : 'data_secure'
-  try {
-    const cipherDataKey = await requestCipher(keyManager, toHex(systemRandom.bytes(DATA_KEY_BYTES)))
-    const dataKey = await requestDataKey({ keyManager, cipherDataKey }, { waitMs: 0 })
-    const { files } = createDataEncryption(chain.isGuomi ? guomiSuite : standardSuite, dataKey)
-    notes.push(`It is encrypted with a data key of its own, from the key manager at ${address}.`)
-    if (isLoopback(keyManager.host) && host !== model.host && !isLoopback(host)) {
-      steps.push('set key_manager_ip in config.ini to an address that its host can reach')
-    }
-    return {
-      config: setKeys(plain.config, section, { cipher_data_key: cipherDataKey }),
-      keys: plain.keys.map((file) =>
-        ENCRYPTED.has(file.path) && typeof file.content === 'string'
-          ? { ...file, content: encryptKeyFile(files, file.content) }
-          : file,
-      ),
-    }
-  } catch (error) {
-    if (!isBcosError(error, 'NODE_KEY_MANAGER')) throw error
-    notes.push(`Unlike ${model.name}, it is not encrypted yet: ${error.message}`)
-    steps.push(`run "bcos-ts encrypt FOLDER --key-manager ${address}"`)
-    const off = { enable: 'false', cipher_data_key: '' }
-    return { ...plain, config: setKeys(plain.config, section, off) }
+  const cipherDataKey = await requestCipher(keyManager, toHex(systemRandom.bytes(DATA_KEY_BYTES)))
+  const dataKey = await requestDataKey({ keyManager, cipherDataKey }, { waitMs: 0 })
+  const { files } = createDataEncryption(chain.isGuomi ? guomiSuite : standardSuite, dataKey)
+  notes.push(`It is encrypted with a data key of its own, from the key manager at ${address}.`)
+  if (isLoopback(keyManager.host) && host !== model.host && !isLoopback(host)) {
+    steps.push('set key_manager_ip in config.ini to an address that its host can reach')
+  }
+  return {
+    config: setKeys(plain.config, section, { cipher_data_key: cipherDataKey }),
+    keys: plain.keys.map((file) =>
+      file.path.endsWith('.key') && typeof file.content === 'string'
+        ? { ...file, content: encryptKeyFile(files, file.content) }
+        : file,
+    ),
   }
 }

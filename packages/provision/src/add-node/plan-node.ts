@@ -64,7 +64,7 @@ export interface NewNode {
 
 /**
  * Plans an additional node for a chain's folder, without writing it. If the copied node is encrypted, asks the key
- * manager for a new data key. Throws `CLI_USAGE`, `CLI_FILE_UNREADABLE` or `CONFIG_…`.
+ * manager for a new data key. Throws `CLI_USAGE`, `CLI_FILE_UNREADABLE`, `CONFIG_…` or `NODE_KEY_MANAGER`.
  */
 export async function planNode(request: NewNodeRequest): Promise<NewNode> {
   const { chain, agency, days } = request

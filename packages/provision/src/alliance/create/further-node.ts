@@ -4,14 +4,15 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { isHost, type MemberView, nodeDigest } from '@bcos-ts/alliance/internal'
+import { endpointOf, isHost, type MemberView, nodeDigest } from '@bcos-ts/alliance/internal'
 import type { AgentMemory } from '@bcos-ts/alliance/internal/agent'
-import { isBcosError, toHex } from '@bcos-ts/common'
+import { isBcosError, systemRandom, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { readNodeFiles } from '@bcos-ts/node'
+import { openNodeFolder } from '@bcos-ts/node/internal'
 import { MEMBER_FOLDER, OutputExistsError, UsageError } from '@bcos-ts/shell/internal'
 import { startScript } from '../../add-node/join-groups.ts'
 import { isThisMachine } from '../../add-node/neighbours.ts'
@@ -20,6 +21,7 @@ import { writeChain } from '../../build-chain/write-chain.ts'
 import { writeNetworkFiles } from '../agent/network-files.ts'
 import { closePorts, hasClosedPorts } from '../close-ports.ts'
 import { connectAgent } from '../connect-agent.ts'
+import { writeEncrypted } from '../encrypt/write-encrypted.ts'
 import { openTokenKeys } from '../keys/token-keys.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
@@ -48,11 +50,13 @@ export interface AddedNode {
   readonly nodeId: string
   readonly settings: AllianceSettings
   readonly isStarted: boolean
+  /** `HOST:PORT` of the key manager, if the node is encrypted. */
+  readonly keyManager?: string | undefined
 }
 
 /**
- * Creates the folder of an additional node, and announces the node to the alliance. Removes the folder if the node is
- * refused. Throws `CLI_…` and `ALLIANCE_…`.
+ * Creates the folder of an additional node, and announces the node to the alliance. It is encrypted if the first node
+ * is. Removes the folder if the node is refused. Throws `CLI_…`, `ALLIANCE_…` and `NODE_KEY_MANAGER`.
  */
 export async function addFurtherNode(
   request: FurtherNodeRequest,
@@ -77,11 +81,15 @@ export async function addFurtherNode(
       guomi: authorities.guomi && { authority: authorities.guomi.authority },
     },
   )
-  await writeChain({ files }, output)
-  if (hasClosedPorts(folder)) closePorts(output)
-  const keys = openPrivateKey(readNodeFiles(filesOf(output).config).node.key)
-  const nodeId = toHex(keys.publicKey)
   const suite = isGuomi ? guomiSuite : standardSuite
+  const { encryption } = readNodeFiles(filesOf(folder).config).config
+  const keyManager = encryption && endpointOf(encryption.keyManager)
+  await (keyManager === undefined
+    ? writeChain({ files }, output)
+    : writeEncrypted(files, output, { keyManager, suite, random: systemRandom }))
+  if (hasClosedPorts(folder)) closePorts(output)
+  const keys = openPrivateKey((await openNodeFolder(filesOf(output).config)).files.node.key)
+  const nodeId = toHex(keys.publicKey)
   try {
     copyMembership(folder, output, settings)
     onProgress('announcing the node')
@@ -103,7 +111,7 @@ export async function addFurtherNode(
     onProgress('starting the node and its agent')
     startScript(filesOf(output).startAll)
   }
-  return { folder: output, nodeId, settings, isStarted }
+  return { folder: output, nodeId, settings, isStarted, keyManager }
 }
 
 interface Site {
