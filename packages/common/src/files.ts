@@ -5,6 +5,7 @@
  */
 /// <reference types="node" preserve="true" />
 import {
+  chmodSync,
   closeSync,
   existsSync,
   fchmodSync,
@@ -40,6 +41,8 @@ type Content = string | Uint8Array
 const IS_WINDOWS = process.platform === 'win32'
 const FLAGS = IS_WINDOWS ? 'r+' : 'r'
 const MODE_DEFAULT = 0o644
+const STICKY = 0o1000
+const SETGID = 0o2000
 /** The errors of a folder that may be written but not read, and of file systems that sync no folders. */
 const CANNOT_SYNC = ['EACCES', 'EINVAL', 'ENOTSUP']
 /** The errors of file systems without hard links. There, a new file is written in its place. */
@@ -96,6 +99,31 @@ export function makeFolder(path: string, mode = 0o777): string | undefined {
   }
   for (const parent of parentsOfNew(path, topmost)) syncFolder(parent)
   return topmost
+}
+
+/**
+ * Creates a folder for its owner only, or closes an existing one to the other users. Its group keeps its rights if
+ * somebody has chosen that: with another group than the usual one, with the setgid bit, or by closing the folder to
+ * the rest. Returns `false` if the folder stays open, because it is shared like `/tmp` or may not be changed.
+ */
+export function keepPrivate(path: string): boolean {
+  try {
+    if (!existsSync(path)) {
+      makeFolder(dirname(resolve(path)))
+      makeFolder(path, 0o700)
+    }
+    const { mode, uid, gid } = statSync(path)
+    if (IS_WINDOWS || (mode & 0o007) === 0) return true
+    if ((mode & STICKY) !== 0) return false
+    const usual = uid === process.geteuid?.() ? process.getegid?.() : statSync(join(path, '..')).gid
+    const hasChosenGroup = gid !== usual || (mode & SETGID) !== 0
+    chmodSync(path, mode & (hasChosenGroup ? 0o7770 : 0o700))
+    return true
+  } catch (error) {
+    // The first write into the folder reports a missing right or a full disk better.
+    if (typeof recordOf(error)['syscall'] !== 'string') throw error
+    return false
+  }
 }
 
 /** {@link makeFolder} without blocking. */

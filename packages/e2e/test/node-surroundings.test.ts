@@ -70,7 +70,7 @@ async function build(keys: Record<string, string> = {}) {
 }
 
 it.skipIf(!isRoot)(`leaves no file of root in the folder of another user${onlyRoot}`, async () => {
-  const { parent, folder, sh, start } = await build()
+  const { parent, folder, sh, start } = await build({ anonymous_methods: 'read' })
   await (await start()).stop()
   sh(`chown -R ${NOBODY}:${NOBODY} . && chown 0 ${folder}/config.ini`)
   for (const words of [
@@ -143,4 +143,36 @@ it('is told by the doctor that it is silent, and that its issuer has no keys', a
   const { out: text } = await bcosTs(['doctor', folder])
   expect(text).toMatch(/has no public key[^]*also one without a role[^]*accepts connections/)
   expect(text).not.toMatch(/does not run|is stopped|Change the address/)
+})
+
+it('keeps data and exports from the other users, and from all but a chosen group', async () => {
+  const { parent, folder, sh, start } = await build()
+  const modeAfter = async (change: string): Promise<string> => {
+    sh(`cd ${folder} && ${change}`)
+    await (await start()).stop()
+    return sh(`stat -c %a ${folder}/data`).trim()
+  }
+  expect(await modeAfter('true')).toBe('700')
+  expect(await modeAfter('chmod 755 data')).toBe('700')
+  expect(await modeAfter('chmod 750 data')).toBe('750')
+  if (isRoot) expect(await modeAfter(`chgrp ${NOBODY} data && chmod 755 data`)).toBe('750')
+  expect(await modeAfter('chmod 2775 data')).toBe('2770')
+  expect(await modeAfter('chmod 00755 data/group1 && chmod 01777 data')).toBe('1777')
+  expect(sh(`stat -c %a ${folder}/data/group1`).trim()).toBe('700')
+
+  const node = await start()
+  const create = 'create table t_loans (name varchar, note varchar, primary key (name))'
+  const places = ['--state', join(parent, 'state'), '--accounts', join(parent, 'accounts')]
+  await bcosTs(['console', folder, ...places, '-c', create])
+  await node.stop()
+  for (const format of ['csv', 'jsonl', 'parquet'])
+    await bcosTs(['export', folder, '--to', join(parent, 'tables'), '--format', format])
+  expect(sh('stat -c %a tables/t_loans.*')).toBe('600\n'.repeat(3))
+})
+
+it('creates no token for a node that serves every client', async () => {
+  const { folder } = await build()
+  const { exitCode, out, err } = await bcosTs(['token', 'create', folder, 'shop'])
+  expect([exitCode === 0, out]).toEqual([false, ''])
+  expect(err).toContain('Set anonymous_methods=none')
 })

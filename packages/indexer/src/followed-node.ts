@@ -11,6 +11,7 @@ import {
   type Startable,
   stopAll,
 } from '@bcos-ts/common/internal'
+import { keepPrivate } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import {
   type ChainIndex,
@@ -64,9 +65,12 @@ export class FollowedNode implements Startable {
     ])
     for (const groupId of groups) {
       if (this.#indexes.has(groupId) || this.#isStopped) continue
+      const own = join(folder, `group${groupId}`)
+      // The user's folder may hold other files, so only that of the group is closed.
+      keepPrivate(own)
       const index = createIndexer({
         source: rpcSource(this.#client.group(groupId)),
-        place: indexFolder(join(folder, `group${groupId}`)),
+        place: indexFolder(own),
         suite,
         reports: this.#init.reportsOf?.(groupId),
         logger: logger?.child(`g:${groupId}`),

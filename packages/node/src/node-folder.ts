@@ -54,6 +54,7 @@ export async function openNodeFolder(
       assertOffered('encryption', ofGroup, settings)
     }
     if (feature !== undefined) assertOffered(feature, ofGroup, settings)
+    if (feature === 'restore' || feature === 'move') registry.protectData([groupId])
     return { ...settings, suite, encryption, storage: ofGroup.storage }
   }
   return { files, encryption, suite, registry, parts, group }

@@ -128,6 +128,8 @@ async function start(
   const { logger } = log
   logWarnings(storedFiles, logger)
   const registry = groupRegistryOf(storedFiles, functions.cores)
+  for (const folder of registry.protectData())
+    logger.warn('Other users of this machine may read the data: run "chmod o= FOLDER"', { folder })
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
   await checkAtStart(parts, { contracts })

@@ -35,6 +35,8 @@ export class ParquetFile {
     this.#flush()
     try {
       const columns = this.#columns
+      // The writer keeps the mode of a file that exists.
+      appendFileSync(this.#path, '', { mode: 0o600 })
       const file = new ParquetWriter({
         writer: fileWriter(this.#path),
         schema: [

@@ -152,7 +152,7 @@ class TextFile implements TableOutput {
   }
 
   finish(): void {
-    appendFileSync(this.#path, this.#text)
+    appendFileSync(this.#path, this.#text, { mode: 0o600 })
     this.#text = ''
   }
 

@@ -101,7 +101,7 @@ async function exportOne(terminal: Terminal, given: string, options: ExportOptio
       options.makeBlock === true ? generateAccount(await client.suite()) : undefined
     const made = await createEvidence(client, hash, { trustedBlock, abis, waitMs, makeBlockWith })
     const { output = `evidence-${hash.slice(2, 14)}.json` } = options
-    await writeNew(output, `${JSON.stringify(made, undefined, 2)}\n`, 0o644)
+    await writeNew(output, `${JSON.stringify(made, undefined, 2)}\n`, 0o600)
     for (const line of exportReport(made, output)) terminal.print(line)
   } finally {
     await client.close()

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { messageOf } from '@bcos-ts/common/internal'
-import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
+import { keepPrivate, makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import type { VersionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile, parseIni } from '@bcos-ts/protocol/internal/ini'
 import type { NewGroup } from '@bcos-ts/protocol/internal/ports'
@@ -66,6 +66,16 @@ export class FileGroupRegistry implements GroupRegistry {
     return { genesis: existsSync(genesis), settings: existsSync(settings) }
   }
 
+  /**
+   * Closes the data of these groups to the other users of the machine. Returns the folders that stay open. Where the
+   * common folder cannot be closed, as in a volume of root, that of each group is.
+   */
+  protectData(groupIds: readonly number[] = this.ids()): readonly string[] {
+    const holdsSettings = !relative(this.#dataFolder, this.#configFolder).startsWith('..')
+    if (!holdsSettings && keepPrivate(this.#dataFolder)) return []
+    return groupIds.map((id) => this.#paths(id).data).filter((folder) => !keepPrivate(folder))
+  }
+
   status(groupId: number): string | undefined {
     const { status } = this.#paths(groupId)
     if (!existsSync(status)) return undefined
@@ -78,6 +88,7 @@ export class FileGroupRegistry implements GroupRegistry {
 
   async setStatus(groupId: number, status: GroupStatus): Promise<void> {
     const paths = this.#paths(groupId)
+    this.protectData([groupId])
     makeFolder(paths.data)
     replaceFile(paths.status, status)
   }

@@ -228,7 +228,7 @@ export function addRecoveryAnswer({ program, terminal, action }: CommandContext)
     const { text, done, left } = await answerRecoveries(memberServiceOf(folder), member, key)
     const file = output ?? `${member}.answer`
     if (text !== undefined) {
-      await writeNew(file, text, 0o644)
+      await writeNew(file, text, 0o600)
       for (const line of done) terminal.print(line)
       terminal.print(`Send ${visible(file)} to ${visible(member)}. It is no secret.`)
     }

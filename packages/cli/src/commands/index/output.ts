@@ -102,7 +102,7 @@ async function writeCsv(
   }
   try {
     removeDrafts(path)
-    await replaceFileAsync(path, counted(), 0o666)
+    await replaceFileAsync(path, counted(), 0o600)
   } catch (error) {
     throw isBcosError(error) ? error : new UnwritableFileError(path, systemReasonOf(error), error)
   } finally {
