@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type VersionRules, versionRules } from '@bcos-ts/protocol'
@@ -12,6 +13,7 @@ import {
   NodeApi,
   type SigningAccount,
 } from '@bcos-ts/sdk/internal'
+import { AcceptedAuditors } from '@bcos-ts/shell/internal/client'
 import {
   type CompiledContract,
   CompilerThread,
@@ -84,6 +86,7 @@ export class Session {
   readonly contracts: ContractFolder
   readonly deployments: Deployments
   readonly unsettled: UnsettledTransactions
+  readonly acceptedAuditors: AcceptedAuditors
   readonly clock: Clock
   /** Recently used table names, for completion. */
   readonly tables: Set<string> = new Set()
@@ -118,6 +121,7 @@ export class Session {
     }
     this.contracts = new ContractFolder(init.contractFolder, compile, init.includedContracts)
     this.deployments = new Deployments(init.stateFolder)
+    this.acceptedAuditors = new AcceptedAuditors(join(init.stateFolder, 'auditors'))
     this.unsettled = new UnsettledTransactions(init.stateFolder)
     this.#client = new Client({ transport: init.connection.transport, groupId: init.groupId })
   }

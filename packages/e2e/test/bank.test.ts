@@ -164,7 +164,9 @@ describe('the bank', () => {
     // This seed has hidden assets and the national suite.
     const plan = planOf(4013)
     const steps = plan.steps.filter(
-      (one) => (one.kind === 'service' || one.kind === 'approval') && /list|restore/i.test(one.act),
+      (one) =>
+        (one.kind === 'service' || one.kind === 'approval') &&
+        /list|restore|auditor/i.test(one.act),
     )
     const { findings, counts } = await runPlan({ ...plan, steps }, servers)
     expect(findings).toEqual([])
@@ -175,6 +177,7 @@ describe('the bank', () => {
       'service list urgent': 1,
       'service hidden shortList': 1,
       'service hidden changedList': 1,
+      'service new auditor': 1,
       'approval duplicate list': 1,
     })
   })

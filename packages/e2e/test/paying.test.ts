@@ -37,11 +37,14 @@ let receiver = ''
 const hiddenOf = (account = generateAccount(suite)) =>
   new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
 
-async function printed(run: (terminal: Terminal) => Promise<number>): Promise<string> {
+async function printed(
+  run: (terminal: Terminal) => Promise<number>,
+  exitCode = 0,
+): Promise<string> {
   const output = new PassThrough()
   expect(
     await run(new Terminal({ input: new PassThrough(), output, errors: output, hasColors: false })),
-  ).toBe(0)
+  ).toBe(exitCode)
   return text(output.end())
 }
 
@@ -65,11 +68,12 @@ const byCommand = (...acceptedAuditors: string[]) =>
     ),
   )
 
-function byConsole() {
-  const lines = `loadAccount ${folder}/keys/service/main.pem; payHidden cny ${receiver} 1 ${folder}/keys/viewing.pem`
+function byConsole(first = '', exitCode = 0) {
+  const lines = `${first}loadAccount ${folder}/keys/service/main.pem; payHidden cny ${receiver} 1 ${folder}/keys/viewing.pem`
   const places = ['--state', join(folder, 'state'), '--accounts', join(folder, 'console')]
-  return printed((terminal) =>
-    main(['console', '--url', members.nodeUrl, ...places, '-c', lines], terminal),
+  return printed(
+    (terminal) => main(['console', '--url', members.nodeUrl, ...places, '-c', lines], terminal),
+    exitCode,
   )
 }
 
@@ -95,7 +99,7 @@ async function byBrowser(seenNotice?: string) {
   return perform(contract, { act: 'pay', ...order }, await keys.firstViewingKey(), (file) => file)
 }
 
-it('every interface tells a payer of an auditor to which the old one has not agreed', async () => {
+it('every interface stops until its payer accepts an auditor to which the old one has not agreed', async () => {
   const [creator, voter, next] = [hiddenOf(), hiddenOf(), createViewingKey()]
   await createHiddenAsset(creator, asset, publicViewingKey(createViewingKey()))
   const open = async (one: typeof bank) =>
@@ -118,14 +122,19 @@ it('every interface tells a payer of an auditor to which the old one has not agr
   await expect(byCommand()).rejects.toThrow(notice)
   await expect(byCommand('0x02')).rejects.toThrow(`--accept-auditor ${key}`)
   const row = { group: '1', to: 'shop', amount: '1', asset }
-  await expect(bank.call('pay', row, { key: 'row', auditor: '0x02' })).rejects.toThrow(notice)
+  await expect(bank.call('pay', row, { key: 'row' })).rejects.toThrow(
+    `bcos-ts asset accept-auditor cny ${key} -g 1`,
+  )
+  expect(await byConsole('', 1)).toContain(`acceptHiddenAuditor cny ${key}`)
+  const other = to0x(publicViewingKey(createViewingKey()))
+  expect(await byConsole(`acceptHiddenAuditor cny ${other};`, 1)).toContain(`and not ${other}`)
   expect(await byBrowser()).toEqual({ notice, isStopped: true })
   await expectBalance(shop, asset, '3')
 
   expect(await byCommand(key)).toContain(notice)
   expect(await byCommand()).toContain('Paid 1 cny to shop.')
   expect(await byBrowser(notice)).toEqual({ notice })
-  expect(await byConsole()).toContain(notice)
+  await byConsole(`acceptHiddenAuditor cny ${key};`)
   const { terms } = await write(bank, 'pay', { to: 'shop', amount: '1', asset })
   expect(terms).toMatchObject({ auditor: key, notice })
   await expectBalance(shop, asset, '8')

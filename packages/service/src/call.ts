@@ -21,11 +21,6 @@ export interface ServiceCall {
    * member's folder, can set this.
    */
   readonly isReset?: true | undefined
-  /**
-   * The public key of the asset's auditor, as the payer has accepted it. An auditor can read hidden amounts, so the
-   * payment is refused if the asset now has another auditor about whom the payer would be warned.
-   */
-  readonly auditor?: string | undefined
   /** Set when the sender has not validated `input` and `key`, so that the service must. */
   readonly isUnchecked?: true | undefined
 }

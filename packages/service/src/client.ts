@@ -21,7 +21,7 @@ export class ServiceClient {
   async call<TName extends RouteName>(
     name: TName,
     input: Api[TName][0],
-    options: Pick<ServiceCall, 'key' | 'upload' | 'knownActors' | 'isReset' | 'auditor'> = {},
+    options: Pick<ServiceCall, 'key' | 'upload' | 'knownActors' | 'isReset'> = {},
   ): Promise<Api[TName][1]> {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the service answers with the type of the route
     return (await this.gateway.send({

@@ -271,7 +271,6 @@ export class Service {
       upload: call.upload,
       knownActors: call.knownActors,
       isReset: call.isReset,
-      auditor: call.auditor,
       key: call.key ?? '',
       request: Object(request),
       isRetry: retry === true,

@@ -2,6 +2,7 @@
  * What a command needs that only calls the service of a member: no cryptography and no client of a node. It can change in any release.
  * @module
  */
+export { AcceptedAuditors } from './accepted-auditors.ts'
 export { askYesNo } from './confirm.ts'
 export {
   EXIT_FAILURE,

@@ -71,6 +71,17 @@ export function addAsset({ program, action, ...parts }: CommandContext): void {
         ),
       ),
     )
+  reading(asset.command('accept-auditor'))
+    .description('pay again in an asset whose auditor was replaced without its old key')
+    .argument('<asset>', 'its name')
+    .argument('<key>', 'the public key that the new auditor has told you')
+    .action(
+      action((name: string, key: string, flags: MemberFlags) =>
+        withMemberContext(parts, flags, (all, member) =>
+          all.acceptAuditor(member, { asset: name, key }),
+        ),
+      ),
+    )
   listing(asset.command('redemptions'))
     .description('list what holders have redeemed of the assets of this member')
     .action(

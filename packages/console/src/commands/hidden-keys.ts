@@ -12,11 +12,13 @@ import {
   publicViewingKey,
   requireHiddenAuditor,
 } from '@bcos-ts/privacy'
+import { checkAuditor } from '@bcos-ts/privacy/internal'
 import { readText } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput, voteOutput } from '../native.ts'
+import { fields } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import { sendAuditorChange } from './hidden-creator.ts'
 import {
@@ -208,6 +210,21 @@ export const HIDDEN_KEY_COMMANDS: readonly ConsoleCommand[] = [
         'replaceHiddenAuditor',
         await sendAuditorChange(session, args.get('asset'), change),
       )
+    },
+  },
+  {
+    name: 'acceptHiddenAuditor',
+    theme: THEME,
+    summary: 'pay again in an asset whose auditor was replaced without its old key',
+    parameters: [ASSET, { ...NEW_KEY, help: 'the public key that the new auditor has told you' }],
+    example: `acceptHiddenAuditor cny ${KEY_EXAMPLE}`,
+    run: async (session, args) => {
+      const [asset, key] = [args.get('asset'), to0x(publicKeyIn(args, 'newKey'))]
+      const { auditor = 'unknown', notice } = await checkAuditor(await readOnly(session), asset)
+      if (auditor !== key)
+        throw new ConsoleStateError(asset, `its auditor is ${auditor}, and not ${key}`)
+      if (notice !== undefined) session.acceptedAuditors.add(notice)
+      return fields([['accepted auditor', key]])
     },
   },
   {

@@ -95,16 +95,28 @@ export async function payingWallet(
 ): Promise<HiddenWallet<NativeResult>> {
   const [session, args, , asset = args.get('asset')] = given
   const found = await wallet(...given)
-  const auditor = await warnOfAuditor(session, asset)
+  const auditor = await acceptedAuditor(session, asset)
   if (auditor !== undefined) found.acceptAuditor(fromHex(auditor))
   return found
 }
 
-/** Resolves with the key of the auditor. */
-export async function warnOfAuditor(session: Session, asset: string): Promise<string | undefined> {
+/** Resolves with the key of the auditor. Throws `CONSOLE_STATE` after a change that the user has not accepted. */
+export async function acceptedAuditor(
+  session: Session,
+  asset: string,
+): Promise<string | undefined> {
   const { auditor, notice } = await checkAuditor(await readOnly(session), asset)
+  if (notice === undefined || session.acceptedAuditors.has(notice)) return auditor
+  throw new ConsoleStateError(
+    asset,
+    `${notice}. Nothing was sent. Ask its auditor whether this is its key, and then run: acceptHiddenAuditor ${asset} ${auditor}`,
+  )
+}
+
+/** For a command that shows no hidden amount to the auditor. */
+export async function warnOfAuditor(session: Session, asset: string): Promise<void> {
+  const { notice } = await checkAuditor(await readOnly(session), asset)
   if (notice !== undefined) session.say(`Warning about ${asset}: ${notice}.`)
-  return auditor
 }
 
 /** The auditor of a new asset for which none is named: the one that the group requires, if any. */

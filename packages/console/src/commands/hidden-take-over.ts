@@ -10,14 +10,14 @@ import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { fields, type Output } from '../output.ts'
 import type { Session } from '../session.ts'
-import { ASSET, contract, KEY_FILE, THEME, viewingKeyIn, warnOfAuditor } from './hidden-shared.ts'
+import { ASSET, contract, KEY_FILE, THEME, viewingKeyIn, acceptedAuditor } from './hidden-shared.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 import { assertSuccessor } from './successors.ts'
 
 async function takeOver(session: Session, args: Arguments): Promise<Output> {
   const [asset, retired] = [args.get('asset'), args.get('account')]
   await assertSuccessor(session, retired)
-  await warnOfAuditor(session, asset)
+  await acceptedAuditor(session, asset)
   const signer = await session.signer()
   const [own, inherited] = [
     await contract(session, signer),

@@ -51,6 +51,11 @@ export class MemberService {
     this.#gateway = this.#start()
   }
 
+  /** The folder of the member. */
+  get home(): string {
+    return this.#home
+  }
+
   /** It is valid until the next start of the service. */
   client(actor: Actor = LOCAL_ACTOR): ServiceClient {
     return new ServiceClient(this.#gateway, actor)

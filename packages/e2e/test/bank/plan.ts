@@ -124,6 +124,7 @@ export interface ServiceAction {
     | 'list'
     | 'shortList'
     | 'changedList'
+    | 'newAuditor'
   /** The command that pays the same debts while the list is being paid. */
   readonly rival?: 'former' | 'renamed' | 'renumbered' | 'urgent'
   readonly isHidden?: boolean

@@ -12,6 +12,7 @@ import type { Message } from './group.ts'
 import { ListCommands } from './lists.ts'
 import { MemberService } from './member-service.ts'
 import type { Network, NetworkInit } from './network.ts'
+import { payUnderNewAuditor } from './new-auditor.ts'
 import { GROUP_IDS, type Plan, type ServiceAction, type Step } from './plan.ts'
 import { until } from './time.ts'
 
@@ -76,6 +77,7 @@ export function withService(plan: Plan): Plan {
     steps.splice(random.below(steps.length + 1), 0, ...story)
   }
   for (const action of LISTS) steps.splice(random.below(steps.length + 1), 0, { ...action, group })
+  if (features.groups[group].hasHidden) steps.push({ kind: 'service', act: 'newAuditor', group })
   return { seed, features, steps }
 }
 
@@ -127,6 +129,10 @@ export class ServiceSteps {
     const { act } = step
     if (act === 'order') return this.#order(step)
     if (act === 'list' || act === 'shortList' || act === 'changedList') return this.#list(step)
+    if (act === 'newAuditor') {
+      await this.take({ kind: 'service', act: 'repeat' })
+      return payUnderNewAuditor(this.#init, this.#service)
+    }
     if (act === 'repeat') {
       this.#answer = undefined
       const orders = this.#orders.slice(-REPEATED)

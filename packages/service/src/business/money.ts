@@ -59,6 +59,18 @@ export async function auditorOf({ group, names }: Scope, money: Money): Promise<
   return isHidden ? group.references.auditors.get(id, () => checkAuditor(group.hidden, id)) : {}
 }
 
+/** Throws `SERVICE_REFUSED` if a payment would show its amount to an auditor that the member has not accepted. */
+export function assertAuditorIsAccepted(
+  { group }: Scope,
+  { asset, auditor, notice }: Pick<Terms, 'asset' | 'auditor' | 'notice'>,
+): void {
+  if (notice === undefined || group.keys.acceptedAuditors.has(notice)) return
+  fail(
+    'SERVICE_REFUSED',
+    `nothing was paid in ${asset}, because ${notice}. Ask its auditor whether this is its key, and then run: bcos-ts asset accept-auditor ${asset} ${auditor} -g ${group.number}`,
+  )
+}
+
 /**
  * Returns a wallet for a hidden asset that is ready to spend `units`, and that accepts the auditor stored in the
  * operation. Throws `SERVICE_REFUSED` if the balance is too low.

@@ -1,28 +1,37 @@
 /**
- * Stops a command before it reveals a hidden amount to an auditor that the user may not expect. The command fails
- * instead of warning, because users overlook a warning beside a success.
+ * Lets the owner of a member's folder accept an auditor to which the former one has not agreed. Until then, the service
+ * refuses every payment in that asset.
  * @module
  */
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
-import { memberPath } from '@bcos-ts/shell/internal/client'
-import { digestOf } from '../digest.ts'
+import { AcceptedAuditors, memberPath } from '@bcos-ts/shell/internal/client'
 import { fail } from '../errors.ts'
-import { createDurably } from '../store/files.ts'
 import { safe } from '../text.ts'
-import type { MemberContext } from './member-context.ts'
+import { type MemberContext, show } from './member-context.ts'
 
-/**
- * Resolves with the public key of a hidden asset's auditor, which the payment request must name. If the service has a
- * warning about that auditor, this throws `SERVICE_REFUSED` until the user has accepted the key once with
- * `--accept-auditor`.
- */
-export async function acceptedAuditor(context: MemberContext, asset: string): Promise<string> {
+const acceptedIn = (folder: string): AcceptedAuditors =>
+  new AcceptedAuditors(memberPath(folder, 'acceptedAuditors'))
+
+/** Throws `SERVICE_REFUSED` unless `key` is that of the asset's auditor. */
+export async function acceptAuditor(
+  context: MemberContext,
+  { asset, key }: Readonly<Record<'asset' | 'key', string>>,
+): Promise<void> {
+  const { client, group, folder } = context
+  const { name, auditor, notice } = await client.call('getAsset', { group, asset })
+  if (key.toLowerCase() !== auditor)
+    fail(
+      'SERVICE_REFUSED',
+      safe(`the auditor of ${name} is ${auditor ?? 'nobody'}, and not ${key}`),
+    )
+  if (notice !== undefined) acceptedIn(folder).add(notice)
+  show(context, `This member accepts ${auditor} as the auditor of ${safe(name)}.`, { auditor })
+}
+
+/** Applies `--accept-auditor` before a payment. Throws `SERVICE_REFUSED` if that option is needed, and lacks the key. */
+export async function requireAcceptedAuditor(context: MemberContext, asset: string): Promise<void> {
   const { client, group, folder, acceptedAuditors = [] } = context
-  const { name, assetId, auditor = '', notice } = await client.call('getAsset', { group, asset })
-  if (notice === undefined) return auditor
-  const file = join(memberPath(folder, 'acceptedAuditors'), digestOf([group, assetId, notice]))
-  if (existsSync(file)) return auditor
+  const { name, auditor = '', notice } = await client.call('getAsset', { group, asset })
+  if (notice === undefined || acceptedIn(folder).has(notice)) return
   if (!acceptedAuditors.some((one) => one.toLowerCase() === auditor))
     fail(
       'SERVICE_REFUSED',
@@ -30,6 +39,5 @@ export async function acceptedAuditor(context: MemberContext, asset: string): Pr
         `nothing was paid in ${name}, because ${notice}. Ask its auditor whether this is its key, and then add: --accept-auditor ${auditor}`,
       ),
     )
-  createDurably(file, `${notice}\n`)
-  return auditor
+  acceptedIn(folder).add(notice)
 }

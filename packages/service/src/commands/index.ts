@@ -3,6 +3,7 @@
  * @module
  */
 export { openMemberContext } from './member-context.ts'
+export { acceptAuditor } from './auditor.ts'
 export { printDocuments, saveDocument, sendDocument } from './documents.ts'
 export {
   confirmInvoice,

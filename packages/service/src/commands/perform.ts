@@ -8,7 +8,7 @@ import type { Kind, Operation, Problem, Requests, Transfer } from '../api/types.
 import type { ServiceCall } from '../call.ts'
 import { fail, operationOf, problemOf } from '../errors.ts'
 import { safe } from '../text.ts'
-import { acceptedAuditor } from './auditor.ts'
+import { requireAcceptedAuditor } from './auditor.ts'
 import { type MemberContext, sayIssuers, show, timeText } from './member-context.ts'
 import { hasPendingKeys, pendingKey } from './pending-key.ts'
 
@@ -94,7 +94,7 @@ export async function follow(
 /** Sends a write with its idempotency key, and waits for its outcome. */
 function submit<TKind extends Kind>(
   context: MemberContext,
-  write: Pick<ServiceCall, 'key' | 'upload' | 'auditor'> & {
+  write: Pick<ServiceCall, 'key' | 'upload'> & {
     readonly kind: TKind
     readonly request: Requests[TKind]
     readonly isRetry: boolean
@@ -175,11 +175,10 @@ export async function perform(
     // Retry an earlier run's operation, unless an approver has declined it: the user should learn of that before the
     // approver is asked again. With `--key`, even a declined operation is retried.
     const isRetry = known !== undefined && (known.state !== 'declined' || context.key !== undefined)
-    let auditor = known?.terms.auditor
     if (known !== undefined && mayTakeEffect(known)) earlier.push(known)
     else if (PAYING.has(kind) && 'asset' in input)
-      auditor = await acceptedAuditor(context, input.asset ?? '')
-    const write = { kind, request: input, key, isRetry, auditor, ...options }
+      await requireAcceptedAuditor(context, input.asset ?? '')
+    const write = { kind, request: input, key, isRetry, ...options }
     const operation = await submit(inGroup, write, progressOf(context))
     operations.push(operation)
     if (operation.state !== 'succeeded') throw new Stopped()

@@ -9,6 +9,7 @@ import { foldedName } from '@bcos-ts/sdk/internal/text'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../api/list-types.ts'
 import type { Page } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../business/action.ts'
+import { assertAuditorIsAccepted } from '../business/money.ts'
 import { digestOf } from '../digest.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Actor } from '../host.ts'
@@ -261,6 +262,8 @@ export class Lists {
     assert(check.stop === undefined, 'a rejected file is not paid')
     const known = batchWithSameRows(checked)
     if (known !== undefined) return known.id
+    for (const total of check.totals)
+      if (total.dueRows > 0) assertAuditorIsAccepted(this.#parts, total)
     for (const { record } of replaced)
       if (record.counts.notStarted > 0) this.#assertMayEnd(record, actor)
     this.#assertRoomFor(actor, check.rows.length, replaced)

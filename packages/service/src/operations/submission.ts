@@ -5,6 +5,7 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Requests } from '../api/types.ts'
 import type { ActionScope, Payload } from '../business/action.ts'
+import { assertAuditorIsAccepted } from '../business/money.ts'
 import type { KnownAsset } from '../business/names.ts'
 import { fail } from '../errors.ts'
 import type { Actor } from '../host.ts'
@@ -20,6 +21,7 @@ export interface Submission {
   readonly actor: Actor
   readonly isRetry: boolean
   readonly isReset?: true | undefined
+  /** For a row of a payment list: the auditor with which the list was allowed. */
   readonly auditor?: string | undefined
   readonly list?: Operation['terms']['list']
   readonly upload?: { readonly file: string; readonly digest: string } | undefined
@@ -51,6 +53,7 @@ export async function resolveSubmission(
   const checked = await ACTIONS[kind].check(request, scope)
   if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
     fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
+  assertAuditorIsAccepted(scope, checked)
   const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
   const terms = {
     account:

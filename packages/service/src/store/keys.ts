@@ -34,6 +34,7 @@ import {
   SUITE_FOLDERS,
   withLock,
 } from '@bcos-ts/shell/internal'
+import { AcceptedAuditors } from '@bcos-ts/shell/internal/client'
 import { isLocked, readSecret, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { fail } from '../errors.ts'
 import { MAIN, type ServiceInit } from '../host.ts'
@@ -58,6 +59,8 @@ interface KeyOrigin {
 }
 
 export class Keys {
+  /** The keys of auditors that the owner of the folder trusts, although the former ones have not agreed to them. */
+  readonly acceptedAuditors: AcceptedAuditors
   readonly #init: ServiceInit
   readonly #accounts: string
   readonly #signers = new Map<string, { readonly text: string; readonly account: SigningAccount }>()
@@ -75,6 +78,7 @@ export class Keys {
 
   constructor(init: ServiceInit) {
     this.#init = init
+    this.acceptedAuditors = new AcceptedAuditors(memberPath(init.folder, 'acceptedAuditors'))
     this.#accounts = memberPath(init.folder, 'serviceAccounts')
   }
 

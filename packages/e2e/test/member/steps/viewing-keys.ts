@@ -30,14 +30,13 @@ async function giveNewAuditor(world: World, asset: Asset, keyFile: string): Prom
   await inConsole(issuer, `replaceHiddenAuditor ${entry} ${change}`)
 }
 
-/** Commands pay when their user has accepted the key, and programs pay at once. The regulator reads both. */
+/** Commands and programs pay when the member has accepted the key. The regulator reads both. */
 async function payUnderNewAuditor(world: World, asset: Asset, key: string): Promise<void> {
   const { model, home, rival, report } = world
   const paymentOf = (from: string, to: string) => ({ asset, from, to, amount: model.unique() })
   // Amounts grow, and `rival` may own only what it gets here.
   const returned = paymentOf('rival', 'home')
   const [sent, typed] = [paymentOf('home', 'rival'), paymentOf('home', 'rival')]
-  await demand(world, 'pay under a new auditor', { payment: sent })
   const own = model.order('owner', { payment: typed })
   if ((await home.run(payCommand(own))).code === 0)
     report('consent', 'a command shows an amount to an auditor that nobody has accepted')
@@ -45,6 +44,7 @@ async function payUnderNewAuditor(world: World, asset: Asset, key: string): Prom
   await home.run(`${payCommand(own)} --accept-auditor ${key} --wait 1`)
   if ((await request(world, own, 'owner')).includes('--accept-auditor'))
     report('access', 'a command does not pay under an accepted auditor')
+  await demand(world, 'pay under a new auditor', { payment: sent })
   const back = model.order('rival', { payment: returned })
   await rival.must(`${payCommand(back)} --accept-auditor ${key}`, TRIES)
   back.isReported = true

@@ -12,7 +12,7 @@ import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-
 import { fail, problemOf } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
-import { acceptedAuditor } from '../auditor.ts'
+import { requireAcceptedAuditor } from '../auditor.ts'
 import { type MemberContext, sayIssuers, show, signerOf } from '../member-context.ts'
 import { numberOf } from '../numbers.ts'
 import { EXIT_UNFINISHED } from '../perform.ts'
@@ -152,7 +152,7 @@ async function agree(
     due.map(({ asset, issuer }) => ({ asset, issuer })),
   )
   for (const { assetId = '', notice } of due)
-    if (notice !== undefined) await acceptedAuditor(context, assetId)
+    if (notice !== undefined) await requireAcceptedAuditor(context, assetId)
   const count = due.reduce((sum, { dueRows }) => sum + dueRows, 0)
   if (isAgreed || count + replacedRows === 0) return true
   if (isTty(terminal.input)) return askYesNo(terminal, `Pay ${counted(count, 'row')}?`)

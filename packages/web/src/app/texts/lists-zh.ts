@@ -4,7 +4,6 @@ export const zh: typeof en = {
   aboutCancelling: '尚未开始的行不再支付。已经开始的行会继续完成，已付的款项不会撤回。',
   aboutFiles:
     '“发票”列中填有号码的行用于支付该发票，可以是预付、分期或全额。一个文件最多 20,000 行、4 MiB。',
-  acceptAuditor: '我已了解谁能看到这些付款，并表示接受',
   adviceInvoiceColumn: '如需支付这张发票，请在“发票”列中填写其号码。',
   advice_allowsOverpayment: '如仍要支付，请删除该行，并在工作台使用“付款”。',
   advice_changedPayment:

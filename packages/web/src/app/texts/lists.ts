@@ -4,7 +4,6 @@ export const en = {
     'Rows that have not begun are not paid. Rows that have begun are finished, and no payment is taken back.',
   aboutFiles:
     'A row with a number in the column “invoice” pays that invoice: in advance, in part or in full. A file can have 20,000 rows and 4 MiB.',
-  acceptAuditor: 'I have read who can see these payments, and accept it',
   adviceInvoiceColumn: 'To pay this invoice, write its number in a column “invoice”.',
   advice_allowsOverpayment: 'To pay it all the same, remove the row, and use “Pay” on the Desk.',
   advice_changedPayment:

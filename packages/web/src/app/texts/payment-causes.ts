@@ -78,6 +78,11 @@ export const PAYMENT_CAUSES: Causes = [
     '审计方在区块 {n} 中被更换，且未经原密钥确认。现在 {key} 可以查看每一笔付款。',
   ],
   [
+    /^nothing was paid in .+, because in block (?<n>\d+) the auditor .+ and then run: (?<command>.+)/,
+    'Nothing was paid, because the auditor was replaced without its old key in block {n}. The operator checks the new key with the auditor, and then runs: {command}',
+    '未付款，因为审计方在区块 {n} 中被更换，且未经原密钥确认。请运维人员先向审计方核实新密钥，再运行：{command}',
+  ],
+  [
     /^(?:a document|the file) can have (?<size>.+)/,
     'A file can have at most {size}.',
     '文件不能超过 {size}。',

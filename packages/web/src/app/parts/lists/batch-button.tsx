@@ -14,7 +14,6 @@ interface Props {
   readonly text: string
   readonly title: string
   readonly class?: string
-  readonly isDisabled?: boolean
   /** What the user can do while the outcome is not known. */
   readonly advice: ListText
   readonly write: (key: string) => Promise<BatchAnswer>
@@ -46,12 +45,7 @@ export function BatchButton(props: Props) {
   }
   return (
     <>
-      <button
-        type="button"
-        class={props.class}
-        disabled={props.isDisabled}
-        onClick={() => setOpen(true)}
-      >
+      <button type="button" class={props.class} onClick={() => setOpen(true)}>
         {props.text}
       </button>
       {isOpen && (

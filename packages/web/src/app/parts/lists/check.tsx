@@ -3,7 +3,6 @@
  * @module
  */
 import type { ListCheck } from '@bcos-ts/service/internal'
-import { useState } from 'preact/hooks'
 import { payList, type Upload } from '../../net/lists.ts'
 import { useChain } from '../../state/chain.ts'
 import { linkTo } from '../../state/route.ts'
@@ -59,7 +58,6 @@ function PayButton({ upload, check, digest }: Checked & { readonly digest: strin
   const l = useListText()
   const words = useWords()
   const { groupId } = useChain()
-  const [isAccepted, setAccepted] = useState(false)
   const { name, batch = name, account } = upload.request
   const { totals, needsApproval } = check
   const draft = {
@@ -74,17 +72,10 @@ function PayButton({ upload, check, digest }: Checked & { readonly digest: strin
       {notices.map((notice) => (
         <AuditorNotice key={notice} text={notice} />
       ))}
-      {notices.length > 0 && (
-        <label class="tick">
-          <input type="checkbox" checked={isAccepted} onChange={() => setAccepted(!isAccepted)} />{' '}
-          {l('acceptAuditor')}
-        </label>
-      )}
       <BatchButton
         text={l(needsApproval ? 'askForApproval' : 'payRows')}
         title={operationText(words, draft)}
         class="main"
-        isDisabled={notices.length > 0 && !isAccepted}
         advice="unknownPayment"
         write={(key) => payList(groupId, upload, digest, key)}
         onDone={({ id }) => location.assign(linkTo(groupId, 'batch', id))}
