@@ -38,7 +38,7 @@ const OF_OTHERS = [
   /^only 7 issues|^this vote awaits|^only the console deposits|^this member can create only|^the asset 7 exists|^the group lacks the extension/,
   /^a token backs|^the service can have 7 accounts|can link 7|so it cannot be linked|^this member (?:issues no|does not write)/,
   /decimals here, and|is hidden in one group|is linked to another asset|^the link has another account/,
-  // Its notice is shown, and only a command names an auditor
+  // Its notice is shown, and only a row of a list names an auditor
   /type the command again to check that auditor/,
 ]
 

@@ -78,9 +78,9 @@ export const PAYMENT_CAUSES: Causes = [
     '审计方在区块 {n} 中被更换，且未经原密钥确认。现在 {key} 可以查看每一笔付款。',
   ],
   [
-    /^nothing was paid in .+, because in block (?<n>\d+) the auditor .+ and then run: (?<command>.+)/,
-    'Nothing was paid, because the auditor was replaced without its old key in block {n}. The operator checks the new key with the auditor, and then runs: {command}',
-    '未付款，因为审计方在区块 {n} 中被更换，且未经原密钥确认。请运维人员先向审计方核实新密钥，再运行：{command}',
+    /^nothing was paid in .+ accept-auditor /,
+    'Nothing was paid, because the auditor of this asset is in doubt. Ask your operator to check its key with the auditor, and to accept it.',
+    '未付款，因为该资产的审计方尚未得到确认。请运维人员向审计方核实其密钥并接受它。',
   ],
   [
     /^(?:a document|the file) can have (?<size>.+)/,
