@@ -280,8 +280,8 @@ it(
       /Return values: \["7"\][^]*original ones[^]*ran that of this source[^]*\(the deployer\)[^]*Till\.sol:Sums/,
     )
     expect(read.out).not.toContain(other)
-    await data('deploy --publish Shapes')
-    expect((await member('listContracts')).out).toMatch(/Shapes.*false/)
+    await data('deploy --publish HelloWorld')
+    expect((await member('listContracts')).out).toMatch(/HelloWorld.*false/)
     const [hash] = /0x[0-9a-f]{64}/.exec(read.out) ?? []
     const checked = await member(
       `decodeTransaction ${hash}`,
