@@ -119,6 +119,8 @@ export async function startNode(
   }
 }
 
+const OPEN_DATA = 'Other users of this machine may read the data: run "chmod o= FOLDER"'
+
 async function start(
   storedFiles: NodeFiles,
   log: OpenLog,
@@ -128,8 +130,7 @@ async function start(
   const { logger } = log
   logWarnings(storedFiles, logger)
   const registry = groupRegistryOf(storedFiles, functions.cores)
-  for (const folder of registry.protectData())
-    logger.warn('Other users of this machine may read the data: run "chmod o= FOLDER"', { folder })
+  for (const folder of registry.protectData()) logger.warn(OPEN_DATA, { folder })
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
   await checkAtStart(parts, { contracts })

@@ -166,9 +166,9 @@ describe.each([standardSuite, guomiSuite])('with an encrypted node of the suite 
       expect.stringMatching(/^[0-9a-f]+$/),
       [],
     ])
-    const plainKeys = [before, stored].flatMap(({ folder }) =>
-      globSync('**/*.key', { cwd: folder }).filter((file) =>
-        readFileSync(join(folder, file), 'utf8').includes('PRIVATE KEY'),
+    const plainKeys = [before, stored].flatMap(({ folder: cwd }) =>
+      globSync('**/*.key', { cwd }).filter((file) =>
+        readFileSync(join(cwd, file), 'utf8').includes('PRIVATE KEY'),
       ),
     )
     expect(plainKeys).toEqual([])

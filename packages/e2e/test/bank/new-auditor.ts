@@ -62,7 +62,7 @@ export async function payUnderNewAuditor(
   const key = to0x(publicViewingKey(viewingKey))
   const payment = { to: 'bank/savings', amount: '7', asset }
   const pay = () => api.call('pay', { group, ...payment, retry: true, wait: 1 }, { key: 'audited' })
-  const content = Buffer.from('to,amount\nbank/savings,9\n').toString('base64')
+  const content = btoa('to,amount\nbank/savings,9\n')
   const list = { group, name: 'audited.csv', content, asset, wait: 0 }
   const payments = [{ ...payment, key: 'audited-many' }]
   const accept = (typed: string) =>

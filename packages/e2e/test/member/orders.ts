@@ -112,7 +112,13 @@ export async function decline(world: World, order: Order, by: Name): Promise<voi
 /** Two honest people want this, so it must succeed. */
 export async function demand(world: World, what: string, content: Content): Promise<void> {
   const order = world.model.order('ann', content)
-  const first = await request(world, order, 'ann')
+  let first = await request(world, order, 'ann')
+  // A recovered folder does not know which auditors its owner has accepted.
+  const [consent] = /asset accept-auditor \S+ 0x\w+ -g \d+/.exec(first) ?? []
+  if (consent !== undefined) {
+    await world.home.must(consent)
+    first = await request(world, order, 'ann')
+  }
   const last = order.shown === undefined ? first : await approve(world, order, 'bo')
   if (order.isReported !== true) throw new Violation('access', `honest staff cannot ${what}`, last)
 }

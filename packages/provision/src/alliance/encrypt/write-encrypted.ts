@@ -17,7 +17,7 @@ export async function writeEncrypted(
   folder: string,
   init: Omit<EncryptNodeInit, 'configFile'>,
 ): Promise<void> {
-  const secrets = files.filter(({ path, content }) => isPlainSecret(path, Buffer.from(content)))
+  const secrets = files.filter(({ path, content }) => isPlainSecret(path, content))
   await writeChain({ files: files.filter((file) => !secrets.includes(file)) }, folder)
   try {
     const configFile = memberPath(folder, 'config')
