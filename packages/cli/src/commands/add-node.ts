@@ -13,7 +13,6 @@ import { withSigner } from '@bcos-ts/provision/internal/extension'
 import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
 import { accountOfSigner } from '@bcos-ts/sdk'
 import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
-import { memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
@@ -143,7 +142,7 @@ async function addToMember(
 ): Promise<void> {
   const command = [process.execPath, MAIN_FILE]
   const onProgress = (text: string): void => terminal.status(text)
-  const { folder, nodeId, settings, isStarted } = await addFurtherNode(request, {
+  const { folder, nodeId, settings, isStarted, keyManager } = await addFurtherNode(request, {
     command,
     clock,
     onProgress,
@@ -151,9 +150,9 @@ async function addToMember(
   const { host, ports } = settings
   terminal.clearStatus()
   terminal.print(`Made ${folder}, node id ${nodeId}`)
-  if (memberKeyId(request.folder) !== undefined)
-    terminal.say(
-      `Unlike the first node, it is not encrypted. Stop it, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT" on its machine.`,
+  if (keyManager !== undefined)
+    terminal.print(
+      `It is encrypted with a data key of its own. Its machine must reach the key manager at ${keyManager}, which ${filesOf(folder).config} names.`,
     )
   if (!isStarted)
     terminal.print(
