@@ -84,7 +84,7 @@ describe('the first group', () => {
     expect(groupPlans(log.state, authority.id)[0]?.genesis).toMatchObject({
       closed: { members: [a.id, b.id, c.id] },
       privateExtensions: ['hidden_settlement', 'documents'],
-      extensions: ['ownership', 'table_owners', 'consent', 'asset_creators', 'own_mandates'],
+      extensions: ['ownership', 'table_owners', 'consent', 'asset_creators', 'own_mandates', 'safe_rules'],
       terms: { documentDays: 3653, auditor: KEY },
     })
     expect(rolesIn(1)).toEqual(['sealer', 'sealer', 'sealer', 'leaving', 'observer'])

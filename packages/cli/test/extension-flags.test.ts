@@ -78,12 +78,13 @@ it('a development node adds the extensions that the chosen ones need', async () 
       'hidden_settlement',
       'asset_creators',
       'own_mandates',
+      'safe_rules',
     ]),
   )
 })
 
 it("the chain for Ethereum's tools has the extensions of a new group, and says why it has no documents", async () => {
   const chain = await startDevChain({ extensions: ['hidden_settlement'] })
-  expect(await extensionsAt(chain)).toEqual(extensionsOfNewGroup(['ethereum', 'hidden_settlement']))
+  expect(await extensionsAt(chain)).toEqual(extensionsOfNewGroup(['ethereum', 'safe_rules', 'hidden_settlement']))
   expect((await bcosTs(['dev', '--ethereum', '--documents'])).err).toContain('leave out --ethereum')
 })

@@ -182,10 +182,10 @@ function withExtensions(
 ): string {
   if (extensions.size === 0) return genesis
   const first = devAccountOf(suite, 0).address
-  return withKeys(genesis, 'extensions', {
-    ...(extensions.has('closed_group')
-      ? { closed_group: 'true', 'member.0': first }
-      : extensions.has('safe_rules') && { owner: first }),
+  const isClosed = extensions.has('closed_group')
+  const hasOwner = extensions.has('safe_rules') && !isClosed
+  return withKeys(hasOwner ? withKeys(genesis, 'group', { owner: first }) : genesis, 'extensions', {
+    ...(isClosed && { closed_group: 'true', 'member.0': first }),
     ...genesisKeysOf(extensions),
   })
 }

@@ -59,7 +59,7 @@ export interface GenesisParameters {
   readonly extensions?: readonly ExtensionName[]
   /** Decisions of a closed group that hold from block 0 on. */
   readonly terms?: GroupTerms
-  /** The only member of the committee in block 0. It needs `safe_rules` and an open group. */
+  /** The only member of the committee in block 0. It needs `safe_rules`, and has no power in a closed group. */
   readonly owner?: Address
 }
 
@@ -241,7 +241,7 @@ function checkTerms(genesis: GenesisParameters): void {
 }
 
 function checkOwner(genesis: GenesisParameters): void {
-  const { owner, closed, rules = DEFAULT_RULES } = genesis
+  const { owner, rules = DEFAULT_RULES } = genesis
   const hasSafeRules = extensionsOf(genesis).has('safe_rules')
   if (hasSafeRules && !rules.hasCommittee)
     throw new InvalidGenesisError('safe_rules', 'it needs supported_version 2.5.0 or later')
@@ -249,8 +249,6 @@ function checkOwner(genesis: GenesisParameters): void {
   if (!/^[0-9a-f]{40}$/.test(owner))
     throw new InvalidGenesisError('owner', `"${owner}" is not 40 lower-case hex digits`)
   if (!hasSafeRules) throw new InvalidGenesisError('owner', 'it needs safe_rules=true')
-  if (closed !== undefined)
-    throw new InvalidGenesisError('owner', 'a closed group has none, because its sealers vote')
 }
 
 function ethereumProblem(

@@ -1,6 +1,6 @@
 /**
  * How tables read a condition (protocol/tables §5), and when that differs from what the condition says. Contracts get
- * the first. Programs and the console get a refusal for each difference, or a warning where a read meets a stored value.
+ * the first. Programs and the console get a refusal for each difference, or compare the stored values themselves.
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'

@@ -26,7 +26,7 @@ const pathsOf = ({ files }: ChainPlan): string[] => files.map(({ path }) => path
 
 function expectedTree(files: readonly string[]): string[] {
   const notMade: readonly string[] = tree.notMade
-  return [...files.filter((path) => !notMade.includes(path)), ...tree.addedByUs].toSorted()
+  return [...files.filter((path) => !notMade.includes(path)), ...tree.addedByUs, 'owner.pem'].toSorted()
 }
 
 /** `section.key` and value of every entry that a file sets. */
@@ -63,7 +63,7 @@ describe('the files of a chain', () => {
   it('keep keys from other users, and can be run where they are scripts', async () => {
     const { files } = await planChain({ isGuomi: true })
     for (const { path, mode } of files) {
-      const isKey = path.endsWith('.key')
+      const isKey = path.endsWith('.key') || path === 'owner.pem'
       const isScript = path.endsWith('.sh') || path.endsWith('/bcos-ts')
       expect([path, mode.toString(8)]).toEqual([path, isKey ? '600' : isScript ? '755' : '644'])
     }
@@ -92,6 +92,7 @@ describe('the configuration of a chain', () => {
     expect(genesis).toEqual({
       ...reference['group.1.genesis'],
       'group.timestamp': genesis['group.timestamp'],
+      'group.owner': plan.owner,
       'tx.direct_calls': 'true',
       'tx.ownership': 'true',
       ...Object.fromEntries(ids.map((id, index) => [`consensus.node.${index}`, id])),

@@ -573,12 +573,10 @@ it('keeps all lists when a contract cuts its call short', async () => {
   const [ofRegister, ofBook] = [await deploy(register, 1), await deploy(book, 3)]
   const { receivable } = await confirmed()
   await move(seller, ofBook, receivable)
-  await bank.send(
-    '1005'.padStart(40, '0'),
-    'insert(string,string)',
-    '_sys_tables_',
-    `0x${bank.account.address}`,
-  )
+  const { suite } = bank.account
+  const owner = accountOf(devAccountOf(suite, 0).secretKey, suite)
+  const permission = new Permission({ client: members.client, account: owner })
+  await permission.grant('deployAndCreate', bank.account.address)
   await seller.send(ofBook, 'cancel(uint256)', receivable)
   await seller.send(
     ofBook,

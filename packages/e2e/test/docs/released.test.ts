@@ -17,6 +17,8 @@ const NEEDS_STORE = '`createOrderer` needs a `store`'
 /** Each released file whose code no longer works, with the words of the changelog that give its upgrade step. */
 const ANNOUNCED: Readonly<Record<string, string>> = {
   'README.md': NEEDS_STORE,
+  'docs/guides/getting-started.md': 'is refused with `SDK_TIME_UNIT`',
+  'docs/guides/documents.md': '`token create` refuses while clients need none',
   'packages/network/README.md': NEEDS_STORE,
   'examples/11-replicated-log/src/main.ts': NEEDS_STORE,
 }

@@ -21,7 +21,7 @@ const GUIDE = {
     cause:
       'A table would drop a part of a condition, or compare it wrongly. It ignores fields whose names begin or end with `_`, keeps two bounds for each field, and orders only whole numbers.',
     evidence:
-      'A selection, update or removal throws, and changes nothing. The message names the field. A selection that meets a doubtful stored value only warns.',
+      'A selection, update or removal throws, and changes nothing. The message names the field.',
     remedy:
       'Write the condition as the message says. The README of `@bcos-ts/storage-crud` lists all cases.',
   },

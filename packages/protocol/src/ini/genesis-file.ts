@@ -69,10 +69,13 @@ function plainExtensionsIn(ini: IniFile): ReadonlySet<ExtensionName> {
   // Every new genesis has this key, so that a group whose extensions are added by hand gets the rules too.
   const hasOwnership =
     ini.boolean('tx.ownership', false) && EXTENSIONS.ownership.includedIn?.some((one) => isOn(one))
+  // An owner implies its rules, so that a new genesis file has no section [extensions] until its user adds one.
+  const implied: Partial<Record<ExtensionName, boolean | undefined>> = {
+    ownership: hasOwnership,
+    safe_rules: ini.entry('group.owner') !== undefined,
+  }
   return new Set(
-    extensionNames().filter(
-      (name) => isPlainExtension(name) && isOn(name, name === 'ownership' && hasOwnership),
-    ),
+    extensionNames().filter((name) => isPlainExtension(name) && isOn(name, implied[name])),
   )
 }
 
@@ -107,7 +110,7 @@ function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
 }
 
 function ownerOf(ini: IniFile): Pick<GenesisParameters, 'owner'> {
-  const entry = ini.entry('extensions.owner')
+  const entry = ini.entry('group.owner')
   return entry === undefined ? {} : { owner: accountIn(ini, entry) }
 }
 

@@ -1,6 +1,9 @@
 import type { ConsensusType } from '../genesis.ts'
 import type { NewGroup } from '../ports/node-management.ts'
-import type { NodeId } from '../primitives.ts'
+import type { Address, NodeId } from '../primitives.ts'
+
+const ABOUT_OWNER =
+  '    ; the first committee; with it the group has safe_rules, which C++ nodes cannot run\n'
 
 /** Variable values of a genesis. The others have the defaults of 2.x. */
 export interface GenesisChoices extends NewGroup {
@@ -8,11 +11,14 @@ export interface GenesisChoices extends NewGroup {
   readonly consensus: ConsensusType
   /** Name of a custom consensus engine. */
   readonly engine?: string | undefined
+  /** The account that administers the group. It switches `safe_rules` on. */
+  readonly owner?: Address | undefined
 }
 
 /** Creates `group.N.genesis`, which is equal on all members and never changes (protocol/files §2). */
 export function genesisText(choices: GenesisChoices): string {
-  const { groupId, sealers, consensus, engine, timestamp, isFreeStorage } = choices
+  const { groupId, sealers, consensus, engine, timestamp, isFreeStorage, owner } = choices
+  const ownerLines = owner === undefined ? '' : `${ABOUT_OWNER}    owner=${owner}\n`
   return `[consensus]
     ; pbft, rpbft or raft
     consensus_type=${consensus}${engine === undefined || engine === consensus ? '' : `\n    engine=${engine}`}
@@ -41,7 +47,7 @@ ${sealers.map((id, index) => `    node.${index}=${id}`).join('\n')}
     id=${groupId}
     ; of block 0, milliseconds since 1970
     timestamp=${timestamp}
-
+${ownerLines}
 [evm]
     enable_free_storage=${isFreeStorage}
 `

@@ -85,6 +85,7 @@ function storageText(storage: StorageType, databaseName: string): string {
     ; or the password from a file, or from an environment variable
     ;db_passwd_file=db.password
     ;db_passwd_env=BCOS_DB_PASSWORD
+    ; a server on another host needs db_tls=true, or db_tls=false to send everything unencrypted
     ; TLS: the authority of the server's certificate, and a client certificate if the server demands one
     ;db_tls=true
     ;db_ca=db-ca.crt

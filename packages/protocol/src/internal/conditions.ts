@@ -8,7 +8,6 @@ export {
   assertLimit,
   type Comparison,
   type ConditionTarget,
-  Doubts,
   type FieldRange,
   isOrder,
   isOrdinaryField,

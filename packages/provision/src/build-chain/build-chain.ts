@@ -44,7 +44,15 @@ interface Member {
  * `PROTOCOL_UNSUPPORTED_VERSION`.
  */
 export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
-  const settings = chainSettings(options)
+  return planChain(chainSettings(options), planOwner)
+}
+
+/** The same without an owner, for the folder of an organisation. Its alliance decides who administers its groups. */
+export async function buildChainWithoutOwner(options: ChainOptions): Promise<ChainPlan> {
+  return planChain(chainSettings(options), () => undefined)
+}
+
+async function planChain(settings: ChainSettings, ownerOf: typeof planOwner): Promise<ChainPlan> {
   const places = placeNodes(settings)
   const authorities = await makeAuthorities(places, settings)
   const members = await Promise.all(
@@ -53,7 +61,7 @@ export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
       credentials: await makeCredentials(authorities, place, 'node', settings),
     })),
   )
-  const owner = planOwner(settings)
+  const owner = ownerOf(settings)
   const hosts = await Promise.all(
     [...new Set(places.map(({ host }) => host))].map(async (host) =>
       hostFiles(host, {
@@ -136,10 +144,11 @@ function memberFiles(
       consensus: settings.consensus,
       timestamp: BigInt(settings.nowMs),
       isFreeStorage: settings.isFreeStorage,
+      owner: settings.owner,
     })
     return [
       groupId,
-      text + sectionOfChain(settings, groupId, { members: owners, owner: settings.owner }),
+      text + sectionOfChain(settings, groupId, owners),
     ]
   })
   const all = members.map((member) => member.place)

@@ -24,14 +24,12 @@ import { UsageError } from '@bcos-ts/shell/internal'
 import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 
 const ADDRESS_BYTES = 20
-const SAFE_RULES = ['safe_rules'] as const
 
 /** The parameters of those extensions that need more than an on/off switch. */
 interface ExtensionSettings {
   readonly closed: GenesisParameters['closed']
   readonly ethereum: EthereumGenesis | undefined
   readonly terms?: GroupTerms | undefined
-  readonly owner?: string | undefined
 }
 
 /** The settings of `build-chain` that concern extensions. */
@@ -48,9 +46,9 @@ interface ChainChoices {
 /** Returns the section `[extensions]`, to be appended to a genesis file. Empty for a group without extensions. */
 export function extensionsSection(
   extensions: ReadonlySet<ExtensionName>,
-  { closed, ethereum, terms, owner }: ExtensionSettings,
+  { closed, ethereum, terms }: ExtensionSettings,
 ): string {
-  const keys = { ...genesisKeysOf(extensions), ...keysOfTerms(terms), ...(owner && { owner }) }
+  const keys = { ...genesisKeysOf(extensions), ...keysOfTerms(terms) }
   const lines = [
     closed === undefined ? '' : closedKeys(closed),
     ethereum === undefined ? '' : ethereumKeys(ethereum),
@@ -79,21 +77,16 @@ export function settingsOfAllianceGroup(group: {
 }
 
 /**
- * Returns the section `[extensions]` for one group of `build-chain`. For a closed group, `members` lists the account of
+ * Returns the section `[extensions]` for one group of `build-chain`. For a closed group, `owners` lists the account of
  * each sealer's organisation.
  */
 export function sectionOfChain(
   settings: ChainChoices,
   groupId: number,
-  {
-    members,
-    owner,
-  }: { readonly members?: readonly string[] | undefined; readonly owner?: string | undefined },
+  owners: readonly string[] | undefined,
 ): string {
-  const chosen = [...extensionsOf(settings), ...(settings.hasCppMembers ? [] : SAFE_RULES)]
-  return extensionsSection(extensionsOfNewGroup(chosen), {
-    owner,
-    closed: members && { approvals: 'majority', members: members.map(accountOf) },
+  return extensionsSection(extensionsOfNewGroup(extensionsOf(settings)), {
+    closed: owners && { approvals: 'majority', members: owners.map(accountOf) },
     ethereum: settings.ethereum && ethereumOfGroup(settings.ethereum, groupId),
   })
 }

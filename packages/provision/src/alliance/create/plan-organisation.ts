@@ -13,7 +13,7 @@ import {
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
-import { buildChain, type ChainPlan } from '../../build-chain/build-chain.ts'
+import { buildChainWithoutOwner, type ChainPlan } from '../../build-chain/build-chain.ts'
 import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import {
   dataFile,
@@ -53,7 +53,7 @@ export async function planOrganisation(
   const { settings, command, nowMs, nodeKey } = plan
   const { host, ports, isGuomi, origin, protection } = settings
   const { standard, guomi } = given ?? newAuthorities(plan)
-  const chain = await buildChain({
+  const chain = await buildChainWithoutOwner({
     hosts: [{ host, count: 1, agency: 'agency', groups: [1] }],
     ports,
     command,
