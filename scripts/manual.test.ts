@@ -6,10 +6,17 @@ import { readManual, shownWords } from './api/manual.ts'
 import { missingComments } from './api/missing-comments.ts'
 import { missingLines, unannounced } from './api/outline.ts'
 import { publicSources } from './api/public-types.ts'
+import { unnamedResultTypes } from './api/result-types.ts'
 import { unshownExports } from './api/shown-names.ts'
 import { RELEASED_OUTLINE, surfaceOutline } from './api/surface.ts'
 
 const ROOT = join(import.meta.dirname, '..')
+/** The packages on which other programs are built. */
+const LIBRARIES = new Set(
+  'common consensus crypto evm-adapter network node precompiled protocol sdk storage-crud testing'.split(
+    ' ',
+  ),
+)
 const sources = publicSources(ROOT)
 const words = shownWords(readManual(ROOT))
 
@@ -27,6 +34,20 @@ it('the manual shows each public name, or a name that needs it', () => {
     unshownExports(sources, words).map(({ entry, name }) => `${entry} ${name}`),
     'Show it in a page, or export it from ./internal',
   ).toEqual([])
+})
+
+it('a program can export each result of a library without a type annotation', () => {
+  expect(
+    unnamedResultTypes(sources, LIBRARIES).map(
+      ({ entry, name, way }) => `${entry} ${way}: ${name}`,
+    ),
+    'Export the type from that entry, or from the entry through which a sibling package gives it',
+  ).toEqual([
+    // The files of these two types in `protocol/src/ports` do not export them.
+    '@bcos-ts/node chainContracts().native.open().objects: ObjectNumbering',
+    '@bcos-ts/precompiled createNativeContracts().open().objects: ObjectNumbering',
+    '@bcos-ts/storage-crud createBlockTables().copies: TableCopies',
+  ])
 })
 
 it.each([

@@ -20,18 +20,19 @@ const declared = (checker: ts.TypeChecker, symbol: ts.Symbol): ts.Symbol =>
   (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol)
 
 /** The exports of all entries that are not internal. */
-export function publicExports({ modules, program }: PublicSources): readonly Export[] {
+export const publicExports = (sources: PublicSources): readonly Export[] =>
+  allExports(sources).filter(({ entry }) => !isInternal(entry))
+
+export function allExports({ modules, program }: PublicSources): readonly Export[] {
   const checker = program.getTypeChecker()
-  return modules
-    .filter(({ name }) => !isInternal(name))
-    .flatMap(({ name: entry, source }) => {
-      const module = checker.getSymbolAtLocation(program.getSourceFile(source)!)
-      return (module === undefined ? [] : checker.getExportsOfModule(module)).map((symbol) => ({
-        entry,
-        name: symbol.name,
-        symbol: declared(checker, symbol),
-      }))
-    })
+  return modules.flatMap(({ name: entry, source }) => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(source)!)
+    return (module === undefined ? [] : checker.getExportsOfModule(module)).map((symbol) => ({
+      entry,
+      name: symbol.name,
+      symbol: declared(checker, symbol),
+    }))
+  })
 }
 
 /** What the declaration of a symbol names, apart from the types of the language. */

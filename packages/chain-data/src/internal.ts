@@ -74,11 +74,16 @@ export type { ImportInit } from './import/import-group.ts'
 export { genesisHashOf, inspectGroup } from './inspect-data.ts'
 export { assertNotMoved } from './move/left-behind.ts'
 export { withStorage } from './move/storage-keys.ts'
-export type { Difference } from './replay/compare.ts'
+export type { Difference, DifferenceKind, FieldDifference } from './replay/compare.ts'
 export type { ExecuteAgainInit } from './replay/execute-again.ts'
 export { previewEthereum } from './replay/preview-ethereum.ts'
 export { openRecordings, type Recording } from './replay/recording.ts'
-export { type ReplayProgress, replayRecording, type ReplayReport } from './replay/replay.ts'
+export {
+  type ReplayCount,
+  type ReplayProgress,
+  replayRecording,
+  type ReplayReport,
+} from './replay/replay.ts'
 export { rowsOf } from './rows-of.ts'
 export { openSnapshots } from './snapshot/open-snapshots.ts'
 export { failedWrite, makeFolder } from './target-folder.ts'

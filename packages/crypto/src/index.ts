@@ -30,6 +30,7 @@ export { keccak256 } from './keccak256.ts'
 export { sm3 } from './sm3.ts'
 export {
   CertificateChainError,
+  type ChainFailure,
   CipherError,
   CryptoError,
   ForeignSignatureError,

@@ -205,3 +205,4 @@ export const portableSm4EcbNoPadding: WithBytes<EcbEngine> = /* @__PURE__ */ ref
   decrypt: (key, cipherText) =>
     eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES)),
 })
+export type { BlockCipher } from './cbc.ts'

@@ -9,11 +9,17 @@ export { ethereumContracts } from './ethereum-contracts.ts'
 export { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 export { type GasSchedule } from './interpreter/gas.ts'
 export { hardforkOf } from './hardfork-of.ts'
-export { type CodeHardfork, runCode, type RunCodeOptions, type RunCodeResult } from './run-code.ts'
+export {
+  type CodeHardfork,
+  runCode,
+  type RunCodeOptions,
+  type RunCodeResult,
+  type RunEnd,
+} from './run-code.ts'
 export { type EvmErrorCode, evmErrorGuide } from './error-guide.ts'
 export { EvmCallFailedError, EvmError, InvalidEvmStateError, MissingCurvesError } from './errors.ts'
 export type { Hardfork } from './standalone/arguments.ts'
-export type { EvmArtifact } from './standalone/artifact.ts'
+export type { AbiOf, EvmArtifact } from './standalone/artifact.ts'
 export type {
   CallOptions,
   EvmCall,

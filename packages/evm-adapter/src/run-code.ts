@@ -87,6 +87,7 @@ export interface Run {
   readonly context: VmTransactionContext
 }
 
+/** The result of a run, before an absent `advice` is left out. */
 export type RunEnd = Omit<RunCodeResult, 'advice'> & { readonly advice: string | undefined }
 
 function runAlone({ bytes, message, before, context }: Run, options: InterpreterInit): RunEnd {

@@ -31,3 +31,4 @@ export type { RunningTxPool, TxPoolComponents, TxPoolInit } from './tx-pool/tx-p
 export { ledgerErrorGuide } from './error-guide.ts'
 export { createIdleBlocks } from './idle-blocks.ts'
 export type { SoleSealerNotes } from './sync/sole-sealer/guard.ts'
+export type { ShareOptions } from './tx-pool/shares/options.ts'

@@ -24,7 +24,7 @@ export type {
   DefinedContract,
   ViewCall,
 } from './define/definition.ts'
-export type { Hex } from './define/types.ts'
+export type { Hex, LoggedEvent, OutputOf } from './define/types.ts'
 export {
   CallRefusedError,
   InvalidDeclarationError,
@@ -33,13 +33,17 @@ export {
 } from './errors.ts'
 export { nativeAddress } from './framework/address.ts'
 export {
+  type Administration,
   CodeWord,
   type DeclareFunction,
   type FunctionTable,
   functionsOf,
   native,
   type NativeContract,
+  type NativeFunction,
   type NativeObject,
+  type NativeResult,
+  type UnknownFunction,
 } from './framework/declaration.ts'
 export { abiOf, interfacesOf, solidityOf } from './framework/describe.ts'
 export { createNativeContracts, type NativeContractsInit } from './framework/native-contracts.ts'
@@ -49,3 +53,12 @@ export type { NativeHiddenTransfers } from './native-hidden-transfers.ts'
 export type { NativePrivacy } from './native-privacy.ts'
 export { forEvm } from './standalone/for-evm.ts'
 export { type ContractTest, type ContractTestInit, testContract } from './test-contract.ts'
+export type {
+  /** An argument of a native function. */
+  InputParameter,
+  /** Whether a native function writes, reads, or does neither. */
+  Mutability,
+  /** A result of a native function. */
+  OutputParameter,
+  ResultValue,
+} from './framework/signature.ts'

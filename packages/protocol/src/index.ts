@@ -20,6 +20,7 @@ export {
   encodeBytes,
   encodeInteger,
   encodeList,
+  type RlpItem,
   RlpList,
 } from './codec/rlp.ts'
 export { RlpWriter } from './codec/rlp-writer.ts'
@@ -31,8 +32,13 @@ export {
   InvalidTransactionError,
   ProtocolError,
 } from './errors.ts'
-export { GENESIS_DEFAULTS, genesisHash, type GenesisParameters } from './genesis.ts'
-export type { ExtensionName } from './extensions/table.ts'
+export {
+  type ConsensusType,
+  GENESIS_DEFAULTS,
+  genesisHash,
+  type GenesisParameters,
+} from './genesis.ts'
+export type { ExtensionName, PrivateExtension } from './extensions/table.ts'
 export {
   type MerkleClaim,
   merkleLeaf,
@@ -53,3 +59,15 @@ export {
 } from './transaction.ts'
 export { type VersionRules, versionRules } from './version.ts'
 export { NodeError } from './node-error.ts'
+export type { EthereumGenesis, GenesisAccount } from './ethereum/extension.ts'
+export type { GroupTerms } from './extensions/terms.ts'
+export type {
+  AccessListEntry,
+  Authorization,
+  EthereumFields,
+} from './ethereum/transaction-fields.ts'
+export type { SealerProgress } from './ports/consensus-progress.ts'
+export type { ViewOutcome } from './ports/native-contracts.ts'
+export type { DocumentCheck, DocumentCopy, DocumentService } from './documents/ports.ts'
+export type { EntranceStatus } from './ports/group-entrance.ts'
+export type { EventArgument, IndexStatus, TokenTotals } from './ports/chain-index.ts'

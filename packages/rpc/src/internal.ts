@@ -5,7 +5,7 @@
 export * from './index.ts'
 export { backupDownloads } from './backup-downloads.ts'
 export { Forwarder, type ForwardingRoutes } from './dispatch/forwarder.ts'
-export { validateMethod } from './own-methods.ts'
+export { type GroupMethod, type NodeMethod, validateMethod } from './own-methods.ts'
 export { isAddressRange } from '@bcos-ts/secure-link/internal'
 export type { AccessRules } from './access/gate.ts'
 export { isSafeKeyUrl, readIssuerKeys } from './access/key-source.ts'
@@ -15,6 +15,7 @@ export {
   METHODS_FORM,
   parseGroups,
   parseMethods,
+  type Rights,
 } from './access/rights.ts'
 export { checkTlsPair } from './access/tls-chain.ts'
 export { type TokenEntry, TokenFolder } from './access/token-folder.ts'
@@ -32,3 +33,4 @@ export {
   rpcServerErrorGuide,
 } from './error-guide.ts'
 export { rpcErrorNumber } from './errors.ts'
+export type { JwtSettings } from './access/jwt.ts'

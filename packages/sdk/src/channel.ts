@@ -100,3 +100,4 @@ function wireOf(link: SecureLink, handler: WireHandler): Wire {
   })
   return { write: (frame) => link.write(frame), close: () => link.close() }
 }
+export type { PushingTransport, PushTransport, Submission } from './transport.ts'

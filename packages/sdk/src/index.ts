@@ -28,7 +28,7 @@ export {
 export { addressOf, type WithAddress0x } from './address.ts'
 export { type ChainSettings, type NamedChain, openChains } from './across/chain-settings.ts'
 export { Chains, type ContractPlace } from './across/chains.ts'
-export { RemoteContract } from './across/remote-contract.ts'
+export { RemoteContract, type RemoteResult } from './across/remote-contract.ts'
 export { AmopClient } from './amop/amop-client.ts'
 export {
   type CallAnswer,
@@ -80,6 +80,7 @@ export {
   CallFailedError,
   EventRefusedError,
   AbandonedBlockError,
+  type EvidenceDoubt,
   InconclusiveEvidenceError,
   InvalidAnswerError,
   InvalidReplacementError,
@@ -108,7 +109,7 @@ export {
   UnusableAccountError,
   UnverifiedAnswerError,
 } from './errors.ts'
-export type { BlockHeaderView } from './json/block.ts'
+export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
 export {
   chainReceiptOf,
   type FullyProvenReceipt,
@@ -117,14 +118,26 @@ export {
   verifyReceiptProof,
   verifyTransactionProof,
 } from './json/proof.ts'
-export type { ReceiptLog, TransactionReceipt } from './receipt.ts'
-export type { ManagementAnswer } from './json/status.ts'
+export type { ReceiptLog, ReceiptSummary, TransactionReceipt } from './receipt.ts'
+export type {
+  ClientVersion,
+  ConsensusStatusView,
+  ManagementAnswer,
+  NodeInfo,
+  SyncPeer,
+  SyncStatusView,
+} from './json/status.ts'
 export { Cns, type CnsEntry } from './services/cns.ts'
 export { Consensus, type ConsensusResult } from './services/consensus.ts'
-export { ContractLifeCycle, type ContractStatus } from './services/contract-life-cycle.ts'
+export {
+  ContractLifeCycle,
+  type ContractState,
+  type ContractStatus,
+} from './services/contract-life-cycle.ts'
 export { CryptoService } from './services/crypto.ts'
 export { GasCharge, type GasChargeResult } from './services/gas-charge.ts'
 export {
+  type AccountState,
   type AccountStatus,
   Governance,
   type GovernanceMember,
@@ -133,11 +146,13 @@ export {
 } from './services/governance.ts'
 export {
   GroupManagement,
+  type GroupState,
   type GroupStatusAnswer,
   type NewGroupInit,
 } from './services/group-management.ts'
 export { KvTables } from './services/kv-tables.ts'
 export {
+  type LoggedTransaction,
   NativeAddress,
   type NativeCall,
   NativeContract,
@@ -168,7 +183,7 @@ export type { EventWatchOptions, LogsListener } from './subscriptions/event-watc
 export type { EventLog, WatchedLogs } from './subscriptions/log-filter.ts'
 export { positionOf } from './subscriptions/position.ts'
 export type { Subscription } from './subscriptions/subscription.ts'
-export type { PushingTransport, PushTransport, Transport } from './transport.ts'
+export type { PushingTransport, PushTransport, Submission, Transport } from './transport.ts'
 export { failoverTransport, type FailoverOptions } from './transports/failover.ts'
 export { httpTransport, type HttpTransportInit } from './transports/http.ts'
 export { createEvidence, type EvidenceOptions } from './evidence/create.ts'
@@ -206,3 +221,6 @@ export type {
   DocumentRecord,
   DocumentRetention,
 } from '@bcos-ts/protocol/internal/documents'
+export type { MinedTransaction, PendingTransaction, TransactionCount } from './json/transaction.ts'
+export type { BatchReceipts } from './json/receipt.ts'
+export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'

@@ -34,3 +34,4 @@ export function webSocketTransport(init: WebSocketTransportInit): WebSocketTrans
     dial: (handler) => openWebSocket(init, handler),
   })
 }
+export type { PushingTransport, PushTransport, Submission } from './transport.ts'

@@ -5,8 +5,13 @@
  */
 export { beginBlock, type PlainBlock, type PlainBlockInit } from './tables/plain-block.ts'
 export { type BlockTablesInit, createBlockTables } from './tables/block-tables.ts'
-export { cachedStorage, type CachedStorageInit, type CachedTableStorage } from './cache/cached.ts'
-export type { EditableTables } from './tables/editable-tables.ts'
+export {
+  type CacheCounts,
+  cachedStorage,
+  type CachedStorageInit,
+  type CachedTableStorage,
+} from './cache/cached.ts'
+export type { EditableTable, EditableTables } from './tables/editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
 export {
   ArchiveError,
@@ -33,3 +38,4 @@ export {
   LeaseLostError,
   OtherOwnerError,
 } from './server/server-errors.ts'
+export type { PlainRow, PlainTable } from './tables/plain-table.ts'

@@ -4,7 +4,7 @@
  */
 export * from './index.ts'
 export { type BatchingExecutor, withProofBatches } from './proofs/block-proofs.ts'
-export type { ProofClaim, ProofVerifier } from './proofs/claims.ts'
+export type { ClaimsOf, ProofClaim, ProofVerifier } from './proofs/claims.ts'
 export { createProofThread } from './proofs/proof-thread.ts'
 export type { CallsInit, CallsParts, InspectedChain } from './calls/open-calls.ts'
 export { workersErrorGuide } from './error-guide.ts'
@@ -14,3 +14,4 @@ export { serviceOfGroups } from './group/service-of-groups.ts'
 export { laneClocks } from './lanes/lane-clocks.ts'
 export type { LaneThreadData } from './lanes/lane.ts'
 export type { ThreadLanesInit } from './lanes/thread-lanes.ts'
+export type { OldRows } from './lanes/inspected-state.ts'

@@ -31,5 +31,5 @@ export {
   type IssueOptions,
   type LeafRole,
 } from './issue.ts'
-export type { CertificateVerifier } from './signer.ts'
+export type { CertificateSigner, CertificateVerifier } from './signer.ts'
 export { type ChainOptions, verifyChain } from './verify-chain.ts'

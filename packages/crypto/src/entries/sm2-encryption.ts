@@ -11,3 +11,4 @@ export {
   type Sm2EncryptionOptions,
   type Sm2Multiplier,
 } from '../sm2-encryption.ts'
+export type { HashFunction } from '../hash.ts'

@@ -22,6 +22,11 @@ export {
   publicKeyToPem,
 } from './pem-key.ts'
 export { generateAccountKey, generateNodeKey, isNodeKey } from './generate.ts'
-export { type KeyFile, type KeyFileOptions, openKeyFile } from './open-key-file.ts'
+export {
+  type KeyFile,
+  type KeyFileFormat,
+  type KeyFileOptions,
+  openKeyFile,
+} from './open-key-file.ts'
 export { decodePkcs12, encodePkcs12, type Pkcs12Entry, type Pkcs12Options } from './pkcs12.ts'
 export { sm2KeyPairOf, type Sm2PublicKeyFormat, sm2PublicKeyOf } from './sm2-keys.ts'

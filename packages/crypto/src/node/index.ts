@@ -25,10 +25,17 @@ export {
   opensslSm4Ecb,
   opensslSm4EcbNoPadding,
 } from './openssl-ciphers.ts'
-export { nodeSm2 } from './node-sm2.ts'
+export { nodeSm2, type NodeSm2WithAgreement } from './node-sm2.ts'
 export { nodePkcs7Engines } from './node-pkcs7.ts'
 export { nodeSm3Kdf } from './node-sm3-kdf.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
 export { allVerifiers } from './outside-authority.ts'
 export { rsaVerifier } from './rsa.ts'
 export { type OsakaCurves, osakaCurves } from './osaka-curves.ts'
+export type { CertificateVerifier } from '../certificate/signer.ts'
+export type { Pkcs7Engines } from '../pkcs7/engines.ts'
+export type { Sm3Kdf } from '../key-derivation.ts'
+export type { CbcEngine } from '../cbc.ts'
+export type { CtrEngine } from '../ctr.ts'
+export type { HashFunction } from '../hash.ts'
+export type { EcbEngine } from '../ecb.ts'

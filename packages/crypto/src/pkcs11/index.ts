@@ -14,3 +14,4 @@
  */
 export { openPrivateKey, sharedSecretOf, tokenKeyOf } from './private-key.ts'
 export { openPkcs11Signer, type Pkcs11Signer, type Pkcs11SignerOptions } from './signer.ts'
+export type { EcKeyPair } from '../key-file/ec-key.ts'

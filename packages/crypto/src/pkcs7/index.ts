@@ -11,4 +11,9 @@ export {
   type SealEnvelopeOptions,
 } from './envelope.ts'
 export { signMessage, type SignMessageOptions } from './sign.ts'
-export { type VerifiedMessage, verifyMessage, type VerifyMessageOptions } from './verify.ts'
+export {
+  type VerifiedMessage,
+  type VerifiedSigner,
+  verifyMessage,
+  type VerifyMessageOptions,
+} from './verify.ts'

@@ -21,7 +21,7 @@ import type { PeerIdentity, Transport } from '../transport.ts'
 import { MemoryHub } from './hub.ts'
 import { MemoryTransport } from './transport.ts'
 
-export { MemoryHub } from './hub.ts'
+export { MemoryHub, type MemoryListener } from './hub.ts'
 
 /** How messages between the transports of a hub are delayed. */
 export interface MemoryHubInit {

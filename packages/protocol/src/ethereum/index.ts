@@ -3,5 +3,6 @@
  * @module
  */
 export { DIRECT_CALLS_KEY } from './extension.ts'
-export type { Authorization, EthereumFields } from './transaction-fields.ts'
+export type { AccessListEntry, Authorization, EthereumFields } from './transaction-fields.ts'
 export { decodeAnyTransaction } from './transaction.ts'
+export type { Transaction } from '../transaction.ts'

@@ -35,7 +35,8 @@ export interface NativeCall {
   readonly value?: bigint
 }
 
-interface LoggedTransaction extends Pick<TransactionReceipt, 'logs'> {
+/** A transaction of a block, and the logs of its receipt. */
+export interface LoggedTransaction extends Pick<TransactionReceipt, 'logs'> {
   readonly to: string
   readonly input: Uint8Array
   readonly from?: string

@@ -20,11 +20,11 @@ export {
   type SimulatedNode,
 } from './cluster.ts'
 export { CopyCounter } from './copies.ts'
-export { SimulatedDisk } from './disk.ts'
+export { type DiskOptions, SimulatedDisk } from './disk.ts'
 export { type FaultPlan, type FaultyCluster, injectFaults } from './faults.ts'
 export { SimulatedNetwork } from './network.ts'
 export { Prng } from './prng.ts'
-export { runSeeds, type SeedReport, type SeedRun } from './run-seeds.ts'
+export { runSeeds, type SeedFailure, type SeedReport, type SeedRun } from './run-seeds.ts'
 export { drawIdleMs, drawSite, progressBoundMs, type Site, transferMs } from './site.ts'
 export { createSimulatedSuite } from './suite.ts'
 export { World } from './world.ts'
