@@ -123,6 +123,17 @@ describe('a password file', () => {
     }
   })
 
+  it.each(['绿茶', '绿茶和红茶\r\n'])(
+    '%j in UTF-16 without a mark opens its key as the refusal says',
+    async (text) => {
+      const [password, bytes] = [text.trim(), Buffer.from(text, 'utf16le')]
+      const refused = await show(password, bytes)
+      expect(refused.exitCode).not.toBe(0)
+      expect(refused.err).toContain('--encoding utf-16le')
+      expect((await show(password, bytes, '--encoding', 'utf-16le')).exitCode).toBe(0)
+    },
+  )
+
   it('protects a new key only if it decodes', async () => {
     const output = join(folder, 'new')
     const make = ['account', 'new', '--format', 'p12', '-o', output]

@@ -9,6 +9,6 @@ export function assertReadable(command: string): void {
   if (at < 0) return
   throw new LineSyntaxError(
     at + 1,
-    'this text does not decode; save a script in UTF-8 or name its encoding, such as --encoding gbk, or set the terminal to UTF-8',
+    'this text does not decode; save a script in UTF-8 or name its encoding, such as --encoding gbk or --encoding utf-16le, or set the terminal to UTF-8',
   )
 }

@@ -5,7 +5,8 @@ import { readBytes } from './files.ts'
 import { isTty, type Terminal } from './terminal.ts'
 
 const PASSWORD_LENGTH_MAX = 1024
-const WAYS_ON = 'save it in UTF-8, or name its encoding, such as --encoding gbk'
+const WAYS_ON =
+  'save it in UTF-8, or name its encoding, such as --encoding gbk or --encoding utf-16le'
 
 const ENTER: ReadonlySet<string> = new Set(['\r', '\n', '\u0004'])
 const ERASE: ReadonlySet<string> = new Set(['\u0008', '\u007f'])

@@ -23,7 +23,7 @@ export function listText(bytes: Uint8Array, named: string, refuse: Refuse): stri
     return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
     return refuse(
-      `it is not ${name} text; save it as "CSV UTF-8" or as an .xlsx workbook without a password, or name its encoding, such as --encoding gbk`,
+      `it is not ${name} text; save it as "CSV UTF-8" or as an .xlsx workbook without a password, or name its encoding, such as --encoding gbk or --encoding utf-16le`,
     )
   }
 }
