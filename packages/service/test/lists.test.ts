@@ -221,6 +221,37 @@ describe('a list in several encodings', { concurrent: false }, () => {
     await stops(`${encoding} saved as UTF-8`, start + memo, {}, NEXT_MONTH)
     await pays(amount, `${encoding} next`, `${start}${memo}${memo}`, {}, NEXT_MONTH)
   })
+
+  it.each([
+    ['reference', 'asset,memo', 'cny,@', 'utf-8', 'gbk', 'c2a5', '楼', 461, 0],
+    ['reference', 'memo', '@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 462, 0],
+    ['reference, a month ago', 'memo', '@', 'gbk', 'big5', 'a4f4b64f', '水費', 463, 30],
+    ['further cell', 'memo,department', 'rent,@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 464, 0],
+    ['serial number', 'memo,serial', '@,@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 465, 0],
+  ])(
+    'pays the rest as its message says after a garbled %s (%s, %s, read as %s, written in %s)',
+    async (_, header, cells, wrong, encoding, hex, word, amount, days) => {
+      const fileOf = (...numbers: readonly number[]) => {
+        const raw = Buffer.from(hex, 'hex').toString('latin1')
+        const rows = numbers.map((n) => `shop,${amount},${cells.replaceAll('@', `${n}${raw}`)}`)
+        return Buffer.from([`to,amount,${header}`, ...rows].join('\n'), 'latin1')
+      }
+      const [name, file, later] = [`garbled ${amount}`, fileOf(3, 4, 5), afterDays(days)]
+      await cancelledAfter(1, name, file, { encoding: wrong })
+      const { text } = await run(name, file, { encoding }, later)
+      expect(text).toContain('Line 2 differs only in the encoding in which it was read from')
+      const { same } = await stops(name, file, { encoding }, later)
+      await pays(2 * amount, name, file, { encoding, ...same }, later)
+      await pays(0, name, file, { encoding, ...same }, later)
+      const batches = (await client.call('listBatches', { group })).items
+      const { id } = batches.find(({ list }) => list === same.continued)!
+      const { items } = await client.call('listBatchRows', { group, id })
+      expect(items.map(({ reference }) => reference)).toEqual(
+        [3, 4, 5].map((n) => (cells.startsWith('rent') ? 'rent' : `${n}${word}`)),
+      )
+      await pays(amount, name, fileOf(3, 4, 5, 6), { encoding, ...same }, later)
+    },
+  )
 })
 
 describe('a workbook of LibreOffice', { concurrent: false }, () => {

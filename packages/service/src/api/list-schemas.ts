@@ -102,9 +102,9 @@ const ListDoubt = named(
   'An earlier payment, and the line that resembles it.',
   z.object({
     kind: z
-      .enum(['equal', 'rewritten', 'similar', 'serial', 'changed', 'twin', 'missing'])
+      .enum(['equal', 'rewritten', 'garbled', 'similar', 'serial', 'changed', 'twin', 'missing'])
       .describe(
-        'rewritten: it differs in a date, title or number. similar: it shares the receiver. changed: the file lacks the payment, and the line could be its changed form. twin: the earlier file had more such rows.',
+        'rewritten: it differs in a date, title or number. garbled: one of the two was read in a wrong encoding. similar: it shares the receiver. changed: the file lacks the payment, and the line could be its changed form. twin: the earlier file had more such rows.',
       ),
     line: z.int32().optional(),
     payment: named(

@@ -104,7 +104,15 @@ export interface EarlierPayment extends Optional<{
  * the file no longer contains it. In the second case, `line` is absent.
  */
 export interface ListDoubt extends Optional<{ line: number }> {
-  readonly kind: 'equal' | 'rewritten' | 'similar' | 'serial' | 'changed' | 'twin' | 'missing'
+  readonly kind:
+    | 'equal'
+    | 'rewritten'
+    | 'garbled'
+    | 'similar'
+    | 'serial'
+    | 'changed'
+    | 'twin'
+    | 'missing'
   readonly payment: EarlierPayment
 }
 

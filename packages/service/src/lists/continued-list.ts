@@ -98,7 +98,7 @@ function askForConfirmation(
 
 /**
  * Finds rows whose match with a payment of the list is uncertain. Either the row differs in a way that a spreadsheet
- * can cause, or it equals a row from another file of the same list and has no unique serial number, so the two may be
+ * or a wrong encoding can cause, or it equals a row from another file of the same list and has no unique serial number, so the two may be
  * separate debts.
  *
  * Example: the list has paid `shop,10,2027-03`, and a spreadsheet has saved that row as `shop,10,Mar-27`.
@@ -108,7 +108,8 @@ function matchesLoosely(
   { pairs, rewritten, kept }: Comparison,
 ): readonly Conflict[] {
   return [...pairs, ...kept.pairs].flatMap(([row, entry]): Conflict | [] => {
-    if (rewritten.has(row)) return { kind: 'rewritten', row, entry }
+    const kind = rewritten.get(row)
+    if (kind !== undefined) return { kind, row, entry }
     const isOfOtherFile = (entry.terms.list?.file ?? file.name) !== file.name
     return isOfOtherFile && !isStableSerial(row.serial) ? { kind: 'equal', row, entry } : []
   })

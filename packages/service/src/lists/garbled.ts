@@ -1,29 +1,52 @@
 /**
- * Recognises a reference that was read in a wrong encoding. Korean text in EUC-KR is also valid GBK, so one file can give
- * rows with other references, which have other idempotency keys.
+ * Recognises a row that was read in a wrong encoding. Korean text in EUC-KR is also valid GBK, so one file can give rows
+ * with other texts, which have other idempotency keys.
  * @module
  */
 import { groupBy, utf8 } from '@bcos-ts/common/internal'
+import { TextDecoder } from '@exodus/bytes/encoding.js'
 import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js'
 import { windows1252fromString } from '@exodus/bytes/single-byte.js'
-import type { Entry } from './entries.ts'
+import { type Entry, traitsOf } from './entries.ts'
 import type { Row } from './listed-file.ts'
+import { withTexts } from './reading/payments.ts'
 
+const MULTIBYTE = ['gb18030', 'big5', 'euc-kr', 'shift_jis']
 const ENCODERS = [
   utf8,
   windows1252fromString,
-  ...['gb18030', 'big5', 'euc-kr', 'shift_jis'].map((name) => createMultibyteEncoder(name)),
+  ...MULTIBYTE.map((name) => createMultibyteEncoder(name)),
 ]
+const DECODERS = ['utf-8', 'windows-1252', ...MULTIBYTE].map((name) => new TextDecoder(name))
 
 /** The bytes of a text in each encoding that has its characters. None for ASCII, which every encoding reads alike. */
-function bytesOf(text = ''): readonly string[] {
+function bytesOf(text = ''): readonly Uint8Array[] {
   if (!/\P{ASCII}/u.test(text)) return []
   return ENCODERS.flatMap((encode) => {
     try {
-      return encode(text).toHex()
+      return [encode(text)]
     } catch {
       return []
     }
+  })
+}
+
+/** A file is compared with several lists. */
+const readings = new WeakMap<Row, readonly Row[]>()
+
+/** The rows that the bytes of a row give in other encodings. */
+export function otherReadingsOf(row: Row): readonly Row[] {
+  return readings.getOrInsertComputed(row, () => {
+    const { texts } = row
+    const own = [texts.reference, texts.serial, ...texts.details].join('\0')
+    const all = bytesOf(own).flatMap((bytes) => DECODERS.map((decoder) => decoder.decode(bytes)))
+    return [...new Set(all)]
+      .filter((text) => text !== own && !text.includes('\uFFFD'))
+      .map((text) => {
+        const [reference = '', serial = '', ...details] = text.split('\0')
+        const read = withTexts(row, { reference, serial, details })
+        return Object.assign({}, row, read, traitsOf({ ...read.request, asset: row.asset.name }))
+      })
   })
 }
 
@@ -35,12 +58,14 @@ export function garbledPaymentFinder(entries: readonly Entry[]): (row: Row) => E
   const byMoney = groupBy(entries, ({ money }) => money)
   const byBytes = new Map<string, ReadonlyMap<string, Entry>>()
   const indexOf = (same: readonly Entry[]): ReadonlyMap<string, Entry> =>
-    new Map(same.flatMap((entry) => bytesOf(entry.terms.reference).map((one) => [one, entry])))
+    new Map(
+      same.flatMap((entry) => bytesOf(entry.terms.reference).map((one) => [one.toHex(), entry])),
+    )
   return ({ money, request: { reference } }) => {
     const known = byBytes.getOrInsertComputed(money, () => indexOf(byMoney.get(money) ?? []))
     if (known.size === 0) return undefined
     return bytesOf(reference)
-      .map((one) => known.get(one))
+      .map((one) => known.get(one.toHex()))
       .find((entry) => entry !== undefined && entry.terms.reference !== reference)
   }
 }

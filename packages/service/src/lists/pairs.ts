@@ -1,14 +1,15 @@
 /**
  * Matches the rows of an uploaded file with the payments and waiting rows (*entries*) of one payment list. A match is
  * *exact* if receiver, amount, asset, reference, serial number, the file's title and all other cells are equal. It is
- * *rewritten* if the row differs only in ways that a new export or a spreadsheet causes. A rewritten match needs the
- * user's consent.
+ * *rewritten* if the row differs only in ways that a new export or a spreadsheet causes, and *garbled* if one of the two
+ * was also read in a wrong encoding. Both need the user's consent.
  * @module
  */
 import { assert } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
+import { otherReadingsOf } from './garbled.ts'
 import { contentIn, contentOf, isStableSerial } from './keys.ts'
 import { legacyContentOf } from './legacy/keys.ts'
 import type { Row } from './listed-file.ts'
@@ -16,11 +17,11 @@ import { isSameReference } from './references.ts'
 
 /**
  * `pairs` maps each row of a file to the earlier payment or waiting row that it matches, one to one. `rewritten` are
- * those rows that match only if reformatting by a spreadsheet or a new export is ignored.
+ * those rows that match only if reformatting by a spreadsheet or a new export, or a wrong encoding, is ignored.
  */
 export interface Pairing {
   readonly pairs: ReadonlyMap<Row, Entry>
-  readonly rewritten: ReadonlySet<Row>
+  readonly rewritten: ReadonlyMap<Row, 'rewritten' | 'garbled'>
 }
 
 /**
@@ -49,12 +50,17 @@ export async function pairingOf(
   await pair(exactFinder(batch, entries, all))
   const paired = new Set(pairs.values())
   const left = entries.filter((entry) => !paired.has(entry))
-  const rewritten =
-    left.length === 0
-      ? []
-      : await pair(rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all)))
+  const rewritten = new Map<Row, 'rewritten' | 'garbled'>()
+  if (left.length > 0) {
+    const find = rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all))
+    const findGarbled = (row: Row): Entry | undefined =>
+      otherReadingsOf(row).values().map(find).find(Boolean)
+    for (const row of await pair(find)) rewritten.set(row, 'rewritten')
+    if (pairs.size < entries.length)
+      for (const row of await pair(findGarbled)) rewritten.set(row, 'garbled')
+  }
   assert(new Set(pairs.values()).size === pairs.size, 'a payment counts for at most one row')
-  return { pairs, rewritten: new Set(rewritten) }
+  return { pairs, rewritten }
 }
 
 function exactFinder(batch: string, entries: readonly Entry[], all: readonly Row[]) {

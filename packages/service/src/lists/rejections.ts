@@ -30,7 +30,7 @@ export async function sameOrNew(
 ): Promise<ListStop> {
   const { pairs, rewritten, kept, similar, missing, waiting } = list
   const shared = [...pairs, ...kept.pairs].map(([row, entry]): Conflict => ({
-    kind: rewritten.has(row) || kept.rewritten.has(row) ? 'rewritten' : 'equal',
+    kind: rewritten.get(row) ?? kept.rewritten.get(row) ?? 'equal',
     row,
     entry,
   }))

@@ -91,8 +91,10 @@ export function repeatedPayments(
   return (entries.length + misread.length === 0 ? [] : rows).flatMap((row) => {
     const equal = equalTo(row)
     if (equal !== undefined) return { kind: 'equal', row, entry: equal }
-    const entry = misreadPaymentOf(row) ?? garbledPaymentOf(row)
-    return entry === undefined ? [] : { kind: 'similar', row, entry }
+    const misreadPayment = misreadPaymentOf(row)
+    if (misreadPayment !== undefined) return { kind: 'similar', row, entry: misreadPayment }
+    const entry = garbledPaymentOf(row)
+    return entry === undefined ? [] : { kind: 'garbled', row, entry }
   })
 }
 

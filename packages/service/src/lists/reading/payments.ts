@@ -53,6 +53,8 @@ export interface Reading extends Pick<ListCheck, 'refusals' | 'notes' | 'header'
   readonly payments: readonly ListedPayment[]
 }
 
+type RowTexts = Pick<FileRow, 'reference' | 'serial' | 'details'>
+
 export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoice'> {
   readonly request: Requests['pay']
   readonly asset: Asset
@@ -66,6 +68,8 @@ export interface ListedPayment extends Pick<FileRow, 'line' | 'serial' | 'invoic
   readonly remarks: string
   /** A digest of the row's cells that are neither part of the payment nor dates. */
   readonly details: string | undefined
+  /** The cells with free text, as the file has them. */
+  readonly texts: RowTexts
   /**
    * What a legacy payment for this row can be. It may come from other columns, and must
    * still be recognised.
@@ -81,6 +85,23 @@ function digestOfCells(cells: readonly string[]): string {
     .toSorted()
     .join()
   return text && digestOf(text).slice(0, 8)
+}
+
+const detailsIn = ({ details }: RowTexts): string | undefined => digestOfCells(details) || undefined
+const referenceIn = ({ reference }: RowTexts): string => reference.replaceAll(/\s+/g, ' ')
+const serialIn = ({ serial }: RowTexts): string =>
+  comparable(serial.replace(/^[#(（]?(\d+)(?:[.,]0*|[)）、])?$/, '$1'))
+
+/** The reference, the serial number and the details that a row would have with other texts in its cells. */
+export function withTexts(
+  { request, serial }: ListedPayment,
+  texts: RowTexts,
+): Pick<ListedPayment, 'request' | 'serial' | 'details'> {
+  return {
+    request: { ...request, reference: referenceIn(texts) || undefined },
+    serial: serial && serialIn(texts),
+    details: detailsIn(texts),
+  }
 }
 
 interface Known {
@@ -186,7 +207,8 @@ function paymentOf(
     serial: serialOf(row, file.serials, refuse),
     invoice: invoiceOf(row, refuse),
     cellsDigest: digestOfCells([...row.unreadCells, file.title]),
-    details: digestOfCells(row.details) || undefined,
+    details: detailsIn(row),
+    texts: { reference: row.reference, serial: row.serial, details: row.details },
     remarks: row.others
       .map(([, cell]) => cell.slice(0, REFERENCE_MAX))
       .join(' and ')
@@ -324,7 +346,7 @@ function isPlainFormat(format: string, asset: Asset): boolean {
 
 /** Returns the normalised serial number of a row, and refuses a repeated one. `seen` maps the serial numbers so far to their lines. */
 function serialOf(row: FileRow, seen: Map<string, number>, refuse: Refuse): string {
-  const serial = comparable(row.serial.replace(/^[#(（]?(\d+)(?:[.,]0*|[)）、])?$/, '$1'))
+  const serial = serialIn(row)
   if (LOST_DIGITS.test(serial))
     refuse(`the serial number "${row.serial}" has lost its digits; give its cell the format Text`)
   if (serial.length > REFERENCE_MAX) refuse(`a serial number can have ${REFERENCE_MAX} characters`)
@@ -356,7 +378,7 @@ function invoiceOf(row: FileRow, refuse: Refuse): string {
  * that is already paid look like a new one.
  */
 function referenceOf(row: FileRow, refuse: Refuse): string | undefined {
-  const reference = row.reference.replaceAll(/\s+/g, ' ')
+  const reference = referenceIn(row)
   if (reference.length > REFERENCE_MAX) refuse(`a reference can have ${REFERENCE_MAX} characters`)
   if (hasLostDigits(reference))
     refuse(`the reference "${reference}" has lost its digits; give its cell the format Text`)

@@ -37,6 +37,7 @@ export const zh: typeof en = {
   columnNumber: '第 {n} 列',
   doubt_changed: '该行可能是那笔付款修改后的内容。',
   doubt_equal: '两者完全相同。',
+  doubt_garbled: '其中一个是用错误的编码读取的。',
   doubt_missing: '文件中缺少这笔付款。',
   doubt_rewritten: '两者只有日期、标题或编号不同。',
   doubt_serial: '两者的流水号相同。',

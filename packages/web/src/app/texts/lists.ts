@@ -38,6 +38,7 @@ export const en = {
   columnNumber: 'Column {n}',
   doubt_changed: 'This line could be that payment, changed.',
   doubt_equal: 'The two are equal.',
+  doubt_garbled: 'One of the two was read in a wrong encoding.',
   doubt_missing: 'The file lacks this payment.',
   doubt_rewritten: 'They differ only in a date, a title or a number.',
   doubt_serial: 'They have the same serial number.',
