@@ -156,8 +156,13 @@ async function readArtifactFile(file: string, { suite }: Wanted): Promise<Compil
     if (text.trimStart().startsWith('['))
       return { name: nameOf(file), abi: parseAbi(text.trim()), code: new Uint8Array() }
     const artifact = readArtifact(text)
-    const { abi, contractName: name = nameOf(file) } = artifact
-    return { name, abi, code: artifactCode(artifact, suite === undefined ? {} : { suite }) }
+    const { abi, contractName: name = nameOf(file), timeUnit } = artifact
+    return {
+      name,
+      abi,
+      timeUnit,
+      code: artifactCode(artifact, suite === undefined ? {} : { suite }),
+    }
   } catch (error) {
     if (isBcosError(error)) error.message = `${file}: ${error.message}`
     throw error

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { publishedData } from '@bcos-ts/sdk/internal'
+import { assertTimeUnitsFit, publishedData } from '@bcos-ts/sdk/internal'
 import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { parseAbiValues } from './abi-value.ts'
 import { ConsoleStateError } from './errors.ts'
@@ -50,6 +50,7 @@ export async function deployContract(
   }
   const inputs = abi.find(({ type }) => type === 'constructor')?.inputs ?? []
   const values = parseAbiValues(`constructor of ${name}`, inputs, typed)
+  await assertTimeUnitsFit((await session.user()).client, name, compiled.timeUnit)
   const used: UsedLibraries = new Map()
   const linked = await withLibraries(session, compiled, used, option)
   const data = concatBytes(linked, encodeAbi(inputs, values))

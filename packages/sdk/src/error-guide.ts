@@ -115,6 +115,13 @@ const GUIDE = {
     remedy:
       'Use the file that `bcos-ts compile`, Hardhat or Foundry wrote for the contract. Pass libraries to `artifactCode`.',
   },
+  SDK_TIME_UNIT: {
+    cause:
+      'A contract reads `block.timestamp` and has a time unit such as `1 hours`, which counts seconds. Blocks count milliseconds in a group without the extension `ethereum`.',
+    evidence: 'Thrown before a deployment is sent, with the file and the line of a time unit.',
+    remedy:
+      'Use `block.timestamp / 1000`, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. Or use a group with the extension `ethereum`.',
+  },
   SDK_OTHER_SUITE: {
     cause:
       'The account uses standard cryptography and the chain national cryptography, or the reverse.',

@@ -102,6 +102,7 @@ export {
   SdkError,
   TableError,
   SuccessorDeploysError,
+  TimeUnitError,
   TransactionFailedError,
   TransactionRefusedError,
   UnknownAddressError,

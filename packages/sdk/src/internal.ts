@@ -16,6 +16,7 @@ export {
 } from './transports/credentials.ts'
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
 export { uploadDocument } from './documents/documents.ts'
+export { assertTimeUnitsFit } from './contract/time-units.ts'
 export { functionNamed } from './contract/find-item.ts'
 export {
   type AbiArgument,

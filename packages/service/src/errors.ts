@@ -62,7 +62,7 @@ export function fail(code: ServiceErrorCode, message: string): never {
  */
 const FOREIGN: readonly (readonly [RegExp, ServiceErrorCode])[] = [
   [
-    /^(?:PROTOCOL_INVALID_ABI|SDK_INVALID_ARTIFACT|COMMON_INVALID_JSON|COMMON_JSON_LIMIT)/,
+    /^(?:PROTOCOL_INVALID_ABI|SDK_INVALID_ARTIFACT|SDK_TIME_UNIT|COMMON_INVALID_JSON|COMMON_JSON_LIMIT)/,
     'SERVICE_INVALID_REQUEST',
   ],
   [/^SDK_(?:UNKNOWN|AMBIGUOUS)_FUNCTION|^SDK_NO_EVIDENCE/, 'SERVICE_NOT_FOUND'],

@@ -149,6 +149,14 @@ describe.each([false, true])('business by name, with national cryptography: %s',
       )
     })
 
+    it('deploys no contract that expects seconds where blocks count milliseconds', async () => {
+      const artifact = { abi: [], bytecode: '0x60016000f3', timeUnit: '1 hours in Lock.sol:2' }
+      await expect(write(bank, 'deploy', { name: 'Lock', artifact })).rejects.toMatchObject({
+        code: 'SERVICE_INVALID_REQUEST',
+        message: expect.stringContaining('1 hours in Lock.sol:2 counts seconds'),
+      })
+    })
+
     it('calls its own latest deployment of a name', async () => {
       const artifact = {
         abi: [{ type: 'function', name: 'add', inputs: [], outputs: [] }],

@@ -10,11 +10,25 @@ import type { ContractOutput } from './output.ts'
 import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
+import {
+  mayHaveTimeUnits,
+  type ParsedSource,
+  type SyntaxNode,
+  timeUnitFinder,
+} from './time-units.ts'
 import { satisfiesPragma } from './versions.ts'
 
 interface CompilerOutput {
   readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[]
   readonly contracts?: CompiledUnits
+  readonly sources?: Readonly<Record<string, { readonly ast?: SyntaxNode }>>
+}
+
+interface Compilation {
+  readonly units: CompiledUnits
+  readonly compiler: CompilerChoice
+  /** Empty if no source has a time unit. */
+  readonly parsed: ReadonlyMap<string, ParsedSource>
 }
 
 type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOutput>>>>
@@ -113,7 +127,8 @@ interface CompiledUnit {
 function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit, string> {
   const { sources, main } = request
   const own = yield* compileUnits(request, false)
-  const { units = {} } = own ?? (yield* compileUnits(request, true)) ?? {}
+  const { units = {}, parsed = new Map() } = own ?? (yield* compileUnits(request, true)) ?? {}
+  const timeUnitOf = timeUnitFinder(parsed)
   const made = units[main] ?? {}
   const toCode = (unit: string, output: ContractOutput): Uint8Array => {
     const code = unlinkedCode(output)
@@ -133,13 +148,14 @@ function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit
     }
   return {
     made,
-    contractOf: (name) => toContract({ unit: main, name }, units, { toCode, sourceOf }),
+    contractOf: (name) => toContract({ unit: main, name }, units, { toCode, sourceOf, timeUnitOf }),
   }
 }
 
 interface Maker {
   readonly toCode: (unit: string, output: ContractOutput) => Uint8Array
   readonly sourceOf: (unit: string, contract: string) => PublishedSource | undefined
+  readonly timeUnitOf: (unit: string, contract: string) => string | undefined
 }
 
 function toContract(
@@ -155,11 +171,13 @@ function toContract(
     .filter((one) => one !== output)
   const errors = others.flatMap(({ abi }) => errorsOf(abi))
   const source = maker.sourceOf(unit, name)
+  const timeUnit = maker.timeUnitOf(unit, name)
   return {
     name,
     abi: output.abi,
     code: maker.toCode(unit, output),
     ...(source && { source }),
+    ...(timeUnit !== undefined && { timeUnit }),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }
@@ -169,7 +187,7 @@ function toContract(
 function* compileUnits(
   request: CompileRequest,
   isFallback: boolean,
-): Generator<CompilerRun, { units: CompiledUnits; compiler: CompilerChoice } | undefined, string> {
+): Generator<CompilerRun, Compilation | undefined, string> {
   const { main } = request
   const suite = isFallback ? 'standard' : request.suite
   const failures: string[] = []
@@ -185,7 +203,8 @@ function* compileUnits(
     )
     const { contracts = {}, errors = [] } = output
     const refusals = errors.filter(({ severity }) => severity === 'error')
-    if (refusals.length === 0) return { units: contracts, compiler }
+    if (refusals.length === 0)
+      return { units: contracts, compiler, parsed: parsedSources(output, { ...request, suite }) }
     if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH)))
       return undefined
     failures.push(refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n'))
@@ -203,17 +222,32 @@ function* compileUnits(
   )
 }
 
+const sourceFor = (text: string, suite: SuiteName | undefined): { readonly content: string } =>
+  suite === 'guomi' ? sm3Source(text) : { content: text }
+
+function parsedSources(
+  output: CompilerOutput,
+  { sources, suite }: CompileRequest,
+): Compilation['parsed'] {
+  const parsed = new Map<string, ParsedSource>()
+  for (const [unit, text] of sources) {
+    const ast = output.sources?.[unit]?.ast
+    if (ast !== undefined) parsed.set(unit, { text: sourceFor(text, suite).content, ast })
+  }
+  return parsed
+}
+
 function inputFor(compiler: CompilerChoice, request: CompileRequest, isFallback: boolean): string {
   const { sources, suite } = request
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
-  const toSource = suite === 'guomi' ? sm3Source : (content: string) => ({ content })
+  const trees = sources.values().some(mayHaveTimeUnits) && { '': ['ast'] }
   return JSON.stringify({
     language: 'Solidity',
-    sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, toSource(text)])),
+    sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, sourceFor(text, suite)])),
     settings: {
       ...settingsFor(compiler, request, isFallback),
-      outputSelection: { '*': { '*': selected } },
+      outputSelection: { '*': { '*': selected, ...trees } },
     },
   })
 }

@@ -50,6 +50,16 @@ export function declares(source: string, name: string): boolean {
   )
 }
 
+/** The words, signs and quoted texts of a source. */
+export const wordsOf = (source: string): readonly string[] =>
+  Array.from(tokensOf(source), ({ text }) => text)
+
+/** Whether a comment of the form `// TEXT` is in a source. Blanks and a full stop do not matter. */
+export const hasComment = (source: string, wanted: string): boolean =>
+  source
+    .matchAll(TOKEN)
+    .some(([text]) => text.replaceAll(/\s|\.\s*$/g, '') === `//${wanted.replaceAll(' ', '')}`)
+
 /** The bytes of all quoted texts in a source. */
 export function textsIn(source: string): readonly Uint8Array[] {
   const texts: Uint8Array[] = []

@@ -103,7 +103,7 @@ async function compileFile(
     warning = `no code for national chains: ${error.message}`
   }
   return contracts.map((contract) => {
-    const { name, abi, errors = [] } = contract
+    const { name, abi, errors = [], timeUnit } = contract
     const guomi = national.find((one) => one.name === name)
     // Errors of other contracts, which this one may pass on.
     const entries = new Map([...abi, ...errors].map((item) => [JSON.stringify(item), item]))
@@ -112,6 +112,7 @@ async function compileFile(
       sourceName: relative('.', file),
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the ABI of a file may contain errors
       abi: [...entries.values()] as Artifact['abi'],
+      ...(timeUnit !== undefined && { timeUnit }),
       ...codeOf(contract),
       ...(guomi && { guomi: codeOf(guomi) }),
     }

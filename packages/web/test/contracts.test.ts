@@ -132,6 +132,17 @@ describe.skipIf(reason !== undefined)(`published contracts${note}`, { tags: 'lon
     coin = developer.url().slice(-42)
   })
 
+  it('deploys no contract that expects seconds where blocks count milliseconds', async () => {
+    const source = 'pragma solidity ^0.8.0; contract Lock { uint at = block.timestamp + 1 hours; }'
+    await visit(developer, 'contracts')
+    await developer.getByLabel('Upload files').setInputFiles([fileOf('Lock.sol', source)])
+    await developer.getByRole('textbox', { name: 'Source of Lock.sol' }).waitFor()
+    await developer.getByRole('button', { name: 'Compile' }).click()
+    const deploy = region(developer, 'Deploy Lock')
+    await deploy.getByRole('button', { name: 'Sign and deploy' }).click()
+    await deploy.getByText('Lock is not deployed: 1 hours in Lock.sol:1 counts seconds').waitFor()
+  })
+
   it('shows another member the verified source', async () => {
     await visit(reader, 'contracts')
     await region(reader, 'Published contracts').getByRole('link', { name: 'Coin' }).click()

@@ -21,6 +21,8 @@ export interface Artifact<TAbi extends AnyAbi = Abi> extends ArtifactCode {
   readonly abi: TAbi
   /** The code for national chains, which only `bcos-ts compile` writes. */
   readonly guomi?: ArtifactCode
+  /** Only `bcos-ts compile` writes it: see `CompiledContract`. */
+  readonly timeUnit?: string
 }
 
 /** The chain that code is for. */
@@ -48,6 +50,7 @@ export function readArtifact(content: unknown): Artifact {
     bytecode = (members.evm ?? members.data)?.bytecode,
     linkReferences,
     guomi,
+    timeUnit,
   } = members
   if (
     !Array.isArray(abi) ||
@@ -64,6 +67,7 @@ export function readArtifact(content: unknown): Artifact {
     ...(typeof contractName === 'string' && { contractName }),
     ...(linkReferences && { linkReferences }),
     ...(guomi && { guomi }),
+    ...(typeof timeUnit === 'string' && { timeUnit }),
   }
 }
 

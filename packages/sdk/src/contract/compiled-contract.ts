@@ -11,6 +11,11 @@ export interface CompiledContract {
   readonly libraries?: readonly LibraryLink[]
   /** Errors of other contracts in the sources, which this one may pass on. */
   readonly errors?: readonly AbiErrorItem[]
+  /**
+   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`. Absent if its source
+   * declares that it handles milliseconds.
+   */
+  readonly timeUnit?: string | undefined
   /** JSON with all that compiles it again, to publish: see `Publication`. */
   readonly source?: unknown
 }

@@ -43,6 +43,7 @@ import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { topicsOf } from './event-filter.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
 import { type DeployOptions, publishedData } from './registration.ts'
+import { assertTimeUnitsFit } from './time-units.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
@@ -144,7 +145,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
 
   /**
    * Deploys an artifact of `bcos-ts compile`, Hardhat or Foundry, with the arguments of the constructor. Throws
-   * `SDK_INVALID_ARTIFACT` and the errors of `Client.send`.
+   * `SDK_INVALID_ARTIFACT`, `SDK_TIME_UNIT` and the errors of `Client.send`.
    */
   static deploy<const TAbi extends AnyAbi>(
     init: Omit<ContractInit, 'abi'>,
@@ -177,6 +178,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
       typeof code === 'string' ? fromHex(code) : bytesArgument(code, 'code'),
       encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
+    if (isArtifact) await assertTimeUnitsFit(client, given.contractName, given.timeUnit)
     const published = publish && { extraData: publishedData(publish, abi) }
     const receipt = await client.send(account, { data, ...published }, abi)
     return new Contract(receipt.contractAddress, { client, account, abi })

@@ -8,6 +8,7 @@ import {
   type AbiArgument,
   artifactCode,
   assertPayableCall,
+  assertTimeUnitsFit,
   encodeArguments,
   functionNamed,
   publishedData,
@@ -77,8 +78,9 @@ export async function query({ group, names }: Scope, call: ContractCall): Promis
 export const CONTRACTS: Actions<'deploy' | 'call'> = {
   deploy: {
     approval: 'always',
-    check: (request, { group }) => {
+    check: async (request, { group }) => {
       const { data } = planDeployment(group, request.name, request)
+      await assertTimeUnitsFit(group.client, request.name, readArtifact(request.artifact).timeUnit)
       return { name: request.name, contract: `0x${toHex(group.suite.hash(data))}` }
     },
     plan: async ({ group, terms, payload }) => planDeployment(group, terms.name ?? '', payload),

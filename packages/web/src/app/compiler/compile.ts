@@ -29,6 +29,7 @@ export interface Compiled {
   readonly abi: AnyAbi
   readonly code: Uint8Array
   readonly needsLibraries: boolean
+  readonly timeUnit?: string | undefined
   /** All that compiles it again. */
   readonly source?: unknown
 }
@@ -37,8 +38,8 @@ async function compile(request: CompileRequest): Promise<Compiled> {
   // Loading a compiler with SM3 evaluates text, which the policy of this page forbids.
   if (request.suite === 'guomi') return compileOnServer(request)
   try {
-    const { name, abi, errors = [], code, libraries = [], source } = await compileWith(request, run)
-    return { name, abi: [...abi, ...errors], code, source, needsLibraries: libraries.length > 0 }
+    const { abi, errors = [], libraries = [], ...others } = await compileWith(request, run)
+    return { ...others, abi: [...abi, ...errors], needsLibraries: libraries.length > 0 }
   } catch (error) {
     if (error instanceof ThreadError) return compileOnServer(request)
     throw error

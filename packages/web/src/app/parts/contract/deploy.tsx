@@ -1,5 +1,5 @@
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import { addressOf, type AnyAbi, Contract } from '@bcos-ts/sdk'
+import { addressOf, type AnyAbi, assertTimeUnitsFit, Contract } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import type { Compiled } from '../../compiler/compile.ts'
 import { OutcomeText, useAction } from '../../state/action.tsx'
@@ -19,12 +19,13 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const chain = useChain()
   const action = useAction()
   const [isPublished, setPublished] = useState(true)
-  const { name, abi, code, needsLibraries, source } = compiled
+  const { name, abi, code, needsLibraries, source, timeUnit } = compiled
   const inputs = abi.find(isConstructor)?.inputs ?? []
   const isDeployable = code.length > 0 && !needsLibraries
   const deploy = ({ text, texts }: FormValues): void => {
     void action.run(async (account) => {
       const { client } = chain
+      await assertTimeUnitsFit(client, name, timeUnit)
       const args = argumentsOf(inputs, texts('argument'))
       const publish = isPublished
         ? { name, source: text('source') === '' ? undefined : source }

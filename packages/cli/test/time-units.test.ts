@@ -1,0 +1,70 @@
+// @module-tag system
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { standardSuite } from '@bcos-ts/crypto'
+import { startDevChain } from '@bcos-ts/dev-chain'
+import { type DevNode, startDevNode } from '@bcos-ts/node'
+import { Client, Contract, generateAccount, httpTransport, readArtifact } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { bcosTs } from './support.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-'))
+const SOURCES = {
+  Lock: 'contract Lock { uint public opensAt = block.timestamp + 1 hours; }',
+  Divided: `// block.timestamp counts milliseconds
+    contract Divided { uint public opensAt = block.timestamp / 1000 + 1 hours; }`,
+}
+const REFUSAL =
+  /Lock is not deployed: 1 hours in \S*Lock\.sol:2 counts seconds.*block\.timestamp \/ 1000.*"\/\/ block\.timestamp counts milliseconds".*extension ethereum/
+
+type Chain = Pick<DevNode, 'url' | 'stop'>
+
+let plain: Chain
+let ethereum: Chain
+
+beforeAll(async () => {
+  for (const [name, text] of Object.entries(SOURCES))
+    writeFileSync(join(folder, `${name}.sol`), `pragma solidity ^0.8.0;\n${text}`)
+  expect((await bcosTs(['compile', folder, '--output', folder])).exitCode).toBe(0)
+  plain = await startDevNode()
+  ethereum = await startDevChain()
+})
+
+afterAll(async () => {
+  await Promise.all([plain.stop(), ethereum.stop()])
+  rmSync(folder, { recursive: true })
+})
+
+const clientOf = ({ url }: Chain) => new Client({ transport: httpTransport({ url }) })
+
+it('a program deploys a lock of one hour only where it lasts an hour', async () => {
+  const minutesOf = async (node: Chain, name: string): Promise<number> => {
+    const artifact = readArtifact(readFileSync(join(folder, `${name}.json`), 'utf8'))
+    const init = { client: clientOf(node), account: generateAccount(standardSuite) }
+    const lock = await Contract.deploy(init, artifact)
+    return Math.round((Number(await lock.read('opensAt')) - Date.now() / 1000) / 60)
+  }
+  const before = await clientOf(plain).getBlockNumber()
+  await expect(minutesOf(plain, 'Lock')).rejects.toMatchObject({
+    code: 'SDK_TIME_UNIT',
+    message: expect.stringMatching(REFUSAL),
+  })
+  expect(await clientOf(plain).getBlockNumber()).toBe(before)
+  expect([await minutesOf(plain, 'Divided'), await minutesOf(ethereum, 'Lock')]).toEqual([60, 60])
+})
+
+it.each(['deploy @.sol', 'deploy @.json', 'deployByCNS @.sol 1'])(
+  'the console does the same: %s',
+  async (command) => {
+    const places = ['--accounts', join(folder, 'accounts'), '--state', join(folder, 'state')]
+    const run = ({ url }: Chain, name: string) =>
+      bcosTs(['console', '--url', url, ...places, '-c', command.replace('@', join(folder, name))])
+    expect(await run(plain, 'Lock')).toMatchObject({
+      exitCode: 1,
+      err: expect.stringMatching(REFUSAL),
+    })
+    expect(await run(plain, 'Divided')).toMatchObject({ exitCode: 0 })
+    expect(await run(ethereum, 'Lock')).toMatchObject({ exitCode: 0 })
+  },
+)

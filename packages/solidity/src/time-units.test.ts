@@ -1,0 +1,132 @@
+// @module-tag system
+import { describe, expect, it } from 'vitest'
+import { compileContract } from './compile.ts'
+
+const MARKER = '// block.timestamp counts milliseconds'
+const READS = 'uint public at = block.timestamp;'
+const LOCK = 'uint public at = block.timestamp + 1 hours;'
+
+/** `B.sol` is imported. The text of each file begins in line 2. */
+function timeUnitOf(version: string, main: string, other = '', suite?: 'guomi') {
+  const pragma = `pragma solidity ${version};`
+  const sources = new Map([
+    [
+      'A.sol',
+      `${pragma} import "./B.sol"; // 时间锁时间锁时间锁时间锁时间锁时间锁时间锁时间锁\n${main}\n\n`,
+    ],
+    ['B.sol', `${pragma}\n${other}`],
+  ])
+  return compileContract({ sources, main: 'A.sol', contract: 'A', suite }).timeUnit
+}
+
+describe.each(['0.4.25', '0.5.2', '0.6.10', '^0.8.0'])('Solidity %s', (version) => {
+  const library = `library L { uint constant DAY = 1 days;
+    function day(uint n) internal pure returns (uint) { return n * DAY; }
+    function one() internal pure returns (uint) { return 1; } }`
+
+  it.each([
+    ['the contract', `contract A { ${LOCK} }`, '', '1 hours in A.sol:2'],
+    [
+      'a base',
+      `contract A is B { ${READS} }`,
+      'contract B { uint d = 2 weeks; }',
+      '2 weeks in B.sol:2',
+    ],
+    ['a library', `contract A { ${READS} uint d = L.day(1); }`, library, '1 days in B.sol:2'],
+    [
+      'a bound function',
+      `contract A { using L for uint; uint d = block.timestamp.day(); }`,
+      library,
+      '1 days in B.sol:2',
+    ],
+    [
+      'a created contract',
+      'contract A { B b = new B(); }',
+      `contract C { ${LOCK} } contract B is C {}`,
+      '1 hours in B.sol:2',
+    ],
+    [
+      'a contract that reads the time in assembly',
+      'contract A { function f() public view returns (uint t) { assembly { t := timestamp() } t += 5 minutes; } }',
+      '',
+      '5 minutes in A.sol:2',
+    ],
+    [
+      'a contract whose base alone has the marker',
+      `contract A is B { ${LOCK} }`,
+      `contract B {} ${MARKER}`,
+      '1 hours in A.sol:2',
+    ],
+    [
+      'a contract with the marker in a text',
+      `contract A { ${LOCK} string s = "${MARKER}"; }`,
+      '',
+      '1 hours in A.sol:2',
+    ],
+  ])('reports the time unit of %s', (_, main, other, place) => {
+    expect(timeUnitOf(version, main, other)).toBe(place)
+  })
+
+  it.each([
+    [
+      'comments and texts',
+      `contract A { ${READS} string s = "1 days"; /* 1 days */ }`,
+      `contract B { ${LOCK} }`,
+    ],
+    [
+      'a contract that never reads the time',
+      'contract A { struct S { uint timestamp; } S s; uint d = s.timestamp + 1 days; }',
+      '',
+    ],
+    ['an unused function of a library', `contract A { ${READS} uint d = L.one(); }`, library],
+    [
+      'a contract that is only called',
+      `contract A { ${READS} function f(B b) public { b.g(); } }`,
+      'contract B { uint d; function g() public { d = 1 days; } }',
+    ],
+    ['a file with the marker', `${MARKER}\ncontract A is B {}`, `contract B { ${LOCK} }`],
+    [
+      'a base that reads the time under the marker',
+      'contract A is B { uint d = 1 days; }',
+      `${MARKER}\ncontract B { ${LOCK} }`,
+    ],
+  ])('reports nothing for %s', (_, main, other) => {
+    expect(timeUnitOf(version, main, other)).toBeUndefined()
+  })
+})
+
+it.each([
+  ['0.4.25', 'contract A { uint at = now + 1 years; }', '', '1 years in A.sol:2'],
+  ['0.6.10', 'contract A { uint at = now + 9 seconds; }', '', '9 seconds in A.sol:2'],
+  [
+    '0.6.10',
+    'contract A { bytes c = type(B).creationCode; }',
+    `contract B { ${LOCK} }`,
+    '1 hours in B.sol:2',
+  ],
+  ['^0.8.0', 'contract A { uint now; uint at = now + 1 days; }', '', undefined],
+  [
+    '^0.8.0',
+    'contract A { uint at = later(); }',
+    'uint constant D = 1 days; function later() view returns (uint) { return block.timestamp + D; }',
+    '1 days in B.sol:2',
+  ],
+  [
+    '^0.8.0',
+    'contract A { function f() public view returns (uint t) { assembly { t := add(timestamp(), D) } } }',
+    'uint constant D = 1 days;',
+    '1 days in B.sol:2',
+  ],
+  [
+    '^0.8.0',
+    'contract A { T at = -T.wrap(block.timestamp); }',
+    'type T is uint; using {back as -} for T global; function back(T t) pure returns (T) { return T.wrap(T.unwrap(t) - 1 days); }',
+    '1 days in B.sol:2',
+  ],
+])('Solidity %s: %s', (version, main, other, place) => {
+  expect(timeUnitOf(version, main, other)).toBe(place)
+})
+
+it('a contract for a national chain has its time unit too', () => {
+  expect(timeUnitOf('^0.8.0', `contract A { ${LOCK} }`, '', 'guomi')).toBe('1 hours in A.sol:2')
+})
