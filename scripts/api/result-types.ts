@@ -93,6 +93,6 @@ export function unnamedResultTypes(
           unnamed.getOrInsert(symbol, { entry, name: symbol.name, way })
         for (const [next, step] of stepsFrom(program, type)) ways.getOrInsert(next, way + step)
       }
-      return [...unnamed.values()]
+      return unnamed.values().toArray()
     })
 }

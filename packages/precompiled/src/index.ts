@@ -54,6 +54,7 @@ export type { NativePrivacy } from './native-privacy.ts'
 export { forEvm } from './standalone/for-evm.ts'
 export { type ContractTest, type ContractTestInit, testContract } from './test-contract.ts'
 export type {
+  ArgumentValue,
   /** An argument of a native function. */
   InputParameter,
   /** Whether a native function writes, reads, or does neither. */

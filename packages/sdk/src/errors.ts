@@ -330,22 +330,6 @@ export class InvalidArtifactError extends SdkError<
   }
 }
 
-/** A contract expects `block.timestamp` in seconds, and the group counts milliseconds. */
-export class TimeUnitError extends SdkError<
-  'SDK_TIME_UNIT',
-  { readonly name: string; readonly timeUnit: string }
-> {
-  constructor(name: string, timeUnit: string) {
-    super(
-      'SDK_TIME_UNIT',
-      `${name} is not deployed: ${timeUnit} counts seconds, but block.timestamp counts milliseconds in this group, so the time would pass 1000 times too fast. ` +
-        `Use block.timestamp / 1000, and then add the line "// block.timestamp counts milliseconds" to the file of ${name}. ` +
-        'Or use a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"',
-      { details: { name, timeUnit } },
-    )
-  }
-}
-
 /** The account and the chain use different cryptography, so its signatures and addresses are invalid there. */
 export class OtherSuiteError extends SdkError<
   'SDK_OTHER_SUITE',

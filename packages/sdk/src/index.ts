@@ -102,7 +102,6 @@ export {
   SdkError,
   TableError,
   SuccessorDeploysError,
-  TimeUnitError,
   TransactionFailedError,
   TransactionRefusedError,
   UnknownAddressError,
@@ -213,6 +212,7 @@ export {
   registerContract,
   type RegistrationInit,
 } from './contract/registration.ts'
+export { TimeUnitError } from './contract/time-units.ts'
 export { formatAmount } from './contract/amounts.ts'
 export { type TokenDetails, tokenDetails } from './contract/token.ts'
 export type { OpenDocument } from './documents/content.ts'

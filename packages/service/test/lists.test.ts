@@ -222,15 +222,25 @@ describe('a list in several encodings', { concurrent: false }, () => {
     await pays(amount, `${encoding} next`, `${start}${memo}${memo}`, {}, NEXT_MONTH)
   })
 
+  const korean = { wrong: 'gbk', encoding: 'euc-kr', hex: 'bcf6b5b5', word: '수도', days: 0 }
   it.each([
-    ['reference', 'asset,memo', 'cny,@', 'utf-8', 'gbk', 'c2a5', '楼', 461, 0],
-    ['reference', 'memo', '@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 462, 0],
-    ['reference, a month ago', 'memo', '@', 'gbk', 'big5', 'a4f4b64f', '水費', 463, 30],
-    ['further cell', 'memo,department', 'rent,@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 464, 0],
-    ['serial number', 'memo,serial', '@,@', 'gbk', 'euc-kr', 'bcf6b5b5', '수도', 465, 0],
+    {
+      amount: 461,
+      header: 'asset,memo',
+      cells: 'cny,@',
+      wrong: 'utf-8',
+      encoding: 'gbk',
+      hex: 'c2a5',
+      word: '楼',
+      days: 0,
+    },
+    { amount: 462, header: 'memo', cells: '@', ...korean },
+    { amount: 463, header: 'memo', cells: '@', ...korean, days: 30 },
+    { amount: 464, header: 'memo,department', cells: 'rent,@', ...korean },
+    { amount: 465, header: 'memo,serial', cells: '@,@', ...korean },
   ])(
-    'pays the rest as its message says after a garbled %s (%s, %s, read as %s, written in %s)',
-    async (_, header, cells, wrong, encoding, hex, word, amount, days) => {
+    'pays the rest as its message says, $days days after $header in $encoding was read as $wrong',
+    async ({ amount, header, cells, wrong, encoding, hex, word, days }) => {
       const fileOf = (...numbers: readonly number[]) => {
         const raw = Buffer.from(hex, 'hex').toString('latin1')
         const rows = numbers.map((n) => `shop,${amount},${cells.replaceAll('@', `${n}${raw}`)}`)
@@ -239,7 +249,7 @@ describe('a list in several encodings', { concurrent: false }, () => {
       const [name, file, later] = [`garbled ${amount}`, fileOf(3, 4, 5), afterDays(days)]
       await cancelledAfter(1, name, file, { encoding: wrong })
       const { text } = await run(name, file, { encoding }, later)
-      expect(text).toContain('Line 2 differs only in the encoding in which it was read from')
+      expect(text).toContain('Line 2 differs only in its encoding from')
       const { same } = await stops(name, file, { encoding }, later)
       await pays(2 * amount, name, file, { encoding, ...same }, later)
       await pays(0, name, file, { encoding, ...same }, later)

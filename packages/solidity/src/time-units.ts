@@ -98,8 +98,8 @@ function codeOf(contract: SyntaxNode, byId: Declarations): readonly SyntaxNode[]
       code.push(node)
       const used = byId.get(node.referencedDeclaration ?? node.declaration ?? node.function)
       if (used !== undefined && isBroughtIn(used, byId)) parts.add(used)
-      for (const id of [...(node.linearizedBaseContracts ?? []), createdBy(node)])
-        if (byId.has(id)) parts.add(byId.get(id)!)
+      const ids = [...(node.linearizedBaseContracts ?? []), createdBy(node)]
+      for (const whole of ids.flatMap((id) => byId.get(id) ?? [])) parts.add(whole)
     }
   return code
 }

@@ -8,8 +8,8 @@ import { TextDecoder } from '@exodus/bytes/encoding.js'
 import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js'
 import { windows1252fromString } from '@exodus/bytes/single-byte.js'
 import { type Entry, traitsOf } from './entries.ts'
-import type { Row } from './listed-file.ts'
-import { withTexts } from './reading/payments.ts'
+import type { Row, RowReading } from './listed-file.ts'
+import { type ListedPayment, withTexts } from './reading/payments.ts'
 
 const MULTIBYTE = ['gb18030', 'big5', 'euc-kr', 'shift_jis']
 const ENCODERS = [
@@ -31,24 +31,25 @@ function bytesOf(text = ''): readonly Uint8Array[] {
   })
 }
 
-/** A file is compared with several lists. */
-const readings = new WeakMap<Row, readonly Row[]>()
-
-/** The rows that the bytes of a row give in other encodings. */
-export function otherReadingsOf(row: Row): readonly Row[] {
-  return readings.getOrInsertComputed(row, () => {
-    const { texts } = row
-    const own = [texts.reference, texts.serial, ...texts.details].join('\0')
-    const all = bytesOf(own).flatMap((bytes) => DECODERS.map((decoder) => decoder.decode(bytes)))
-    return [...new Set(all)]
-      .filter((text) => text !== own && !text.includes('\uFFFD'))
-      .map((text) => {
-        const [reference = '', serial = '', ...details] = text.split('\0')
-        const read = withTexts(row, { reference, serial, details })
-        return Object.assign({}, row, read, traitsOf({ ...read.request, asset: row.asset.name }))
-      })
-  })
+/** What the bytes of a row give in other encodings. */
+export function otherReadingsOf(row: ListedPayment): readonly RowReading[] {
+  const { texts } = row
+  const own = [texts.reference, texts.serial, ...texts.details].join('\0')
+  const all = bytesOf(own).flatMap((bytes) => DECODERS.map((decoder) => decoder.decode(bytes)))
+  return [...new Set(all)]
+    .filter((text) => text !== own && !text.includes('\uFFFD'))
+    .map((text) => {
+      const [reference = '', serial = '', ...details] = text.split('\0')
+      const read = withTexts(row, { reference, serial, details })
+      const { debt } = traitsOf({ ...read.request, asset: row.asset.name })
+      return Object.assign(read, { units: row.units, debt })
+    })
 }
+
+const indexOf = (entries: readonly Entry[]): ReadonlyMap<string, Entry> =>
+  new Map(
+    entries.flatMap((entry) => bytesOf(entry.terms.reference).map((one) => [one.toHex(), entry])),
+  )
 
 /**
  * Returns a function that finds, among `entries`, a payment with the receiver and the amount of a row, and with a
@@ -57,10 +58,6 @@ export function otherReadingsOf(row: Row): readonly Row[] {
 export function garbledPaymentFinder(entries: readonly Entry[]): (row: Row) => Entry | undefined {
   const byMoney = groupBy(entries, ({ money }) => money)
   const byBytes = new Map<string, ReadonlyMap<string, Entry>>()
-  const indexOf = (same: readonly Entry[]): ReadonlyMap<string, Entry> =>
-    new Map(
-      same.flatMap((entry) => bytesOf(entry.terms.reference).map((one) => [one.toHex(), entry])),
-    )
   return ({ money, request: { reference } }) => {
     const known = byBytes.getOrInsertComputed(money, () => indexOf(byMoney.get(money) ?? []))
     if (known.size === 0) return undefined

@@ -9,13 +9,20 @@ import type { ListRequest } from '../api/list-types.ts'
 import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
+import { otherReadingsOf } from './garbled.ts'
 import { contentOf, isStableSerial } from './keys.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
 export const ID_LENGTH = 12
 const FILE_NAME_MAX = 80
 
-export interface Row extends ListedPayment, Traits {}
+export interface Row extends ListedPayment, Traits {
+  /** What the row's bytes give in other encodings. Computed at the first call. */
+  readonly otherReadings: () => readonly RowReading[]
+}
+
+/** What identifies a row, as it is read in one encoding. */
+export type RowReading = Pick<Row, 'request' | 'units' | 'debt' | 'serial' | 'details'>
 
 /** Identifies a payment list. `batch` is the name that the user gave it with `--batch`, or an empty text. */
 export interface ListName {
@@ -66,7 +73,9 @@ export async function listedFileOf(
   const assets = new Map(payments.map(({ request: { asset: id }, asset }) => [id, asset]))
   const rows = await mapInSlices(payments, (one) => {
     const asset = assets.get(one.request.asset) ?? one.asset
-    return { ...one, asset, ...traitsOf({ ...one.request, asset: asset.name }) }
+    let readings: readonly RowReading[] | undefined
+    const otherReadings = () => (readings ??= otherReadingsOf({ ...one, asset }))
+    return { ...one, asset, otherReadings, ...traitsOf({ ...one.request, asset: asset.name }) }
   })
   const cells = await mapInSlices(
     rows,

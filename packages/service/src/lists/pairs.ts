@@ -9,10 +9,9 @@ import { assert } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
-import { otherReadingsOf } from './garbled.ts'
 import { contentIn, contentOf, isStableSerial } from './keys.ts'
 import { legacyContentOf } from './legacy/keys.ts'
-import type { Row } from './listed-file.ts'
+import type { Row, RowReading } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
 /**
@@ -54,7 +53,7 @@ export async function pairingOf(
   if (left.length > 0) {
     const find = rewrittenFinder(batch, left, all, filesWithSameSerials(entries, all))
     const findGarbled = (row: Row): Entry | undefined =>
-      otherReadingsOf(row).values().map(find).find(Boolean)
+      row.otherReadings().values().map(find).find(Boolean)
     for (const row of await pair(find)) rewritten.set(row, 'rewritten')
     if (pairs.size < entries.length)
       for (const row of await pair(findGarbled)) rewritten.set(row, 'garbled')
@@ -123,7 +122,7 @@ function rewrittenFinder(
       kept.has(list?.edition) && isStableSerial(list?.serial) ? list?.serial : '',
     ),
   )
-  return (row: Row): Entry | undefined => {
+  return (row: RowReading): Entry | undefined => {
     const fits = ({ key, terms: { reference = '' } }: Entry): boolean =>
       isSameReference(row.request.reference, reference) &&
       contentOf(batch, row, reference) === contentIn(key)

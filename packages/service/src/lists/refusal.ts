@@ -21,7 +21,7 @@ export const SHOWN_MAX = 20
 const RELATIONS: Readonly<Record<ListDoubt['kind'], string>> = {
   equal: 'equals',
   rewritten: 'differs only in a date, a title, a further column or its serial number from',
-  garbled: 'differs only in the encoding in which it was read from',
+  garbled: 'differs only in its encoding from',
   similar: 'resembles',
   serial: 'has the serial number of',
   changed: 'may be a changed form of a payment that the file lacks:',
