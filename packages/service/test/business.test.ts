@@ -152,7 +152,7 @@ describe.each([false, true])('business by name, with national cryptography: %s',
     it('deploys no contract that expects seconds where blocks count milliseconds', async () => {
       const artifact = { abi: [], bytecode: '0x60016000f3', timeUnit: '1 hours in Lock.sol:2' }
       await expect(write(bank, 'deploy', { name: 'Lock', artifact })).rejects.toMatchObject({
-        code: 'SERVICE_INVALID_REQUEST',
+        code: 'SDK_TIME_UNIT',
         message: expect.stringContaining('1 hours in Lock.sol:2 counts seconds'),
       })
     })

@@ -7,9 +7,13 @@ import { groupBy, utf8 } from '@bcos-ts/common/internal'
 import { TextDecoder } from '@exodus/bytes/encoding.js'
 import { createMultibyteEncoder } from '@exodus/bytes/multi-byte.js'
 import { windows1252fromString } from '@exodus/bytes/single-byte.js'
-import { type Entry, traitsOf } from './entries.ts'
-import type { Row, RowReading } from './listed-file.ts'
+import { type Entry, type Traits, traitsOf } from './entries.ts'
 import { type ListedPayment, withTexts } from './reading/payments.ts'
+
+type Row = ListedPayment & Traits
+
+/** What identifies a row, as it is read in one encoding. */
+export type RowReading = Pick<Row, 'request' | 'units' | 'debt' | 'serial' | 'details'>
 
 const MULTIBYTE = ['gb18030', 'big5', 'euc-kr', 'shift_jis']
 const ENCODERS = [

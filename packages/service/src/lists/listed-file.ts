@@ -9,7 +9,7 @@ import type { ListRequest } from '../api/list-types.ts'
 import { digestOf } from '../digest.ts'
 import { mapInSlices } from '../operations/slices.ts'
 import { type Traits, traitsOf } from './entries.ts'
-import { otherReadingsOf } from './garbled.ts'
+import { otherReadingsOf, type RowReading } from './garbled.ts'
 import { contentOf, isStableSerial } from './keys.ts'
 import type { ListedPayment } from './reading/payments.ts'
 
@@ -20,9 +20,6 @@ export interface Row extends ListedPayment, Traits {
   /** What the row's bytes give in other encodings. Computed at the first call. */
   readonly otherReadings: () => readonly RowReading[]
 }
-
-/** What identifies a row, as it is read in one encoding. */
-export type RowReading = Pick<Row, 'request' | 'units' | 'debt' | 'serial' | 'details'>
 
 /** Identifies a payment list. `batch` is the name that the user gave it with `--batch`, or an empty text. */
 export interface ListName {

@@ -9,9 +9,10 @@ import { assert } from '@bcos-ts/common'
 import { groupBy } from '@bcos-ts/common/internal'
 import { mapInSlices } from '../operations/slices.ts'
 import type { Entry } from './entries.ts'
+import type { RowReading } from './garbled.ts'
 import { contentIn, contentOf, isStableSerial } from './keys.ts'
 import { legacyContentOf } from './legacy/keys.ts'
-import type { Row, RowReading } from './listed-file.ts'
+import type { Row } from './listed-file.ts'
 import { isSameReference } from './references.ts'
 
 /**
