@@ -3,7 +3,6 @@
  * the first. Programs and the console get a refusal for each difference, or compare the stored values themselves.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { InvalidConditionError } from './errors.ts'
 import type { VersionRules } from './version.ts'
 
@@ -186,24 +185,6 @@ export function refuseReplacement(field: string): never {
     field,
     'has parts that cannot be kept together, so the later one replaces the earlier; use a new condition, and filter the rows for the rest',
   )
-}
-
-/** Reports what a read cannot decide. A read must not fail for that, because any writer of a table could then stop it. */
-export class Doubts {
-  readonly #reported = new Set<unknown>()
-
-  /** Warns once for each field: through `process.emitWarning`, or on the console of a browser. */
-  warn(error: unknown): void {
-    const code = 'PROTOCOL_INVALID_CONDITION'
-    const part: unknown = isBcosError(error, code) ? Object(error.details).part : undefined
-    if (this.#reported.has(part)) return
-    this.#reported.add(part)
-    const cause = part === undefined ? 'the stored values could not be checked: ' : ''
-    const message = `A selection may be inexact: ${cause}${messageOf(error)}`
-    const { process, console } = Object(globalThis)
-    if (process?.emitWarning === undefined) console.warn(message)
-    else process.emitWarning(message, { code })
-  }
 }
 
 /**

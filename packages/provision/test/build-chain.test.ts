@@ -26,7 +26,11 @@ const pathsOf = ({ files }: ChainPlan): string[] => files.map(({ path }) => path
 
 function expectedTree(files: readonly string[]): string[] {
   const notMade: readonly string[] = tree.notMade
-  return [...files.filter((path) => !notMade.includes(path)), ...tree.addedByUs, 'owner.pem'].toSorted()
+  return [
+    ...files.filter((path) => !notMade.includes(path)),
+    ...tree.addedByUs,
+    'owner.pem',
+  ].toSorted()
 }
 
 /** `section.key` and value of every entry that a file sets. */

@@ -17,6 +17,7 @@ export {
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
 export { withRefusalAsCode } from './services/tables.ts'
 export { uploadDocument } from './documents/documents.ts'
+export { assertTimeUnitsFit } from './contract/time-units.ts'
 export { functionNamed } from './contract/find-item.ts'
 export {
   type AbiArgument,

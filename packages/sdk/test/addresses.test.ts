@@ -3,11 +3,11 @@ import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { expect, it, onTestFinished } from 'vitest'
 import {
+  accountOf,
   addressOf,
   Client,
   Cns,
   Contract,
-  generateAccount,
   httpTransport,
   Permission,
 } from '../src/index.ts'
@@ -39,7 +39,7 @@ it.each([standardSuite, guomiSuite])(
     onTestFinished(() => node.stop())
     const client = new Client({ transport: httpTransport({ url: node.url }) })
     onTestFinished(() => client.close())
-    const account = generateAccount(suite)
+    const account = accountOf(node.accounts[0]!.secretKey, suite)
     const code = echoCode(suite.hash(utf8('Seen(address,address)')))
     const contract = await Contract.deploy({ client, account, abi }, code)
     const { receipt, values, events } = await contract.send('echo', account.address0x)

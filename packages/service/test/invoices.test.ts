@@ -1,8 +1,9 @@
 /** The development chain has no documents, so these invoices are created in the contracts. The member test sends and confirms real ones. */
 import { fromHex, toHex } from '@bcos-ts/common'
+import { devAccountOf } from '@bcos-ts/node/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import { httpTransport, type NativeCall } from '@bcos-ts/sdk'
+import { accountOf, httpTransport, type NativeCall, Permission } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deployer } from '../../node/test/memory-chain.ts'
 import { Connection } from '../src/business/connection.ts'

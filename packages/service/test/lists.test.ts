@@ -221,6 +221,47 @@ describe('a list in several encodings', { concurrent: false }, () => {
     await stops(`${encoding} saved as UTF-8`, start + memo, {}, NEXT_MONTH)
     await pays(amount, `${encoding} next`, `${start}${memo}${memo}`, {}, NEXT_MONTH)
   })
+
+  const korean = { wrong: 'gbk', encoding: 'euc-kr', hex: 'bcf6b5b5', word: '수도', days: 0 }
+  it.each([
+    {
+      amount: 461,
+      header: 'asset,memo',
+      cells: 'cny,@',
+      wrong: 'utf-8',
+      encoding: 'gbk',
+      hex: 'c2a5',
+      word: '楼',
+      days: 0,
+    },
+    { amount: 462, header: 'memo', cells: '@', ...korean },
+    { amount: 463, header: 'memo', cells: '@', ...korean, days: 30 },
+    { amount: 464, header: 'memo,department', cells: 'rent,@', ...korean },
+    { amount: 465, header: 'memo,serial', cells: '@,@', ...korean },
+  ])(
+    'pays the rest as its message says, $days days after $header in $encoding was read as $wrong',
+    async ({ amount, header, cells, wrong, encoding, hex, word, days }) => {
+      const fileOf = (...numbers: readonly number[]) => {
+        const raw = Buffer.from(hex, 'hex').toString('latin1')
+        const rows = numbers.map((n) => `shop,${amount},${cells.replaceAll('@', `${n}${raw}`)}`)
+        return Buffer.from([`to,amount,${header}`, ...rows].join('\n'), 'latin1')
+      }
+      const [name, file, later] = [`garbled ${amount}`, fileOf(3, 4, 5), afterDays(days)]
+      await cancelledAfter(1, name, file, { encoding: wrong })
+      const { text } = await run(name, file, { encoding }, later)
+      expect(text).toContain('Line 2 differs only in its encoding from')
+      const { same } = await stops(name, file, { encoding }, later)
+      await pays(2 * amount, name, file, { encoding, ...same }, later)
+      await pays(0, name, file, { encoding, ...same }, later)
+      const batches = (await client.call('listBatches', { group })).items
+      const { id } = batches.find(({ list }) => list === same.continued)!
+      const { items } = await client.call('listBatchRows', { group, id })
+      expect(items.map(({ reference }) => reference)).toEqual(
+        [3, 4, 5].map((n) => (cells.startsWith('rent') ? 'rent' : `${n}${word}`)),
+      )
+      await pays(amount, name, fileOf(3, 4, 5, 6), { encoding, ...same }, later)
+    },
+  )
 })
 
 describe('a workbook of LibreOffice', { concurrent: false }, () => {

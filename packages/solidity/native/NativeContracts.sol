@@ -161,9 +161,9 @@ interface IPermission {
 
 /// By which of its parameters calls of a contract function conflict. At address 0x1006.
 interface IParallelConfig {
-    // For: anybody, for any contract.
+    // For: the contract or its managers; without the extension safe_rules, anybody.
     function registerParallelFunctionInternal(address contractAddress, string memory signature, uint256 criticalSize) external returns (uint256);
-    // For: anybody, for any contract.
+    // For: the contract or its managers; without the extension safe_rules, anybody.
     function unregisterParallelFunctionInternal(address contractAddress, string memory signature) external returns (uint256);
 }
 
@@ -185,7 +185,7 @@ interface IContractLifeCycle {
 
 /// A committee that votes on its members, and names operators. At address 0x1008.
 interface IChainGovernance {
-    // For: committee members, by vote; anybody as long as there is no committee.
+    // For: committee members, by vote; without a committee, the node key of a sealer, or anybody in a group without safe_rules.
     function grantCommitteeMember(address user) external returns (int256);
     // For: committee members, by vote.
     function revokeCommitteeMember(address user) external returns (int256);

@@ -34,5 +34,5 @@ export {
 } from './issue.ts'
 export { makeCertificate } from './make.ts'
 export { encodeName } from './name.ts'
-export { type CertificateVerifier, ecSigner } from './signer.ts'
+export { type CertificateSigner, type CertificateVerifier, ecSigner } from './signer.ts'
 export { type ChainOptions, verifyChain } from './verify-chain.ts'

@@ -146,10 +146,7 @@ function memberFiles(
       isFreeStorage: settings.isFreeStorage,
       owner: settings.owner,
     })
-    return [
-      groupId,
-      text + sectionOfChain(settings, groupId, owners),
-    ]
+    return [groupId, text + sectionOfChain(settings, groupId, owners)]
   })
   const all = members.map((member) => member.place)
   const contents = {
