@@ -1,5 +1,5 @@
 /**
- * Which exports the manual promises: those that it shows, the types that their declarations name, and errors.
+ * Which exports the manual promises: those that it shows, the types that their declarations name, and the base classes of errors.
  * @module
  */
 import ts from 'typescript'

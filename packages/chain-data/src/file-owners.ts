@@ -5,7 +5,7 @@
 import { type Stats, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 
 /** Throws `STORAGE_OPEN_FAILED` when this user cannot see whether there is a database. Returns its file `CURRENT`. */
 export function assertVisible(path: string): Stats | undefined {

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { UnknownDataError } from '@bcos-ts/storage-crud'
+import { UnknownDataError } from '@bcos-ts/storage-crud/internal'
 
 /** A file that says that the rows of a C++ node have been imported, and that the own database is not in `block`. */
 export const importNoteOf = (dataFolder: string): string => join(dataFolder, 'IMPORTED')

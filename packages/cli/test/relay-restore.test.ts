@@ -13,7 +13,7 @@ import {
   findChannelProblems,
 } from '@bcos-ts/relay/internal'
 import { guardianIn, relayChainsIn } from '@bcos-ts/relay/internal/settings'
-import { Client, Contract, NoConnectionError, type Transport } from '@bcos-ts/sdk'
+import { Client, Contract, NoConnectionError, type Transport } from '@bcos-ts/sdk/internal'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChainPort } from '../../relay/src/chain-port.ts'
 import { messengerOf } from '../../relay/src/connect.ts'

@@ -11,13 +11,7 @@
  * @module
  */
 export { type Committee, committeeOf, isSealer } from './committee.ts'
-export {
-  ConsensusError,
-  CorruptVotesError,
-  HostFailedError,
-  InvalidOrdererError,
-  InvalidPacketError,
-} from './errors.ts'
+export { ConsensusError } from './errors.ts'
 export type {
   AwaitableOrderer,
   CallOptions,

@@ -1,4 +1,4 @@
-import { Client, RpcError, type Transport } from '@bcos-ts/sdk'
+import { Client, RpcError, type Transport } from '@bcos-ts/sdk/internal'
 import { describe, expect, it } from 'vitest'
 import { lossOfSealer, toleranceOf } from './quorum.ts'
 

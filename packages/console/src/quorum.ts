@@ -4,7 +4,7 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import { maxFaulty } from '@bcos-ts/protocol/internal/quorum'
-import type { Client, RpcError } from '@bcos-ts/sdk'
+import type { Client, RpcError } from '@bcos-ts/sdk/internal'
 
 /** Error of a node for the view of a group without one. */
 const NO_VIEW = -40_007

@@ -28,22 +28,4 @@ export { type HashEngine, type HashFunction, ripemd160, sha256 } from './hash.ts
 export type { Bytes, WithBytes } from './bytes.ts'
 export { keccak256 } from './keccak256.ts'
 export { sm3 } from './sm3.ts'
-export {
-  CertificateChainError,
-  type ChainFailure,
-  CipherError,
-  CryptoError,
-  ForeignSignatureError,
-  InvalidDerError,
-  InvalidDigestError,
-  InvalidKeyError,
-  InvalidKeyUriError,
-  InvalidPemError,
-  KeyAgreementError,
-  KeyModuleError,
-  KeyNotFoundError,
-  MessageSignatureError,
-  UnsupportedError,
-  WrongPasswordError,
-  WrongPinError,
-} from './errors.ts'
+export { type ChainFailure, CryptoError } from './errors.ts'

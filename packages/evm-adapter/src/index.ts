@@ -17,7 +17,7 @@ export {
   type RunEnd,
 } from './run-code.ts'
 export { type EvmErrorCode, evmErrorGuide } from './error-guide.ts'
-export { EvmCallFailedError, EvmError, InvalidEvmStateError, MissingCurvesError } from './errors.ts'
+export { EvmCallFailedError, EvmError } from './errors.ts'
 export type { Hardfork } from './standalone/arguments.ts'
 export type { AbiOf, EvmArtifact } from './standalone/artifact.ts'
 export type {

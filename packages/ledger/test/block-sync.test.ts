@@ -9,7 +9,7 @@ import {
 import { type Block, decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
-import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud/internal'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
 import { SimHub } from './sim-network.ts'

@@ -14,16 +14,7 @@
  * ```
  * @module
  */
-export {
-  DialFailedError,
-  InvalidCertificateError,
-  InvalidEndpointError,
-  InvalidFrameError,
-  InvalidNodeIdError,
-  ListenFailedError,
-  NetworkError,
-  RequestFailedError,
-} from './errors.ts'
+export { NetworkError } from './errors.ts'
 export { type P2pComponents, P2pHost, type P2pInit } from './host.ts'
 export { type NodeIdLists } from './node-lists.ts'
 export {

@@ -15,7 +15,7 @@ import {
   isOutcomeUnknown,
   RpcError,
   type Transport,
-} from '../../sdk/src/index.ts'
+} from '../../sdk/src/internal.ts'
 import { readAnswer } from '../../sdk/src/transports/json-rpc.ts'
 import type { TrustedPoint } from '../../sdk/src/verify/verify-init.ts'
 import { Cluster, type ClusterNode, suites } from './cluster.ts'

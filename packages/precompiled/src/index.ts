@@ -25,12 +25,7 @@ export type {
   ViewCall,
 } from './define/definition.ts'
 export type { Hex, LoggedEvent, OutputOf } from './define/types.ts'
-export {
-  CallRefusedError,
-  InvalidDeclarationError,
-  PrecompiledError,
-  type PrecompiledErrorCode,
-} from './errors.ts'
+export { PrecompiledError, type PrecompiledErrorCode } from './errors.ts'
 export { nativeAddress } from './framework/address.ts'
 export {
   type Administration,

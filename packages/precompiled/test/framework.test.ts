@@ -1,7 +1,7 @@
 import { assert, concatBytes, fromHex, InvariantViolation, toHex } from '@bcos-ts/common/internal'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import type { NativeOutcome } from '@bcos-ts/protocol/internal/ports'
-import { StorageNotOpenError } from '@bcos-ts/storage-crud'
+import { StorageNotOpenError } from '@bcos-ts/storage-crud/internal'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {

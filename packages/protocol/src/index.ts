@@ -25,13 +25,7 @@ export {
 } from './codec/rlp.ts'
 export { RlpWriter } from './codec/rlp-writer.ts'
 export { decodeTransactionList, splitTransactionList } from './codec/transaction-list.ts'
-export {
-  InvalidAbiError,
-  InvalidBlockError,
-  InvalidRlpError,
-  InvalidTransactionError,
-  ProtocolError,
-} from './errors.ts'
+export { ProtocolError } from './errors.ts'
 export {
   type ConsensusType,
   GENESIS_DEFAULTS,

@@ -85,3 +85,4 @@ export {
   withHiddenTransfers,
 } from './version.ts'
 export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'
+export { InvalidAbiError, InvalidBlockError } from './errors.ts'

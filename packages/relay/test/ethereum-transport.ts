@@ -2,7 +2,7 @@
 import { bytesToBigInt, fromHex, to0x } from '@bcos-ts/common'
 import { decodeList, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
 import { decodeErrorText } from '@bcos-ts/protocol/internal/abi'
-import { RpcError, type Transport } from '@bcos-ts/sdk'
+import { RpcError, type Transport } from '@bcos-ts/sdk/internal'
 import { createEVM, type EVMResult, type Log } from '@ethereumjs/evm'
 import { Address, ecrecover } from '@ethereumjs/util'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'

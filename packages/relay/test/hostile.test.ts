@@ -10,7 +10,7 @@ import {
   Permission,
   SystemConfig,
   TransactionRefusedError,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'
 import { encodeContents } from '../src/encode.ts'

@@ -1,7 +1,7 @@
 // @module-tag system
 /** Chains that are away, light clients that expire, and a node that lacks blocks. */
 import { systemClock } from '@bcos-ts/common'
-import { Client, NoConnectionError, type Transport } from '@bcos-ts/sdk'
+import { Client, NoConnectionError, type Transport } from '@bcos-ts/sdk/internal'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'

@@ -1,5 +1,5 @@
 import { bareHex } from '@bcos-ts/common/internal'
-import { InvalidAbiError } from '@bcos-ts/protocol'
+import { InvalidAbiError } from '@bcos-ts/protocol/internal'
 
 /** A contract, or an account that this package has created. */
 export interface WithAddress0x {

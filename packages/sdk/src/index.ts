@@ -74,41 +74,7 @@ export {
   type ReadingContractInit,
   type ResumableEvent,
 } from './contract/contract.ts'
-export {
-  AmbiguousFunctionError,
-  AmopFailedError,
-  CallFailedError,
-  EventRefusedError,
-  AbandonedBlockError,
-  type EvidenceDoubt,
-  InconclusiveEvidenceError,
-  InvalidAnswerError,
-  InvalidReplacementError,
-  InvalidEvidenceError,
-  NoEvidenceError,
-  UntrustedEvidenceError,
-  InvalidArtifactError,
-  InvalidTopicError,
-  NoAccountError,
-  NoAnswerError,
-  NoConnectionError,
-  NoPushError,
-  NoRemoteAccountError,
-  OtherSuiteError,
-  ReceiptTimeoutError,
-  RemoteCallFailedError,
-  RequestTooLongError,
-  RpcError,
-  SdkError,
-  TableError,
-  SuccessorDeploysError,
-  TransactionFailedError,
-  TransactionRefusedError,
-  UnknownAddressError,
-  UnknownFunctionError,
-  UnusableAccountError,
-  UnverifiedAnswerError,
-} from './errors.ts'
+export { type EvidenceDoubt, SdkError } from './errors.ts'
 export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
 export {
   chainReceiptOf,
@@ -212,7 +178,6 @@ export {
   registerContract,
   type RegistrationInit,
 } from './contract/registration.ts'
-export { TimeUnitError } from './contract/time-units.ts'
 export { formatAmount } from './contract/amounts.ts'
 export { type TokenDetails, tokenDetails } from './contract/token.ts'
 export type { OpenDocument } from './documents/content.ts'

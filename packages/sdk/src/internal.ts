@@ -49,3 +49,12 @@ export type { TracedCall, TransactionTrace } from './json/trace.ts'
 export { parseAmount } from './contract/amounts.ts'
 export type { DocumentSource } from './documents/content.ts'
 export type { DocumentRecipient } from '@bcos-ts/protocol/internal/documents'
+export {
+  AmbiguousFunctionError,
+  CallFailedError,
+  InvalidAnswerError,
+  NoConnectionError,
+  RpcError,
+  TransactionRefusedError,
+  UnknownFunctionError,
+} from './errors.ts'

@@ -15,7 +15,7 @@ import {
   type RpcError,
   verifyReceiptProof,
   verifyTransactionProof,
-} from '../src/index.ts'
+} from '../src/internal.ts'
 import { atEnd, clientOf, NOTES_ABI, notesCode, setup, transportTo, TRANSPORTS } from './support.ts'
 import { SEALER, suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'

@@ -9,7 +9,7 @@ import {
   InvalidAnswerError,
   NoConnectionError,
   type Transport,
-} from '../src/index.ts'
+} from '../src/internal.ts'
 import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, TRANSPORTS } from './support.ts'
 import { suiteOf, testGroup, type TestGroup } from './test-chain.ts'
 import { startTestNode, type TestNode } from './test-node.ts'

@@ -18,7 +18,7 @@ import {
   NoConnectionError,
   RpcError,
   type Transport,
-} from '../src/index.ts'
+} from '../src/internal.ts'
 import { webSocketTransport } from '../src/websocket.ts'
 import { atEnd, clientOf, notesCode } from './support.ts'
 import { suiteOf, testGroup } from './test-chain.ts'

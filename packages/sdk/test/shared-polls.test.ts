@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib'
 import { isBcosError, sleep } from '@bcos-ts/common/internal'
 import { ManualClock } from '@bcos-ts/common/internal/testing'
 import { expect, it } from 'vitest'
-import { Client, type EventLog, NoConnectionError, RpcError } from '../src/index.ts'
+import { Client, type EventLog, NoConnectionError, RpcError } from '../src/internal.ts'
 
 const STEP_MS = 50
 const ADDRESS = `0x${'1'.repeat(40)}`

@@ -15,7 +15,7 @@ import {
   RpcError,
   type Transport,
   type UnknownOutcome,
-} from '../src/index.ts'
+} from '../src/internal.ts'
 import { atEnd, clientOf, setup, TRANSPORTS } from './support.ts'
 import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'

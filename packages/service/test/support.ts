@@ -1,5 +1,5 @@
 import { systemClock, systemTimers } from '@bcos-ts/common'
-import { httpTransport, NoConnectionError, type Transport } from '@bcos-ts/sdk'
+import { httpTransport, NoConnectionError, type Transport } from '@bcos-ts/sdk/internal'
 import { expect } from 'vitest'
 import type { ServiceInit } from '../src/index.ts'
 import type { Api, Kind, Operation, ServiceClient } from '../src/internal.ts'

@@ -13,29 +13,5 @@ export {
 } from './cache/cached.ts'
 export type { EditableTable, EditableTables } from './tables/editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
-export {
-  ArchiveError,
-  BlockGapError,
-  CorruptStorageError,
-  DamagedDatabaseError,
-  EncryptedDatabaseError,
-  HistoryGapError,
-  InvalidBackupError,
-  NotByteTextError,
-  NotEncryptedError,
-  StorageError,
-  StorageNotOpenError,
-  StorageOpenError,
-  StorageReadError,
-  StorageWriteError,
-  UndeclaredFieldError,
-  UnknownDataError,
-  WrongDataKeyError,
-} from './errors.ts'
-export {
-  DatabaseInUseError,
-  DatabaseUnavailableError,
-  LeaseLostError,
-  OtherOwnerError,
-} from './server/server-errors.ts'
+export { CorruptStorageError, StorageError } from './errors.ts'
 export type { PlainRow, PlainTable } from './tables/plain-table.ts'

@@ -8,3 +8,18 @@ export { readOnlyStorage } from './drivers/read-only-storage.ts'
 export { RowPrefetcher } from './prefetch/row-prefetcher.ts'
 export { storageErrorGuide } from './error-guide.ts'
 export type { DatabaseTls } from './server/address.ts'
+export {
+  ArchiveError,
+  HistoryGapError,
+  InvalidBackupError,
+  StorageNotOpenError,
+  StorageOpenError,
+  StorageWriteError,
+  UnknownDataError,
+} from './errors.ts'
+export {
+  DatabaseInUseError,
+  DatabaseUnavailableError,
+  LeaseLostError,
+  OtherOwnerError,
+} from './server/server-errors.ts'

@@ -1,6 +1,10 @@
 import { Buffer } from 'node:buffer'
 import { isIPv6 } from 'node:net'
-import { DatabaseUnavailableError, StorageError, StorageOpenError } from '@bcos-ts/storage-crud'
+import {
+  DatabaseUnavailableError,
+  StorageError,
+  StorageOpenError,
+} from '@bcos-ts/storage-crud/internal'
 import {
   type DatabaseAddress,
   databaseNameOf,

@@ -4,7 +4,7 @@ import {
   CorruptStorageError,
   DatabaseUnavailableError,
   StorageNotOpenError,
-} from '@bcos-ts/storage-crud'
+} from '@bcos-ts/storage-crud/internal'
 import { isAscending } from '@bcos-ts/storage-crud/internal/driver'
 import {
   BEAT_MS,

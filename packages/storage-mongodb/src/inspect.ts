@@ -1,5 +1,5 @@
 import { SystemTableName } from '@bcos-ts/protocol/internal'
-import { DatabaseUnavailableError, StorageError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError, StorageError } from '@bcos-ts/storage-crud/internal'
 import {
   type DatabaseAddress,
   type DatabaseState,

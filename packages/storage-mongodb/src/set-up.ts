@@ -1,4 +1,4 @@
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import { assertTlsIsChosen } from '@bcos-ts/storage-crud/internal/server'
 import { codeOf, type Connection } from './connection.ts'
 import { ROWS } from './documents.ts'

@@ -1,4 +1,4 @@
-import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud/internal'
 import type { ClientSession, ClusterTime, Timestamp } from 'mongodb'
 import { codeOf, type Connection } from './connection.ts'
 import { assertKnownFormat, NODE, type State } from './state.ts'

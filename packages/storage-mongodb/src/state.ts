@@ -1,5 +1,5 @@
 import { NewerDataError } from '@bcos-ts/protocol/internal'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import type { Connection } from './connection.ts'
 
 /** The collection of the state, the lease, the votes and the journal. It is not sharded. */

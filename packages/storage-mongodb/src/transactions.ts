@@ -1,4 +1,4 @@
-import { DatabaseBehindError } from '@bcos-ts/storage-crud/server'
+import { DatabaseBehindError } from '@bcos-ts/storage-crud/internal/server'
 import type { ClientSession, Collection } from 'mongodb'
 import type { Connection } from './connection.ts'
 import { Lease } from './lease.ts'

@@ -1,6 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError, StorageNotOpenError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError, StorageNotOpenError } from '@bcos-ts/storage-crud/internal'
 import {
   type DatabaseHead,
   persistently,

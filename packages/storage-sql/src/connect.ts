@@ -3,7 +3,7 @@
  * @module
  */
 import { createSecureContext } from 'node:tls'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import {
   type Credentials,
   type DatabaseAddress,

@@ -1,7 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName as Name } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud/internal'
 import {
   databaseNameOf,
   persistently,

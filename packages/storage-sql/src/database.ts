@@ -5,7 +5,7 @@ import {
   DatabaseUnavailableError,
   StorageNotOpenError,
   StorageOpenError,
-} from '@bcos-ts/storage-crud'
+} from '@bcos-ts/storage-crud/internal'
 import {
   DatabaseBehindError,
   type DatabaseEvents,

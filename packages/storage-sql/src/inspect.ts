@@ -1,5 +1,5 @@
 import { textToUtf8 } from '@bcos-ts/common'
-import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import {
   type DatabaseAddress,
   databaseNameOf,

@@ -13,7 +13,7 @@
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
 import { type Clock, monotonicClock } from '@bcos-ts/common/internal'
-import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/storage-crud'
+import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/storage-crud/internal'
 import { DatabaseBehindError, TERM_MS } from '@bcos-ts/storage-crud/internal/server'
 import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
 import type { Link } from './link.ts'

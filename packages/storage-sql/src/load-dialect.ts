@@ -1,4 +1,4 @@
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import { type DatabaseAddress, databaseNameOf } from '@bcos-ts/storage-crud/internal/server'
 import type { DatabaseSystem, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'

@@ -1,5 +1,5 @@
 import { findProgram } from '@bcos-ts/common/internal/files'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '@bcos-ts/storage-crud/internal'
 import {
   createServerStorage,
   createServerView,

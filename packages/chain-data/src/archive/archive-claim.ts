@@ -1,5 +1,5 @@
 import { EMPTY_BYTES } from '@bcos-ts/common/internal'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import { archivesAmong } from '@bcos-ts/storage-crud/internal/archive'
 import type { Place } from './place.ts'
 

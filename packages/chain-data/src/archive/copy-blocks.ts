@@ -5,7 +5,7 @@
 import { assert, isBcosError, textToBytes, whenLoaded } from '@bcos-ts/common/internal'
 import { type CryptoSuite, SystemTableName } from '@bcos-ts/protocol/internal'
 import type { RowsOfKey, StoreCipher, TableStorage } from '@bcos-ts/protocol/ports'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import {
   type ArchivedRange,
   archivedRows,

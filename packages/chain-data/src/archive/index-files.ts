@@ -1,5 +1,5 @@
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import { lastBlockIn } from './archive-state.ts'
 import { archiveStepOf } from './archiver.ts'
 import { openPlace } from './open-place.ts'

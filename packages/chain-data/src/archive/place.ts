@@ -3,7 +3,7 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import type { ArchiveBucket } from '@bcos-ts/storage-crud/internal/archive'
 
 /** Called with the bytes that were sent, and those of the whole file. */

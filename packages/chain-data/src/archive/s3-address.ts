@@ -2,7 +2,7 @@
  * Addresses of folders in S3-compatible storages: `https://server/bucket/folder` or `https://bucket.server/folder`.
  * @module
  */
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 
 /** Hosts of AWS, Alibaba OSS and Tencent COS that begin with a bucket. */
 const BUCKET_HOSTS = [

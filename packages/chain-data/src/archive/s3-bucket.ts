@@ -17,7 +17,7 @@ import {
   type Timers,
   utf8,
 } from '@bcos-ts/common/internal'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import { failedWrite } from '../target-folder.ts'
 import {
   type Place,

@@ -15,7 +15,7 @@ import {
   type Timers,
 } from '@bcos-ts/common/internal'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/internal/ini'
-import { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud/internal'
 import { AwsV4Signer } from 'aws4fetch'
 import { PlaceError, type Refusal } from './place.ts'
 import type { S3Address } from './s3-address.ts'

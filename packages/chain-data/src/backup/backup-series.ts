@@ -5,7 +5,7 @@
 import { closeSync, createReadStream, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { InvalidBackupError } from '@bcos-ts/storage-crud'
+import { InvalidBackupError } from '@bcos-ts/storage-crud/internal'
 import {
   type BackupCipher,
   type BackupHeader,

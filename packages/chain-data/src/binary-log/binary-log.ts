@@ -17,7 +17,7 @@ import {
 import { replaceFile, setAside, syncFolder } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol/internal'
 import type { TableChanges, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
-import { StorageWriteError } from '@bcos-ts/storage-crud'
+import { StorageWriteError } from '@bcos-ts/storage-crud/internal'
 import { WriteQueue } from '@bcos-ts/storage-crud/internal/write-queue'
 import { binaryLogNoteOf, binaryLogOf } from '../former-node.ts'
 import { FILE_START, LogFolder } from './log-folder.ts'

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
-import { UnknownDataError } from '@bcos-ts/storage-crud'
+import { UnknownDataError } from '@bcos-ts/storage-crud/internal'
 import { isInUse } from '@bcos-ts/storage-crud/internal/level'
 import { ImportFailedError } from '../errors.ts'
 

@@ -2,7 +2,6 @@
  * A replicated state machine: orders byte strings with PBFT or Raft, without a chain.
  * @module
  */
-export { InvalidOrdererError } from '../errors.ts'
 export type {
   AwaitableOrderer,
   CallOptions,

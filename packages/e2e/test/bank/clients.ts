@@ -12,7 +12,7 @@ import {
   RpcError,
   type SigningAccount,
   type Transport,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import type { Hex, SignedAuthorization } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import type { Books } from './books.ts'

@@ -34,7 +34,13 @@ import type { JsonRpc } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
-import { type Account, accountOf, Client, NoConnectionError, type Transport } from '@bcos-ts/sdk'
+import {
+  type Account,
+  accountOf,
+  Client,
+  NoConnectionError,
+  type Transport,
+} from '@bcos-ts/sdk/internal'
 import { BUILT_IN_ENGINES } from '../../../node/src/parts/built-in-engines.ts'
 import { readAnswer, requestText } from '../../../sdk/src/transports/json-rpc.ts'
 import type { Report } from './findings.ts'

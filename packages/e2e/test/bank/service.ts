@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { equalBytes, isBcosError } from '@bcos-ts/common'
-import { NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
+import { NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk/internal'
 import { type Api, type Operation, operationOf } from '@bcos-ts/service/internal'
 import { Prng } from '@bcos-ts/testing/simulator'
 import type { Books } from './books.ts'

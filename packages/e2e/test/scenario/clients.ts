@@ -16,7 +16,7 @@ import {
   generateAccount,
   Governance,
   type RpcError,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import { type Json, type Member, mine, type Network } from './network.ts'
 import { type RecordedBlock, secretKeyOf } from './recording.ts'
 import type { Difference } from './replay-steps.ts'

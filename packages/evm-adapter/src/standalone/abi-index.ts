@@ -3,7 +3,6 @@
  * @module
  */
 import { isBcosError, toHex, utf8 } from '@bcos-ts/common'
-import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol'
 import {
   type AbiItem,
   type DecodedAbiValue,
@@ -11,6 +10,7 @@ import {
   selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
+import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type AbiErrorItem,
   type AnyAbi,

@@ -1,6 +1,6 @@
 import { concatBytes, isBcosError } from '@bcos-ts/common'
-import { type Address, InvalidAbiError } from '@bcos-ts/protocol'
 import { type AbiItem } from '@bcos-ts/protocol/abi'
+import { type Address, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import {
   type Abi,
   type AbiArgument,

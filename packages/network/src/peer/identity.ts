@@ -1,6 +1,6 @@
 import { equalBytes, isBcosError, systemClock } from '@bcos-ts/common'
 import { InvalidArgumentError, textArgument, typeNameOf } from '@bcos-ts/common/internal'
-import type { CertificateChainError } from '@bcos-ts/crypto'
+import type { CertificateChainError } from '@bcos-ts/crypto/internal'
 import {
   type Certificate,
   certificatesFromPem,

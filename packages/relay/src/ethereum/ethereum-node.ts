@@ -18,8 +18,12 @@ import {
   encodeCall,
 } from '@bcos-ts/protocol/abi'
 import { type Address, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol/internal'
-import { type CompiledContract, InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
-import { pacedTransport } from '@bcos-ts/sdk/internal'
+import {
+  type CompiledContract,
+  InvalidAnswerError,
+  pacedTransport,
+  type Transport,
+} from '@bcos-ts/sdk/internal'
 import { EthereumTransactionError } from '../errors.ts'
 import { functionOf, type Reader } from '../target-port.ts'
 

@@ -1,7 +1,7 @@
 import { fromHex, to0x, utf8 } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiParameter, signatureOf } from '@bcos-ts/protocol/abi'
+import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol/internal'
 import { type AbiArgument, encodeArguments } from '@bcos-ts/protocol/internal/abi'
 
 type Topic = string | readonly string[] | null

@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { CertificateChainError } from '@bcos-ts/crypto'
+import type { CertificateChainError } from '@bcos-ts/crypto/internal'
 import { type Certificate, nameText } from '@bcos-ts/crypto/internal/certificate'
 import { Alert } from './alert.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { fromHex, isBcosError, recordOf, to0x } from '@bcos-ts/common/internal'
-import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk'
+import { CallFailedError, type NativeCall, NativeContract } from '@bcos-ts/sdk/internal'
 import type { Group } from '../business/group.ts'
 import { ServiceError } from '../errors.ts'
 

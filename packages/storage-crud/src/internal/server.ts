@@ -20,3 +20,4 @@ export {
 export { noteHeight } from '../server/server-engine.ts'
 export { createServerStorage } from '../server/server-storage.ts'
 export { createServerView } from '../server/server-view.ts'
+export { DatabaseBehindError } from '../server/errors.ts'

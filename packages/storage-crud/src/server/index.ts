@@ -9,7 +9,6 @@ export {
   type DatabaseState,
   readCredentials,
 } from './address.ts'
-export { DatabaseBehindError } from './errors.ts'
 export { serverEngine, type ServerEngineInit } from './server-engine.ts'
 export type { ServerKind, ServerStorage, ServerStorageInit } from './server-storage.ts'
 export type { ServerView, ServerViewInit } from './server-view.ts'

@@ -1,11 +1,14 @@
 import { messageOf, recordOf } from '@bcos-ts/common/internal'
 import type { FollowedNode } from '@bcos-ts/indexer/server'
-import { Client, httpTransport, RpcError, type Transport } from '@bcos-ts/sdk'
 import {
+  Client,
   credentialHeaders,
+  httpTransport,
   type NodeAddress,
+  RpcError,
   shownUrl,
   tokenOf,
+  type Transport,
   trustingFetch,
   withoutLogin,
 } from '@bcos-ts/sdk/internal'

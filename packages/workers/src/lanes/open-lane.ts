@@ -22,8 +22,8 @@ import {
   type TableKey,
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
-import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud'
 import { HistoryReader, type HistoryPlace } from '@bcos-ts/storage-crud/history'
+import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud/internal'
 import { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.ts'
 import { withGuessedReads } from '../calls/guessed-reads.ts'

@@ -12,7 +12,7 @@ import {
   NativeContract,
   NoConnectionError,
   type SigningAccount,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import type { Party } from '@bcos-ts/service/internal'
 import { WEB_ROLES } from '@bcos-ts/web/internal'
 import { readAnswer } from '../../../../sdk/src/transports/json-rpc.ts'

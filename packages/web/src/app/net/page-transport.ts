@@ -1,5 +1,10 @@
 import { INDEX_METHODS } from '@bcos-ts/protocol/internal/ports'
-import { InvalidAnswerError, NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
+import {
+  InvalidAnswerError,
+  NoConnectionError,
+  RpcError,
+  type Transport,
+} from '@bcos-ts/sdk/internal'
 import { askServer, memberOf } from './server.ts'
 
 const BATCH_MAX = 100

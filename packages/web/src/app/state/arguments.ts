@@ -1,5 +1,5 @@
-import { InvalidAbiError } from '@bcos-ts/protocol'
 import type { AbiParameter, AbiValue } from '@bcos-ts/protocol/abi'
+import { InvalidAbiError } from '@bcos-ts/protocol/internal'
 
 /** Numbers that JSON would round. */
 const LONG_NUMBER = /(?<=[[,:]\s*)-?\d{16,}(?=\s*[,\]}])/g

@@ -3,7 +3,7 @@
  * @module
  */
 import { utf8 } from '@bcos-ts/common'
-import { InvalidKeyError, type SuiteName } from '@bcos-ts/crypto'
+import { InvalidKeyError, type SuiteName } from '@bcos-ts/crypto/internal'
 import {
   curveOf,
   ecKeyPair,
