@@ -184,13 +184,7 @@ it('mints, burns and sets the price in the console', async () => {
   const [self] = /0x\w{40}/.exec((await run('getCurrentAccount')).out)!
   expect((await run(`mint ${self} 1`)).err).toContain('is no minter')
   expect((await run(`mint ${self} 0.5wei`)).err).toContain('cannot be divided')
-  for (const line of [
-    `grantCommitteeMember ${self}`,
-    `grantMinter ${self}`,
-    `mint ${self} 3`,
-    'burn 0.5',
-    'setGasPrice 1.5gwei',
-  ]) {
+  for (const line of [`grantMinter ${self}`, `mint ${self} 3`, 'burn 0.5', 'setGasPrice 1.5gwei']) {
     expect(await run(line)).toMatchObject({ exitCode: 0 })
   }
   expect((await run('listMinters')).out).toContain(self)

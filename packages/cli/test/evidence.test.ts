@@ -30,7 +30,18 @@ it('exports evidence, and verifies it without the node', async () => {
     '-o',
     file,
   ])
+  // No contract is at this address.
+  const call = { to: 'ab'.repeat(20), data: new Uint8Array(4) }
+  const account = generateAccount(standardSuite)
+  const failed = await client.send(account, call).catch((error) => error.receipt)
+  await bcosTs(['evidence', 'export', failed.transactionHash, '--url', url, '-o', `${file}.failed`])
   await chain.stop()
+  expect(
+    await bcosTs(['evidence', 'verify', `${file}.failed`, '--genesis', genesis]),
+  ).toMatchObject({
+    exitCode: 4,
+    out: expect.stringMatching(/^PROVEN FAILURE/),
+  })
   expect(exported.out).toContain(`block 0 ${genesis}`)
   const text = readFileSync(file, 'utf8')
   writeFileSync(file, Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le'))

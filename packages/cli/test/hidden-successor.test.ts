@@ -134,9 +134,10 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
   ).toHaveLength(3)
 })
 
-it('the node key founds the committee of a development chain that has a vault', async () => {
+it('the node key founds the committee of a group that has a vault and none', async () => {
   const { node, as } = await start(['hidden_settlement'])
   const { secretKey, address } = node.accounts[0]!
+  await as(secretKey, `revokeCommitteeMember ${address}`)
   const token = tokenIn(await as(secretKey, 'deploy Token Deposits 1000'))
   expect(await as(secretKey, `createBackedAsset cny ${token} 1`)).toContain(
     'this group has no committee',

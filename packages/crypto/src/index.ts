@@ -28,4 +28,4 @@ export { type HashEngine, type HashFunction, ripemd160, sha256 } from './hash.ts
 export type { Bytes, WithBytes } from './bytes.ts'
 export { keccak256 } from './keccak256.ts'
 export { sm3 } from './sm3.ts'
-export { type ChainFailure, CryptoError } from './errors.ts'
+export { CryptoError } from './errors.ts'

@@ -80,7 +80,7 @@ const TEXTS = {
   startGroupRemedy:
     'Call startGroup for it, or restart the node; queryGroupStatus says why it does not run.',
   noRoleRemedy:
-    'A sealer of the group calls addObserver of Consensus (0x1003) with this node id; later addSealer.',
+    'The owner of the group calls addObserver of Consensus (0x1003) with this node id; later addSealer.',
   genesisEqual: 'block 0 is that of group.N.genesis, {hash}…',
   genesisDiffers: 'block 0 is {stored}, but the file makes 0x{configured}',
   genesisRemedy:

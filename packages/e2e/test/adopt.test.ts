@@ -1,9 +1,8 @@
 // @module-tag system
 /** A running chain with the rules of 2.x gets an owner and the safe rules with one command. */
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
-import { withKeys } from '@bcos-ts/protocol/internal/ini'
 import { parseHostList } from '@bcos-ts/provision'
 import { generateAccount, SystemConfig, Tables } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
@@ -20,14 +19,7 @@ function run(...args: string[]): Promise<{ isOk: boolean; text: string }> {
 it('adopts the protections, also with a node on another machine', async () => {
   const chain = await startTestChain({
     hosts: parseHostList('127.0.0.1:2'),
-    hasCppMembers: true,
-    // Release 0.5.0 wrote the same genesis for a chain without C++ members.
-    prepare({ nodes }) {
-      for (const { folder } of nodes) {
-        const file = join(folder, 'conf/group.1.ini')
-        writeFileSync(file, withKeys(readFileSync(file, 'utf8'), 'sync', { cpp_members: 'false' }))
-      }
-    },
+    hasRulesOf2x: true,
   })
   onTestFinished(() => chain.dispose())
   const [{ client, folder }, other] = [chain.nodes[0]!, chain.nodes[1]!]

@@ -35,15 +35,11 @@ export interface TestChain extends LocalChain {
 export interface TestChainSetup extends Partial<
   Pick<
     ChainOptions,
-    | 'isRsaChannel'
-    | 'isGuomi'
-    | 'isGuomiChannel'
-    | 'hosts'
-    | 'consensus'
-    | 'supportedVersion'
-    | 'hasCppMembers'
+    'isRsaChannel' | 'isGuomi' | 'isGuomiChannel' | 'hosts' | 'consensus' | 'supportedVersion'
   >
 > {
+  /** No owner and no extension, although all members run bcos-ts: a chain as release 0.5.0 built it. */
+  readonly hasRulesOf2x?: boolean
   /** The Node.js that runs a node, by position. */
   readonly runtimeOf?: (index: number) => string | undefined
   /** @default that of this checkout */
@@ -54,7 +50,7 @@ export interface TestChainSetup extends Partial<
 
 /** Four nodes on free ports in a folder of their own, connected to each other. */
 export async function startTestChain(setup: TestChainSetup = {}): Promise<TestChain> {
-  const { prepare, runtimeOf, command = COMMAND, ...given } = setup
+  const { prepare, runtimeOf, command = COMMAND, hasRulesOf2x = false, ...given } = setup
   const options = { ports: await testPorts(), newRsaKey: sharedRsaKey, ...given }
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-chain-'))
   const chain = await prepareChain({
@@ -64,6 +60,11 @@ export async function startTestChain(setup: TestChainSetup = {}): Promise<TestCh
     options,
     ...(runtimeOf && { runtimeOf }),
   })
+  for (const { folder } of hasRulesOf2x ? chain.nodes : []) {
+    const file = join(folder, 'conf', 'group.1.genesis')
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^ *owner=.*\n/m, ''))
+  }
+  if (hasRulesOf2x) rmSync(join(chain.folder, 'owner.pem'))
   for (const { folder } of chain.nodes) shortenBlocks(folder)
   await prepare?.(chain)
   await startNodes(chain.nodes)

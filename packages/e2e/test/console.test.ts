@@ -393,11 +393,18 @@ describe('the commands of 2.x', () => {
     const me = String(account)
     const { contractAddress } = deployed as { readonly contractAddress: string }
     const other = `0x${'c0'.repeat(20)}`
+    // The owner hands the chain over to the account of the console.
+    const owner = `0x${chain.owner()!.address}`
+    await data(
+      `loadAccount ${join(chain.folder, 'owner.pem')}`,
+      `grantCommitteeMember ${me}; revokeCommitteeMember ${owner}`,
+    )
+    await data(`revokeCommitteeMember ${owner}`)
     const results = await data(
       `grantUserTableManager t_fruit ${me}; listUserTableManager t_fruit; revokeUserTableManager t_fruit ${me}`,
       `freezeContract ${contractAddress}; getContractStatus ${contractAddress}; unfreezeContract ${contractAddress}`,
       `listContractStatusManager ${contractAddress}`,
-      `grantCommitteeMember ${me}; listCommitteeMembers; queryThreshold`,
+      'getBlockNumber; listCommitteeMembers; queryThreshold',
       `grantCommitteeMember ${other}; grantOperator 0x${'0b'.repeat(20)}; listOperators`,
       `queryCommitteeMemberWeight ${me}; updateThreshold 60; queryVotesOfThreshold`,
       'setSystemConfigByKey tx_count_limit 500; getSystemConfigByKey tx_count_limit',

@@ -7,10 +7,11 @@ import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { HANG_MS } from '@bcos-ts/common/internal/testing'
 import { standardSuite } from '@bcos-ts/crypto'
+import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { viewRunningNode } from '@bcos-ts/doctor/internal'
 import { readNodeFiles } from '@bcos-ts/node'
 import { NodeProcess, parseHostFile, until, writeChain } from '@bcos-ts/provision/internal'
-import { Consensus, generateAccount } from '@bcos-ts/sdk'
+import { accountOf, Consensus } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
 import { checkPeers } from '../../doctor/src/peers.ts'
@@ -210,7 +211,8 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
   })
 
   it('finds nothing wrong with an observer of a group that rests', async () => {
-    const account = generateAccount(standardSuite)
+    const key = privateKeyFromPem(readFileSync(join(parent, 'nodes', 'owner.pem'), 'utf8'))
+    const account = accountOf(key.secretKey, standardSuite)
     const consensus = new Consensus({ client: nodes[0]!.client, account })
     const observer = readFileSync(file(2, 'conf/node.nodeid'), 'utf8').trim()
     expect((await consensus.addObserver(observer)).code).toBe(1)

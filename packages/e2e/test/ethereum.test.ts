@@ -4,17 +4,9 @@ import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
-import { privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { startDevNode } from '@bcos-ts/node'
 import { connectChains } from '@bcos-ts/relay'
-import {
-  accountOf,
-  addressOf,
-  Client,
-  generateAccount,
-  Governance,
-  httpTransport,
-} from '@bcos-ts/sdk'
+import { addressOf, Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { Contract, ContractFactory, JsonRpcProvider, Wallet } from 'ethers'
 import { type Abi, createWalletClient, type Hex, http, publicActions, webSocket } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
@@ -27,7 +19,6 @@ import { startTestChain, type TestChain } from './chain-kit.ts'
 import { allReach, expectEqualBlocks, heightOf, Load } from './load.ts'
 
 const CHAIN_ID = 7001
-const CHAIR_KEY = new Uint8Array(32).fill(7)
 const SOURCE = `pragma solidity ^0.8.28;
 contract Counter {
     uint256 public count;
@@ -77,11 +68,7 @@ const viemAt = (transport: ReturnType<typeof http | typeof webSocket>) =>
 describe('a running group', () => {
   it('switches under load when all nodes and the committee have signed', async () => {
     const file = (name: string): string => join(dirname(chain.folder), name)
-    const keys = standardSuite.keyPair(CHAIR_KEY)
-    const chair = accountOf(keys.secretKey, standardSuite)
-    writeFileSync(file('chair.pem'), privateKeyToPem({ ...keys, curve: 'secp256k1' }))
     const { client, folder } = chain.nodes[0]!
-    await new Governance({ client, account: chair }).grantCommitteeMember(chair.address)
     const load = new Load(chain)
     const run = (...words: string[]) => bcosTs(['extension', ...words, '--rpc', urlOf(0)])
     const [own, copy] = [file('own.json'), file('copy.json')]
@@ -95,7 +82,7 @@ describe('a running group', () => {
     await expect(
       viemAt(http(urlOf(0))).deployContract({ abi, bytecode, chain: null, gas: 10n ** 6n }),
     ).rejects.toThrow(/extension/)
-    await run('sign', copy, '--account', file('chair.pem'))
+    await run('sign', copy, '--account', join(chain.folder, 'owner.pem'))
     const { out } = await run('apply', own, copy)
     const since = Number(/has ethereum from block (\d+) on/.exec(out)?.[1])
     await allReach(chain, since + 3)
@@ -106,7 +93,7 @@ describe('a running group', () => {
     await run('propose', 'hidden_transfers', '-o', hidden)
     for (const node of chain.nodes) await run('sign', hidden, '--node', node.folder)
     expect((await run('apply', hidden)).exitCode).toBe(1)
-    await run('sign', hidden, '--account', file('chair.pem'))
+    await run('sign', hidden, '--account', join(chain.folder, 'owner.pem'))
     await run('apply', hidden)
     expect(await client.request('getExtensions')).toMatchObject({
       hidden_transfers: { isOn: true },
@@ -271,7 +258,7 @@ describe('a running group', () => {
     // The history has survived the kill.
     expect(
       await viemAt(http(gone.url)).getTransactionCount({
-        address: addressOf(accountOf(CHAIR_KEY, standardSuite)),
+        address: addressOf(chain.owner()!),
         blockNumber: 0n,
       }),
     ).toBe(0)

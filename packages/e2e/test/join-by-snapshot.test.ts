@@ -87,6 +87,7 @@ describe('a fifth node', () => {
       nodeId,
       url: `http://127.0.0.1:${rpcPortOf(added)}`,
       member: `http://127.0.0.1:${rpcPortOf(member!)}`,
+      account: chain.owner(),
       groups: [1],
       role: 'sealer',
       suite: standardSuite,

@@ -133,6 +133,7 @@ it('is told by the doctor that it is silent, and that its issuer has no keys', a
     anonymous_methods: 'none',
     jwt_issuer: 'login',
     jwt_audience: 'node',
+    jwt_methods_claim: 'none',
     jwt_keys: 'keys.json',
     jwt_methods: 'read',
   })

@@ -213,6 +213,7 @@ describe('four nodes with own parts', () => {
       nodeId: idOf(added),
       url: `http://127.0.0.1:${rpcPortOf(added)}`,
       member: `http://127.0.0.1:${rpcPortOf(leader)}`,
+      account: chain.owner(),
       groups: [1],
       role: 'sealer',
       suite: chain.suite,

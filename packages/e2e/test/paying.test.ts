@@ -5,6 +5,7 @@ import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { main, Terminal } from '@bcos-ts/cli/internal'
 import { systemClock, systemTimers, to0x } from '@bcos-ts/common'
+import { devAccountOf } from '@bcos-ts/node/internal'
 import {
   allowHiddenAuditor,
   createAuditorChange,
@@ -16,7 +17,7 @@ import {
   publicViewingKey,
   replaceHiddenAuditor,
 } from '@bcos-ts/privacy'
-import { generateAccount, Governance, NativeContract } from '@bcos-ts/sdk'
+import { accountOf, generateAccount, NativeContract } from '@bcos-ts/sdk'
 import { commands } from '@bcos-ts/service/internal'
 import { afterAll, expect, it } from 'vitest'
 import { Keys } from '../../service/src/store/keys.ts'
@@ -100,7 +101,8 @@ async function byBrowser(seenNotice?: string) {
 }
 
 it('every interface stops until its payer accepts an auditor to which the old one has not agreed', async () => {
-  const [creator, voter, next] = [hiddenOf(), hiddenOf(), createViewingKey()]
+  const voter = hiddenOf(accountOf(devAccountOf(suite, 0).secretKey, suite))
+  const [creator, next] = [hiddenOf(), createViewingKey()]
   await createHiddenAsset(creator, asset, publicViewingKey(createViewingKey()))
   const open = async (one: typeof bank) =>
     (await write(one, 'openAccount', { name: 'main', asset })).result?.address ?? ''
@@ -111,7 +113,6 @@ it('every interface stops until its payer accepts an auditor to which the old on
   )
 
   const key = to0x(publicViewingKey(next))
-  await new Governance(voter).grantCommitteeMember(voter.account.address)
   await allowHiddenAuditor(voter, asset, publicViewingKey(next))
   const { receipt } = await replaceHiddenAuditor(
     creator,

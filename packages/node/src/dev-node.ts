@@ -44,7 +44,6 @@ import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
-const SAFE_RULES = ['safe_rules'] as const
 
 /** Options of a development chain. */
 export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
@@ -115,15 +114,12 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     groupCount = 1,
     isGuomi = false,
     refusesUndoneWrites = true,
-    hasCppMembers = false,
+    hasCppMembers: _,
     contracts,
     parts: module,
     ...functions
   } = init
-  const extensions = extensionsOfNewGroup([
-    ...extensionsOf(init),
-    ...(hasCppMembers ? [] : SAFE_RULES),
-  ])
+  const extensions = extensionsOfGroup(init)
   const parts = module === undefined ? undefined : await loadParts(module)
   await checkAtStart(parts, init)
   const suites = await createNodeSuites()
@@ -173,6 +169,11 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     failure,
     stop,
   }
+}
+
+function extensionsOfGroup(init: DevNodeInit): ReadonlySet<ExtensionName> {
+  const chosen = extensionsOf(init)
+  return extensionsOfNewGroup(init.hasCppMembers === true ? chosen : [...chosen, 'safe_rules'])
 }
 
 function withExtensions(

@@ -120,10 +120,8 @@ export async function memoryChain({
     await chain.store.commit(executed, [])
     return executed
   }
-  const send = async (to: string | undefined, data: Uint8Array): Promise<Receipt> => {
-    const { block } = await mine(transaction(to, data))
-    return block.receipts[0]!
-  }
+  const send = async (to: string | undefined, data: Uint8Array): Promise<Receipt> =>
+    (await mine(transaction(to, data))).block.receipts[0]!
   return { ...chain, storage, transaction, proposal, mine, send }
 }
 

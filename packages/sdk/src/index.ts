@@ -74,7 +74,7 @@ export {
   type ReadingContractInit,
   type ResumableEvent,
 } from './contract/contract.ts'
-export { type EvidenceDoubt, SdkError } from './errors.ts'
+export { SdkError } from './errors.ts'
 export type { BlockHeaderView, BlockSignatureView, BlockView, FullBlockView } from './json/block.ts'
 export {
   chainReceiptOf,

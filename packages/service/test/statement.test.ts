@@ -2,6 +2,7 @@
 import { renameSync, rmSync } from 'node:fs'
 import { recordOf, systemClock, systemTimers, to0x } from '@bcos-ts/common/internal'
 import { until } from '@bcos-ts/common/internal/testing'
+import { devAccountOf } from '@bcos-ts/node/internal'
 import {
   auditHiddenAsset,
   createViewingKey,
@@ -13,13 +14,7 @@ import {
   verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
 import { referenceKeyOf, SealedReference, sealReference } from '@bcos-ts/privacy/internal'
-import {
-  generateAccount,
-  Governance,
-  httpTransport,
-  NativeContract,
-  verifyEvidence,
-} from '@bcos-ts/sdk'
+import { accountOf, httpTransport, NativeContract, verifyEvidence } from '@bcos-ts/sdk'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { parse } from 'csv-parse/sync'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
@@ -34,7 +29,10 @@ import { write } from './support.ts'
 const members = await startMembers(['bank', 'shop', 'rival', 'regulator'])
 const { client } = members
 const suite = await client.suite()
-const voter = new NativeContract({ client, account: generateAccount(suite) }, HIDDEN_ASSET_ADDRESS)
+const voter = new NativeContract(
+  { client, account: accountOf(devAccountOf(suite, 0).secretKey, suite) },
+  HIDDEN_ASSET_ADDRESS,
+)
 /** The last block of each day from 1 March 2021 on. The node has the real time, so the link gives headers these days. */
 const days: number[] = []
 /** Changes what the node answers to a method. */
@@ -99,7 +97,6 @@ function withFault(...fault: Parameters<typeof faults.set>): void {
 let addressOfShop = ''
 
 beforeAll(async () => {
-  await new Governance(voter).grantCommitteeMember(voter.account.address)
   await requireHiddenAuditor(
     voter,
     publicViewingKey(await new Keys(members.initOf('regulator')).firstViewingKey()),

@@ -84,7 +84,7 @@ function withEntries(storage: TableStorage): Driver {
       (tables.open(name)?.select(utf8ToText(key), conditionOf(filter)) ?? []).map(objectOf),
     savepoint: () => tables.savepoint(),
     rollback: (savepoint) => tables.rollback(savepoint),
-    hash: () => toHex(tables.changeHash!()),
+    hash: () => toHex(tables.changeHash()),
     commit: () => storage.commit(tables.finish(tables.parentNumber + 1)),
   }
 }

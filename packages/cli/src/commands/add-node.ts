@@ -79,7 +79,7 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       for (const step of steps) terminal.print(`Before its first start, ${step}.`)
       if (!flags.start || steps.length > 0) {
         return terminal.print(
-          `Start it with ${folder}/start.sh; a member then calls addObserver and addSealer.`,
+          `Start it with ${folder}/start.sh; the owner then calls addObserver and addSealer.`,
         )
       }
       terminal.status('starting the node')

@@ -104,10 +104,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-F, --buffered-log', 'do not flush the log after each line')
     .option('-E, --free-storage', 'low gas prices for storage')
     .option('--owner <account>', 'who administers the chain (default: a new key, owner.pem)')
-    .option(
-      '--cpp-members',
-      'for C++ nodes: the rules of 2.x, and no owner; name their release with -v',
-    )
+    .option('--cpp-members', 'the rules of 2.x, without an owner; name the C++ release with -v')
     .option('--ethereum <chain id>', "Ethereum's transactions and rules; not with C++ nodes")
     .option(
       '--balance <account:amount>',
@@ -157,7 +154,6 @@ function printHints(
   flags: BuildChainFlags,
   storage: StorageType = 'rocksdb',
 ): void {
-  if (flags.balance?.some((one) => LIKE_WEI.test(one)) === true) terminal.say(WEI_WARNING)
   if (flags.docker === true) terminal.print(DOCKER_HINT)
   if (storage !== 'rocksdb') terminal.print(storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
 }
@@ -272,9 +268,6 @@ function storageOf(text: string): StorageType {
 
 const MONGODB_HINT =
   'The nodes use the MongoDB at 127.0.0.1:27017. [storage] in conf/group.N.ini of each node can name another one.'
-const LIKE_WEI = /:\s*\d{16,}\s*$/
-const WEI_WARNING =
-  'Warning: --balance counts coins of 10^18 wei. If your number is in wei, build the chain again with "wei" after it.'
 const RULES_OF_2X =
   'For C++ nodes, this chain has the rules of 2.x: any account administers it until you found a committee, any account writes a table without an access list, and contracts see any value that a sender claims.'
 const DOCKER_HINT = 'Each host needs the image: "docker build -t bcos-ts ." in a clone of bcos-ts.'

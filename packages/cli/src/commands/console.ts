@@ -78,10 +78,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
           ...options,
           group: isChosen ? groupOf(options.group) : await defaultGroup(terminal, options),
           organisationKeys: await organisationKeysOf(memberFolder ?? folder, options, self),
-          ...(folder !== undefined && {
-            url: await readUrl(folder),
-            nodeFolder: nodeFolderOf(folder),
-          }),
+          ...(folder !== undefined && (await nodeAt(folder))),
           ownerKeys: ownerKeysOf(folder, options),
           includedContracts: [CONTRACT_FOLDER],
           ...pinOption(),
@@ -146,9 +143,10 @@ async function organisationsOf(folder: string) {
 }
 
 /** The package of the node takes long to load, and only this needs it. */
-async function readUrl(folder: string): Promise<string> {
+async function nodeAt(folder: string): Promise<{ url: string; nodeFolder: string }> {
   const { readNodeFiles } = await import('@bcos-ts/node')
-  return urlOfNode(readNodeFiles(join(nodeFolderOf(folder), 'config.ini')))
+  const nodeFolder = nodeFolderOf(folder)
+  return { url: urlOfNode(readNodeFiles(join(nodeFolder, 'config.ini'))), nodeFolder }
 }
 
 function groupOf(text: string | number): number {

@@ -65,8 +65,23 @@ function chainIdOf({ chainId, ethereum }: DevOptions): number {
   return parseCount(chainId, '--chain-id', { min: 1, max: ETHEREUM_CHAIN_ID_MAX })
 }
 
+function extensionsIn(options: DevOptions) {
+  const extensions = [
+    ...chosenExtensions(options),
+    ...(options.closedGroup === true ? (['closed_group'] as const) : []),
+  ]
+  if (options.cppMembers === true && (options.ethereum === true || extensions.length > 0))
+    throw new UsageError('--cpp-members', 'C++ nodes can run no extension')
+  return extensions
+}
+
+function printRights(terminal: Terminal, options: DevOptions): void {
+  if (extensionsOfNewGroup(extensionsIn(options)).has('closed_group')) terminal.print(CLOSED_HINT)
+  else if (options.cppMembers !== true) terminal.print(OWNER_HINT)
+}
+
 async function run(terminal: Terminal, options: DevOptions): Promise<number> {
-  const { port, accounts, parts, guomi = false, ethereum = false, cppMembers = false } = options
+  const { port, accounts, parts, guomi = false, ethereum = false } = options
   if (guomi && ethereum) throw new UsageError('--ethereum', 'it cannot go with --guomi')
   const [host, chainId] = [hostOf(options.host), chainIdOf(options)]
   const onLog = (text: string): void =>
@@ -76,12 +91,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
         .map((line) => visible(line))
         .join('\n'),
     )
-  const extensions = [
-    ...chosenExtensions(options),
-    ...(options.closedGroup === true ? (['closed_group'] as const) : []),
-  ]
-  if (cppMembers && (ethereum || extensions.length > 0))
-    throw new UsageError('--cpp-members', 'C++ nodes can run no extension')
+  const extensions = extensionsIn(options)
   const chain = await (ethereum ? startDevChain : startDevNode)({
     port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
     accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
@@ -89,7 +99,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     host,
     ...(ethereum && { chainId, onLog }),
     isGuomi: guomi,
-    hasCppMembers: cppMembers,
+    hasCppMembers: options.cppMembers === true,
     extensions,
   })
   const id = ethereum ? `, chain id ${chainId}` : ''
@@ -102,8 +112,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   for (const { address, secretKey } of chain.accounts) {
     terminal.print(`0x${address}  0x${toHex(secretKey)}`)
   }
-  if (extensionsOfNewGroup(extensions).has('closed_group')) terminal.print(CLOSED_HINT)
-  else if (!cppMembers) terminal.print(OWNER_HINT)
+  printRights(terminal, options)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
   terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')

@@ -28,7 +28,7 @@ import type { CommandContext } from './context.ts'
 import { CA_FILE, TOKEN_FILE } from './options.ts'
 
 const HASH = /^(?:0x)?([0-9a-f]{64})$/i
-const EXIT_CODES = { proven: EXIT_OK, noAnchor: EXIT_USAGE, inconclusive: 3 }
+const EXIT_CODES = { proven: EXIT_OK, noAnchor: EXIT_USAGE, inconclusive: 3, provenFailure: 4 }
 const GROUPS = { min: 1, max: 32_767 }
 
 interface ExportOptions extends AccessFiles {

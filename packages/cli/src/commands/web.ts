@@ -303,6 +303,12 @@ async function changeToken(
   terminal.say(`This token is not shown again. It replaces any other with the name ${addToken}.`)
 }
 
+function userRoleOf(typed: string | undefined): (typeof WEB_ROLES)[number] | undefined {
+  const role = WEB_ROLES.find((one) => one === typed?.toLowerCase())
+  if (role !== undefined || typed === undefined) return role
+  throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
+}
+
 async function changeUser(terminal: Terminal, options: WebOptions): Promise<void> {
   const { users, addUser, removeUser } = options
   const option = removeUser === undefined ? '--add-user' : '--remove-user'
@@ -314,10 +320,7 @@ async function changeUser(terminal: Terminal, options: WebOptions): Promise<void
   if (addUser === undefined || removeUser !== undefined) {
     throw new UsageError(option, 'use either --add-user NAME [--role ROLE] or --remove-user NAME')
   }
-  const role = WEB_ROLES.find((one) => one === options.role?.toLowerCase())
-  if (role === undefined && options.role !== undefined) {
-    throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
-  }
+  const role = userRoleOf(options.role)
   const before = existsSync(users) ? await listWebUsers(users) : []
   const isKnown = before.some(({ name }) => name === addUser)
   if (role === undefined && !isKnown && before.length > 0)

@@ -340,9 +340,9 @@ class Bank {
   }
 
   async #useTable(step: Step & { readonly kind: 'table' }): Promise<void> {
-    const { access, hasTableOwners } = this.#init.features.groups[step.group]
+    const { access, tableOwners } = this.#init.features.groups[step.group]
     // A shrunk plan may have lost these features.
-    if (access !== 'closed' || hasTableOwners !== true) return
+    if (access !== 'closed' || tableOwners === undefined) return
     const [{ group }, network] = [this.#books[step.group], this.#network]
     // A transaction that a leader holds back could change the table behind the model.
     network.leaders[step.group].cheat = undefined

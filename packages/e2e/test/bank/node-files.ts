@@ -54,7 +54,8 @@ export function genesisOf(
     addressOf,
   }: { readonly sealers: readonly string[]; addressOf(this: void, name: AccountName): string },
 ): string {
-  const { consensus, access, hasEthereum, hasHidden, settles } = features.groups[groupId]
+  const { consensus, access, hasEthereum, hasHidden, settles, tableOwners } =
+    features.groups[groupId]
   let text = genesisText({
     groupId,
     sealers,
@@ -90,9 +91,7 @@ export function genesisOf(
       ? []
       : ['hidden_settlement=true', `asset_creators=${features.isOlder !== true}`]),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
-    ...(access === 'closed' && features.groups[groupId].hasTableOwners
-      ? [features.groups[groupId].hasSafeRules ? 'safe_rules=true' : 'table_owners=true']
-      : []),
+    ...(access === 'closed' && tableOwners !== undefined ? [`${tableOwners}=true`] : []),
     ...(access === 'closed' && features.groups[groupId].hasDocuments ? ['documents=true'] : []),
   ]
   return [text, '[extensions]', ...extensions].join('\n')

@@ -33,9 +33,7 @@ export interface GroupFeatures {
   readonly hasEthereum: boolean
   readonly hasHidden: boolean
   readonly hasDocuments?: boolean
-  readonly hasTableOwners?: boolean
-  /** Its tables have owners through `safe_rules`, instead of `table_owners`. */
-  readonly hasSafeRules?: boolean
+  readonly tableOwners?: 'table_owners' | 'safe_rules'
   /** With the extension `hidden_settlement`: what its vault keeps. */
   readonly settles?: 'token' | 'coin'
   /** Whether it has the holders of `key-plan.ts`. */

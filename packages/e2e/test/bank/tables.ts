@@ -46,7 +46,10 @@ export function withTableOwners(plan: Plan): Plan {
     steps.push({ kind: 'table', group, act: 'claimValue', table: '', by: 'member2' })
   const groups = {
     ...features.groups,
-    [group]: { ...features.groups[group], hasTableOwners: true, hasSafeRules },
+    [group]: {
+      ...features.groups[group],
+      tableOwners: hasSafeRules ? 'safe_rules' : 'table_owners',
+    },
   }
   return { seed, features: { ...features, groups }, steps }
 }

@@ -115,6 +115,8 @@ export async function startNetwork(
 ): Promise<Network> {
   const journal = new Journal()
   const chain = await startTestChain({
+    // The recorded clients administer with any account.
+    hasRulesOf2x: true,
     prepare: ({ nodes }) => {
       for (const { folder, name } of nodes) {
         const settings = join(folder, 'conf', 'group.1.ini')

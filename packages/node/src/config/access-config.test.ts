@@ -36,6 +36,11 @@ it('warns of a pattern of origins, and allows nothing for it', () => {
   expect(warnings).toEqual([expect.stringContaining('rpc.allowed_origin.0 has no effect')])
 })
 
+it('gives a JWT only the rights of its roles, unless the claim is none', () => {
+  const claimOf = (more: string) => parse(`${JWT}keys.json${more}`).rpc.access?.jwt?.methodsClaim
+  expect([claimOf(''), claimOf('\njwt_methods_claim=none')]).toEqual(['roles', undefined])
+})
+
 it('reads the settings of an issuer with quotes and comments', () => {
   const lines = `${JWT}"https://login.example/keys"\njwt_methods_claim=roles ; of Entra`
   expect(parse(lines.replace('=i', '="i"')).rpc.access?.jwt).toMatchObject({

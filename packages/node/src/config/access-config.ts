@@ -114,6 +114,11 @@ function readJwt(ini: IniFile): AccessRules['jwt'] {
     return value
   }
   const has = (key: string): boolean => hasAny(ini, [key])
+  // Many issuers give a JWT to every application, so only the word `none` lets the audience alone decide.
+  const claim =
+    has('jwt_methods_claim') || has('jwt_methods_prefix')
+      ? text('jwt_methods_claim', 'the name of a claim, such as roles or scope, or none')
+      : 'roles'
   return {
     issuer: text('jwt_issuer', 'the claim iss of the tokens'),
     audience: text('jwt_audience', 'the claim aud of the tokens'),
@@ -122,9 +127,7 @@ function readJwt(ini: IniFile): AccessRules['jwt'] {
       keysCa: pathOf(ini, ini.required('rpc.jwt_keys_ca', 'the file of a root certificate')),
     }),
     ...readRights(ini, 'rpc.jwt'),
-    ...((has('jwt_methods_claim') || has('jwt_methods_prefix')) && {
-      methodsClaim: text('jwt_methods_claim', 'the name of a claim, such as roles or scope'),
-    }),
+    ...(claim !== 'none' && { methodsClaim: claim }),
     ...(has('jwt_methods_prefix') && {
       methodsPrefix: text('jwt_methods_prefix', 'the beginning of roles, such as bcos:'),
     }),

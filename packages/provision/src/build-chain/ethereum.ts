@@ -15,6 +15,8 @@ import { parseCount, UsageError } from '@bcos-ts/shell/internal'
 import { parseAlloc } from './alloc.ts'
 
 const DECIMALS = 18
+/** A whole number of this length is more likely wei than coins. */
+const DIGITS_OF_WEI = 16
 const BALANCE = /^(?:0x)?([0-9a-f]{40}):(\d{1,50})(?:\.(\d{1,18})|(wei))?$/
 
 /**
@@ -64,12 +66,18 @@ export function parseEthereum(
 }
 
 function parseBalance(text: string): readonly [string, bigint] {
-  const [, account, units, fraction = '', wei] =
+  const [, account, units = '', fraction = '', wei] =
     BALANCE.exec(text.toLowerCase().replaceAll(' ', '')) ?? []
   if (account === undefined) {
     throw new UsageError(
       '--balance',
       `"${text}" is not an account, a colon and an amount such as 2.5 or 1000wei`,
+    )
+  }
+  if (wei === undefined && fraction === '' && units.length >= DIGITS_OF_WEI) {
+    throw new UsageError(
+      '--balance',
+      `${units} may be meant as wei; write ${units}wei, or ${units}.0 for so many coins of 10^18 wei`,
     )
   }
   return [account, BigInt(`${units}${wei === undefined ? fraction.padEnd(DECIMALS, '0') : ''}`)]

@@ -3,6 +3,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { genesisMark, type GenesisParameters } from '@bcos-ts/protocol/internal'
 import { parseGenesisFile } from '@bcos-ts/protocol/internal/ini'
 import { expect, it } from 'vitest'
+import { parseEthereum } from './ethereum.ts'
 import { extensionsSection, settingsOfAllianceGroup } from './extensions.ts'
 
 const ACCOUNT = 'ab'.repeat(20)
@@ -24,4 +25,13 @@ it('keeps the marks of groups with the extension ethereum, which are in their ha
   const accounts = `account.0=${ACCOUNT}:1:0xFE\nslot.0=${ACCOUNT}:0x10:0x2`
   const hash = toHex(standardSuite.hash(utf8(`${ACCOUNT}:1:fe:16=2,;`)))
   expect(markOf(sectionOf() + accounts)).toBe(`7--create2_deployer-accounts-${hash}`)
+})
+
+it('takes a long balance only with its unit', () => {
+  const balanceOf = (amount: string) =>
+    parseEthereum({ ethereum: '7', balance: [`${'ab'.repeat(20)}:${amount}`] }).ethereum
+      ?.balances[0]?.[1]
+  expect(() => balanceOf('1000000000000000000')).toThrow('may be meant as wei')
+  expect(balanceOf('1000000000000000000wei')).toBe(10n ** 18n)
+  expect(balanceOf('1000000000000000000.0')).toBe(10n ** 36n)
 })

@@ -33,19 +33,22 @@ export async function readExtensions(
   group: StoredGroup,
   client?: Client,
 ): Promise<GroupExtensions> {
-  const { groupId, ethereum, sealers } = group.genesis
+  const { groupId, ethereum, sealers, owner } = group.genesis
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
   const inFile = new Set(extensionsOf(group.genesis))
+  const chainId = ethereum?.chainId
+  if (found === undefined) {
+    const hasCommittee = owner !== undefined
+    return { names: inFile, chainId, height: 0, sealerCount: sealers.length, hasCommittee }
+  }
   // For these extensions, trust only the chain's state. An older group's genesis file may have been rewritten from
   // today's template, which names them.
-  if (found !== undefined) for (const name of IN_TEMPLATE) inFile.delete(name)
+  for (const name of IN_TEMPLATE) inFile.delete(name)
   return {
-    names: new Set(NAMES.filter((name) => inFile.has(name) || found?.names.has(name) === true)),
-    chainId: found?.chainId ?? ethereum?.chainId,
-    height: found?.height ?? 0,
-    sealerCount: found?.sealerCount ?? sealers.length,
-    hasCommittee: found?.hasCommittee ?? group.genesis.owner !== undefined,
+    ...found,
+    names: new Set(NAMES.filter((name) => inFile.has(name) || found.names.has(name))),
+    chainId: found.chainId ?? chainId,
   }
 }
 

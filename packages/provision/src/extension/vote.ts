@@ -2,6 +2,7 @@
  * Signs the proposal of an extension, shows whose signatures are missing, and sends it (protocol/extensions).
  * @module
  */
+import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { bareHex, concatBytes, fromHex, recordOf, toHex } from '@bcos-ts/common/internal'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto/internal'
@@ -24,6 +25,7 @@ import {
   existingPassword,
   keyOfFile,
   localTokenOf,
+  memberPath,
   openAccountFile,
   openTokenKey,
   ProbeFailedError,
@@ -34,7 +36,6 @@ import {
   UsageError,
   writeJson,
 } from '@bcos-ts/shell/internal'
-import { isOrganisation } from '../alliance/settings.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
@@ -112,7 +113,8 @@ export async function signProposal(
 
 /** In an open group of an alliance, agents change the roles with accounts that `safe_rules` would refuse. */
 async function assertAgentCanGoOn(node: string, { proposal }: SignedProposal, client: Client) {
-  if (proposal.name !== 'safe_rules' || !isOrganisation(dirname(resolve(node)))) return
+  const isOfMember = existsSync(memberPath(dirname(resolve(node)), 'settings'))
+  if (proposal.name !== 'safe_rules' || !isOfMember) return
   const known = recordOf(await client.request('getExtensions'))
   if (recordOf(known['closed_group'])['isOn'] === true) return
   throw new ProbeFailedError('close this group of the alliance first: bcos-ts group close --help')

@@ -21,7 +21,7 @@ const NO_ANCHOR =
   '\nNOT PROVEN: anybody can make such a file with own sealers. Ask a member that you trust for the hash of one of\nthese blocks (--genesis, --block), for the genesis file, or for the sealers (--sealers):'
 
 interface VerifyReport {
-  readonly verdict: 'proven' | 'noAnchor' | 'inconclusive'
+  readonly verdict: 'proven' | 'provenFailure' | 'noAnchor' | 'inconclusive'
   readonly lines: readonly string[]
 }
 
@@ -39,12 +39,12 @@ export function verifyReport(
   }
   try {
     const proven = verifyEvidence(text, anchor)
-    const title =
-      proven.summary.outcome === 'success'
-        ? 'PROVEN\n'
-        : 'PROVEN FAILURE: the transaction is in a block, but was not carried out\n'
+    const isSuccess = proven.summary.outcome === 'success'
+    const title = isSuccess
+      ? 'PROVEN\n'
+      : 'PROVEN FAILURE: the transaction is in a block, but was not carried out\n'
     const lines = [title, ...factLines(proven), ...trustLines(proven, sealersName), NOTES]
-    return { verdict: 'proven', lines }
+    return { verdict: isSuccess ? 'proven' : 'provenFailure', lines }
   } catch (error) {
     if (!isBcosError<InconclusiveEvidenceError>(error, 'SDK_INCONCLUSIVE_EVIDENCE')) throw error
     const title = `${DOUBTS[error.details.doubt]}: ${error.details.reason}`

@@ -71,7 +71,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   noRole: '本节点既不是共识节点，也不是观察节点',
   startGroupRemedy: '请调用 startGroup 或重启节点；queryGroupStatus 会说明未运行的原因。',
   noRoleRemedy:
-    '请由群组的共识节点用本节点 ID 调用 Consensus（0x1003）的 addObserver，之后再调用 addSealer。',
+    '请由群组的所有者用本节点 ID 调用 Consensus（0x1003）的 addObserver，之后再调用 addSealer。',
   genesisEqual: '区块 0 与 group.N.genesis 一致，{hash}…',
   genesisDiffers: '区块 0 为 {stored}，但文件生成的是 0x{configured}',
   genesisRemedy: '该文件在链启动后被修改过，请恢复为所有成员共用的版本。',
