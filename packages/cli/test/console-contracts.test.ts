@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { toHex } from '@bcos-ts/common'
 import { type DevNode, type MemoryChain, startDevNode, startMemoryChain } from '@bcos-ts/node'
 import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
 import { COMPILERS } from '@bcos-ts/solidity/internal'
@@ -140,8 +141,13 @@ describe('contracts in the console', () => {
   })
 
   it('are known by their address when they are a part of every node', async () => {
-    const { results } = await run(
+    const owner = join(folder, 'owner.key')
+    writeFileSync(owner, toHex(chain.accounts[0]!.secretKey))
+    const {
+      results: [, ...results],
+    } = await run(
       chain.url,
+      `loadAccount ${owner}`,
       'call Config 0x1000 setValueByKey tx_count_limit 700; getSystemConfigByKey tx_count_limit',
       'call Crypto 0x5006 sm3 abc',
     )

@@ -1,6 +1,6 @@
 // @module-tag long
 /** A running group of four switches to Ethereum's rules, and viem and ethers use it as they are. */
-import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, copyFileSync, renameSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
@@ -69,6 +69,8 @@ describe('a running group', () => {
   it('switches under load when all nodes and the committee have signed', async () => {
     const file = (name: string): string => join(dirname(chain.folder), name)
     const { client, folder } = chain.nodes[0]!
+    // The owner keeps its key elsewhere.
+    renameSync(join(chain.folder, 'owner.pem'), file('owner.pem'))
     const load = new Load(chain)
     const run = (...words: string[]) => bcosTs(['extension', ...words, '--rpc', urlOf(0)])
     const [own, copy] = [file('own.json'), file('copy.json')]
@@ -82,7 +84,7 @@ describe('a running group', () => {
     await expect(
       viemAt(http(urlOf(0))).deployContract({ abi, bytecode, chain: null, gas: 10n ** 6n }),
     ).rejects.toThrow(/extension/)
-    await run('sign', copy, '--account', join(chain.folder, 'owner.pem'))
+    await run('sign', copy, '--account', file('owner.pem'))
     const { out } = await run('apply', own, copy)
     const since = Number(/has ethereum from block (\d+) on/.exec(out)?.[1])
     await allReach(chain, since + 3)
@@ -93,7 +95,7 @@ describe('a running group', () => {
     await run('propose', 'hidden_transfers', '-o', hidden)
     for (const node of chain.nodes) await run('sign', hidden, '--node', node.folder)
     expect((await run('apply', hidden)).exitCode).toBe(1)
-    await run('sign', hidden, '--account', join(chain.folder, 'owner.pem'))
+    await run('sign', hidden, '--account', file('owner.pem'))
     await run('apply', hidden)
     expect(await client.request('getExtensions')).toMatchObject({
       hidden_transfers: { isOn: true },
@@ -258,7 +260,7 @@ describe('a running group', () => {
     // The history has survived the kill.
     expect(
       await viemAt(http(gone.url)).getTransactionCount({
-        address: addressOf(chain.owner()!),
+        address: addressOf(generateAccount(standardSuite)),
         blockNumber: 0n,
       }),
     ).toBe(0)

@@ -24,6 +24,7 @@ const DEPOSITS = '6001 34 01 6000 55 00'
 /** Calls the address in the first word of its input with the rest. */
 const FORWARDER = '36 6000 6000 37 6000 6000 6020 36 03 6020 6000 6000 35 5a f1 00'
 const NAME = 'stock'
+const COMMON_NAME = 'insert(string,string,string,string) _sys_cns_'
 /** Every block writes these tables. */
 const OF_LEDGER = /^_sys_(?:hash_2|number_2|tx_hash_2|block_2|current_state)/
 
@@ -181,7 +182,9 @@ describe.each(Object.entries(KINDS))('on a new chain (%s)', (_, options) => {
     const changes = await changesOf(setting, (to, data) =>
       mine(owner, forwarder, concatBytes(fromHex(to.padStart(64, '0')), data)),
     )
-    expect(changes.filter(isOfOthers)).toEqual([])
+    const isClosed = options.closedGroupMembers !== undefined
+    // In a closed group, the names of the CNS are common.
+    expect(changes.filter(isOfOthers)).toEqual(isClosed ? [COMMON_NAME] : [])
   })
 
   it('a contract sees no value that was not paid', async () => {

@@ -114,7 +114,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     groupCount = 1,
     isGuomi = false,
     refusesUndoneWrites = true,
-    hasCppMembers: _,
+    hasCppMembers: _isRead,
     contracts,
     parts: module,
     ...functions

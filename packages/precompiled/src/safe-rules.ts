@@ -4,7 +4,12 @@
  * @module
  */
 import { textToBytes, toHex } from '@bcos-ts/common'
-import { type Address, EXTENSION_KEYS, SystemTableName } from '@bcos-ts/protocol/internal'
+import {
+  type Address,
+  CLOSED_GROUP_KEY,
+  EXTENSION_KEYS,
+  SystemTableName,
+} from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { readValue, writeValue } from './closed-group/stored.ts'
 import { committeeOf, isGranted, prefixed } from './contracts/access-rows.ts'
@@ -72,7 +77,8 @@ export function assertSpeaksFor(call: NativeFrame, contract: Address): void {
  */
 export function claimName(call: NativeFrame, name: string, first: Address | undefined): void {
   const { tables, sender, suite } = call
-  if (!hasSafeRules(tables)) return
+  // The members of an alliance find their shared contracts under common names, which none of them must be able to take.
+  if (!hasSafeRules(tables) || committedConfig(tables, CLOSED_GROUP_KEY) !== undefined) return
   if (call.isDelegated === true) refuse('A name takes no delegated call.')
   const key = `name_owner_${toHex(suite.hash(textToBytes(name)))}`
   const owner = readValue(tables, key)

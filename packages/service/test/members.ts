@@ -38,10 +38,15 @@ export interface Members {
 
 export async function startMembers(
   names: readonly string[],
-  { isGuomi = false, refusesUndoneWrites = true, second = [] as readonly string[] } = {},
+  {
+    isGuomi = false,
+    refusesUndoneWrites = true,
+    hasCppMembers = false,
+    second = [] as readonly string[],
+  } = {},
 ): Promise<Members> {
   const groupCount = second.length > 0 ? 2 : 1
-  const options = { isGuomi, refusesUndoneWrites, groupCount }
+  const options = { isGuomi, refusesUndoneWrites, hasCppMembers, groupCount }
   const node = await startDevNode({ hasHiddenSettlement: true, ...options })
   return membersAt(node, mkdtempSync(join(tmpdir(), 'service-')), names, second)
 }

@@ -43,7 +43,9 @@ const time = { ...quickTime, nowMs: () => systemClock.nowMs() + aheadMs }
 const later = (): number => (aheadMs += 61_000)
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'shop', 'rival', 'mill', 'farm', 'dock'])
+  // Every member adds versions to a name of the CNS here, as in the closed groups of an alliance.
+  const rules = { hasCppMembers: true }
+  members = await startMembers(['bank', 'shop', 'rival', 'mill', 'farm', 'dock'], rules)
   const open = (name: string) => members.open(name, { parts: { time } })
   ;[bank, shop, rival] = [open('bank'), open('shop'), open('rival')]
   await write(bank, 'createAsset', { name: 'cny', decimals: 2 })

@@ -109,7 +109,10 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
   const sender = options.account?.[0]
   const isOn = await applyProposal([file], { ...quiet, account: sender, isSent: true }, terminal)
   if (isOn) rmSync(file)
-  else terminal.print(`The others sign ${file}. Then repeat this command.`)
+  else
+    terminal.print(
+      `Repeat this command with --account KEY for each member of the committee whose key you have, and after the others sign ${file}`,
+    )
   return isOn
 }
 

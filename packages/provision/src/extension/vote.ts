@@ -22,6 +22,7 @@ import { accountOfSigner, type Client, generateAccount, Governance } from '@bcos
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import {
   type AccessFiles,
+  addressOf,
   existingPassword,
   keyOfFile,
   localTokenOf,
@@ -36,6 +37,7 @@ import {
   UsageError,
   writeJson,
 } from '@bcos-ts/shell/internal'
+import { ownerFileOf } from '../build-chain/owner.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
@@ -97,18 +99,38 @@ export async function signProposal(
         return toHex(await signWith(signer, digest, suite))
       },
     )
-    const voters = await votersOf(client, {
+    const found = await votersOf(client, {
       ...signed,
       signatures: [...signed.signatures, signature],
     })
-    if (!voters.some((voter) => voter.signature === signature)) {
+    if (!found.some((voter) => voter.signature === signature)) {
       throw new ProbeFailedError(
         'the key belongs neither to a node of the group nor to its committee',
       )
     }
+    const voters =
+      options.node === undefined
+        ? found
+        : await withOwner(options.node, found, { digest, suite, terminal })
     await writeJson(file, proposalJson({ ...signed, signatures: signaturesOf(voters) }))
     if (options.isQuiet !== true) printVoters(terminal, signed, voters)
   })
+}
+
+/** Adds the signature of the owner, if the node lies in the folder of a chain with that key, and the key has no password. */
+async function withOwner(
+  node: string,
+  voters: readonly Voter[],
+  { digest, suite, terminal }: { digest: Uint8Array; suite: CryptoSuite; terminal: Terminal },
+): Promise<readonly Voter[]> {
+  const file = ownerFileOf(join(node, '../..'))
+  const opened = file === undefined ? undefined : await openAccountFile(file)
+  if (opened === undefined || opened.isEncrypted) return voters
+  const key = await keyOfFile(opened, async () => '')
+  const owner = voters.find(({ id }) => id === bareHex(addressOf(key)))
+  if (owner === undefined || owner.signature !== undefined) return voters
+  terminal.say(`the owner signs too, with ${file}`)
+  return voters.with(voters.indexOf(owner), { ...owner, signature: toHex(suite.sign(digest, key)) })
 }
 
 /** In an open group of an alliance, agents change the roles with accounts that `safe_rules` would refuse. */

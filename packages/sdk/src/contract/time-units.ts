@@ -2,7 +2,7 @@ import type { Client } from '../client/client.ts'
 import { SdkError } from '../errors.ts'
 
 /** A contract expects `block.timestamp` in seconds, and the group counts milliseconds. */
-export class TimeUnitError extends SdkError<
+class TimeUnitError extends SdkError<
   'SDK_TIME_UNIT',
   { readonly name: string; readonly timeUnit: string }
 > {
