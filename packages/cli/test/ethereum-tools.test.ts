@@ -28,7 +28,16 @@ let url: string
 
 const ask = (method: string, ...params: unknown[]) => httpTransport({ url }).request(method, params)
 const run = (line: string) =>
-  bcosTs(['console', '--url', url, '--state', folder, '--accounts', folder, '-c', line])
+  bcosTs([
+    'console',
+    join(folder, 'nodes/127.0.0.1/node0'),
+    '--state',
+    folder,
+    '--accounts',
+    folder,
+    '-c',
+    line,
+  ])
 
 function build(alloc: object, ...flags: string[]) {
   const file = join(folder, 'genesis.json')

@@ -70,6 +70,7 @@ beforeAll(async () => {
     confOf('group.1.genesis'),
     `[extensions]\nethereum=true\nethereum_chain_id=${CHAIN_ID}\n`,
   )
+  edit('group.5.genesis', (text) => text.replace(/^ *owner=.*$/m, ''))
   edit('group.5.ini', (text) => text.replace('cpp_members=false', ''))
   const others = ['1', '2', '3'].map((digit) => `node.${digit}=${digit.repeat(128)}\n`)
   edit('group.5.genesis', (text) => text.replace('[state]', `${others.join('')}[state]`))
@@ -147,7 +148,7 @@ it('the doctor names the rules of older groups, and votes bring the extensions t
 it('a chain id belongs to one group, also while it is only signed, or its group is stopped', async () => {
   expect((await propose(2, CHAIN_ID)).err).toContain('group 1 of this node has the chain id')
   for (const group of [2, 3]) await propose(group, 9002)
-  expect((await sign(2, 9002)).err).toBe('')
+  expect((await sign(2, 9002)).err).toContain('the owner signs too')
   expect((await sign(3, 9002)).err).toContain('group 2 of this node has a signed proposal')
   await extension('apply', fileOf(2, 9002))
   expect(await clientOf(2).request('getExtensions')).toMatchObject({

@@ -12,9 +12,9 @@ import { expect, it, onTestFinished } from 'vitest'
 import { hiddenAssetsOf } from '../../provision/src/alliance/agent/hidden-holdings.ts'
 import { bcosTs } from './support.ts'
 
-async function start(extensions: DevNodeInit['extensions'] & {}) {
+async function start(extensions: DevNodeInit['extensions'] & {}, hasCppMembers = false) {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-successor-'))
-  const node = await startDevNode({ extensions })
+  const node = await startDevNode({ extensions, hasCppMembers })
   onTestFinished(async () => {
     await node.stop()
     rmSync(folder, { recursive: true })
@@ -135,9 +135,8 @@ it('a successor recovers, issues, withdraws and takes over, and the payments can
 })
 
 it('the node key founds the committee of a group that has a vault and none', async () => {
-  const { node, as } = await start(['hidden_settlement'])
+  const { node, as } = await start(['hidden_settlement'], true)
   const { secretKey, address } = node.accounts[0]!
-  await as(secretKey, `revokeCommitteeMember ${address}`)
   const token = tokenIn(await as(secretKey, 'deploy Token Deposits 1000'))
   expect(await as(secretKey, `createBackedAsset cny ${token} 1`)).toContain(
     'this group has no committee',

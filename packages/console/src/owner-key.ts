@@ -10,7 +10,7 @@ import type { AccountStore, LoadedAccount } from './account-store.ts'
 /** Keys that may be those of the owner: files, and the public secret keys of development chains. */
 export type OwnerKeys = (suite: CryptoSuite) => Promise<readonly (string | Uint8Array)[]>
 
-/** The first of the keys whose account is in the committee of the client's group. */
+/** The first of the keys whose account is in the committee of the client's group, or without one its owner. */
 export async function ownerAmong(
   keys: OwnerKeys,
   client: Client,
@@ -20,14 +20,17 @@ export async function ownerAmong(
   const governance = new Governance({ client, account: generateAccount(suite) })
   // A group before 2.5 has no contract for a committee.
   const members = await governance.listCommitteeMembers().catch(nothingIf('SDK_CALL_FAILED'))
-  if (members === undefined || members.length === 0) return undefined
+  const accounts = members?.length
+    ? members.map(({ address }) => address)
+    : [await client.getOwner()]
+  if (accounts[0] === undefined) return undefined
   for (const key of await keys(suite)) {
     // A file of another chain may be for the other suite.
     const loaded =
       typeof key === 'string'
         ? await store.load(key).catch(nothingIf('CONSOLE_STATE'))
         : { account: accountOf(key, suite), file: 'the first key of the development chain' }
-    if (members.some(({ address }) => address === `0x${loaded?.account.address}`)) return loaded
+    if (accounts.includes(`0x${loaded?.account.address}`)) return loaded
   }
   return undefined
 }

@@ -3,7 +3,7 @@ import { bytesToBigInt } from '@bcos-ts/common'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/internal/ethereum'
-import { Client, generateAccount, Governance, httpTransport } from '@bcos-ts/sdk'
+import { accountOf, Client, generateAccount, Governance, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
 import { startDevChain } from '../src/index.ts'
 
@@ -13,9 +13,8 @@ it('a reader without an account is not stopped by freezing the zero address', as
   const client = new Client({ transport: httpTransport({ url: chain.url }) })
   onTestFinished(() => client.close())
   const suite = await client.suite()
-  const [account, other] = [generateAccount(suite), generateAccount(suite)]
+  const [account, other] = [accountOf(chain.accounts[0]!.secretKey, suite), generateAccount(suite)]
   const governance = new Governance({ client, account })
-  await governance.grantCommitteeMember(account.address)
   for (const address of [ZERO_ADDRESS, other.address])
     expect(await governance.freezeAccount(address)).toMatchObject({ code: 1 })
 

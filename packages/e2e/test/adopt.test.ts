@@ -51,4 +51,8 @@ it('adopts the protections, also with a node on another machine', async () => {
   const insert = new Tables(client, stranger).insert('t_own', '1', { note: 'x' })
   await expect(insert).rejects.toThrow(creator.address)
   expect((await run('extension', 'adopt', chain.folder)).isOk).toBe(true)
+
+  renameSync(join(chain.folder, 'owner.pem'), join(elsewhere, 'owner.pem'))
+  expect((await run('add-node', chain.folder)).text).toContain('name a key with --account')
+  expect(existsSync(join(folder, '..', 'node2'))).toBe(false)
 })

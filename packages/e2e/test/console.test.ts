@@ -394,12 +394,7 @@ describe('the commands of 2.x', () => {
     const { contractAddress } = deployed as { readonly contractAddress: string }
     const other = `0x${'c0'.repeat(20)}`
     // The owner hands the chain over to the account of the console.
-    const owner = `0x${chain.owner()!.address}`
-    await data(
-      `loadAccount ${join(chain.folder, 'owner.pem')}`,
-      `grantCommitteeMember ${me}; revokeCommitteeMember ${owner}`,
-    )
-    await data(`revokeCommitteeMember ${owner}`)
+    await data(`loadAccount ${join(chain.folder, 'owner.pem')}`, `grantCommitteeMember ${me}`)
     const results = await data(
       `grantUserTableManager t_fruit ${me}; listUserTableManager t_fruit; revokeUserTableManager t_fruit ${me}`,
       `freezeContract ${contractAddress}; getContractStatus ${contractAddress}; unfreezeContract ${contractAddress}`,

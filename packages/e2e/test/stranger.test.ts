@@ -210,15 +210,23 @@ describe('the owner of a new chain', () => {
     expect((await call(stranger, ...GRANT, NAME, `0x${addressOf(stranger)}`)).status).toBe(21)
   })
 
-  it('hands the chain over, and leaves it to the sealers if it resigns without a successor', async () => {
+  it('hands the chain to a committee, and gets it back when the last member has left', async () => {
     const { owner, stranger, addressOf, call } = await chainOf({})
     const vote = (signer: KeyPair, verb: string, about: KeyPair) =>
       call(signer, 'ChainGovernance', `${verb}CommitteeMember(address)`, `0x${addressOf(about)}`)
     await vote(owner, 'grant', stranger)
-    for (const signer of [owner, stranger]) await vote(signer, 'revoke', owner)
     expect(textOf(await call(owner, ...SET))).toContain(`0x${addressOf(stranger)}`)
     expect((await call(stranger, ...SET)).status).toBe(0)
     await vote(stranger, 'revoke', stranger)
-    expect(textOf(await vote(owner, 'grant', owner))).toContain('only the node key of a sealer')
+    expect(textOf(await vote(stranger, 'grant', stranger))).toContain(`0x${addressOf(owner)}`)
+    expect((await call(owner, ...SET)).status).toBe(0)
+  })
+
+  it('names a minter, and cannot freeze itself', async () => {
+    const { owner, stranger, addressOf, call } = await chainOf(KINDS['ethereum']!)
+    const [own, minter] = [`0x${addressOf(owner)}`, `0x${addressOf(stranger)}`]
+    await call(owner, 'ChainGovernance', 'freezeAccount(address)', own)
+    expect((await call(owner, 'Balances', 'grantMinter(address)', minter)).status).toBe(0)
+    expect((await call(stranger, 'Balances', 'mint(address,uint256)', minter, 5n)).status).toBe(0)
   })
 })

@@ -1,4 +1,5 @@
 import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
+import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
 import type { GasCharging } from './world.ts'
@@ -18,9 +19,12 @@ export function gasCharging(tables: StateTables): GasCharging {
   return { isOn: true, isExempt: (account) => exempt.has(account) }
 }
 
+/** The members of the committee, or the owner of a group without one. */
 export function committee(tables: StateTables): Address[] {
-  return tables
+  const members = tables
     .committedRows(SystemTableName.tableAccess, SystemTableName.tableAccess)
     .filter((row) => !row.isRemoved && Number(row.fields.get('enable_num')) <= tables.parentNumber)
     .map((row) => (row.fields.get('address') ?? '').replace(/^0x/, ''))
+  const owner = members.length === 0 ? committedConfig(tables, OWNER_KEY) : undefined
+  return owner === undefined ? members : [owner]
 }

@@ -12,7 +12,7 @@ import {
 } from '@bcos-ts/protocol/internal'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { readValue, writeValue } from './closed-group/stored.ts'
-import { committeeOf, isGranted, prefixed } from './contracts/access-rows.ts'
+import { accessTable, committeeOf, isGranted, ownersOf, prefixed } from './contracts/access-rows.ts'
 import { isManager, viewAccount } from './contracts/account-rows.ts'
 import { isAccountOfSealer } from './contracts/consensus.ts'
 import { committedConfig } from './contracts/system-config.ts'
@@ -33,28 +33,43 @@ function isCalledBy({ sender, isDelegated }: Frame, contract: unknown): boolean 
   return sender === contract && isDelegated !== true
 }
 
-/** Fails a call that administers an open group, unless its signer has the right and has made the call itself. */
-export function assertAdministrator(call: Frame, rule: Administration, subject: unknown): void {
-  if (rule.checksCaller === true) return
+/**
+ * Fails a call that administers an open group, unless its signer has the right and has made the call itself. Returns the
+ * frame in which the function runs: a call of the owner counts as a decision of the group.
+ */
+export function asAdministrator<TSelf>(
+  call: NativeFrame<TSelf>,
+  rule: Administration,
+  subject: unknown,
+): NativeFrame<TSelf> {
+  if (rule.checksCaller === true) return call
   // With `ethereum`, the executor has refused each call of a contract that does not manage a contract of this transaction.
   const managesOwn =
     rule.managesContract === true && (call.hasEthereum === true || isCalledBy(call, subject))
   if (!isDirect(call) && !managesOwn)
     refuse('A contract cannot use the rights of its caller. Send the transaction directly.')
-  if (rule.managesContract === true || rule.inClosedGroup === 'direct') return
+  if (isDirect(call) && isGoverningOwner(call)) return { ...call, isDecided: true }
+  if (rule.managesContract !== true && rule.inClosedGroup !== 'direct') assertHasRight(call, rule)
+  return call
+}
+
+function isGoverningOwner({ tables, origin }: Frame): boolean {
+  if (!ownersOf(tables).includes(origin)) return false
+  return accessTable(tables).select(SystemTableName.tableAccess).length === 0
+}
+
+function assertHasRight(call: Frame, { grantedWith: table }: Administration): void {
   const { tables, origin } = call
   const committee = committeeOf(tables)
-  if (committee.length === 0) {
-    if (isAccountOfSealer(call, origin)) return
-    refuse(
-      'This group has no committee, so only the node key of a sealer administers it. Found the committee in the console with: loadAccount NODE/conf/node.key; grantCommitteeMember ACCOUNT',
-    )
-  }
-  const { grantedWith: table } = rule
   if (committee.includes(origin)) return
   if (table !== undefined && isGranted(tables, { table, address: prefixed(origin) })) return
+  if (committee.length > 0)
+    refuse(
+      `Permission denied. Only ${committee.map(prefixed).join(' or ')} may administer this group.`,
+    )
+  if (isAccountOfSealer(call, origin)) return
   refuse(
-    `Permission denied. Only the committee of this group may do that: ${committee.map(prefixed).join(', ')}. The key of its first member is owner.pem in the folder of the chain.`,
+    'This group has no owner and no committee, so only the node key of a sealer administers it. Found the committee with "bcos-ts extension adopt CHAIN_FOLDER", or in the console with: loadAccount NODE/conf/node.key; grantCommitteeMember ACCOUNT',
   )
 }
 

@@ -59,7 +59,7 @@ export interface GenesisParameters {
   readonly extensions?: readonly ExtensionName[]
   /** Decisions of a closed group that hold from block 0 on. */
   readonly terms?: GroupTerms
-  /** The only member of the committee in block 0. It needs `safe_rules`, and has no power in a closed group. */
+  /** The account that administers the group while it has no committee. It needs `safe_rules`, and has no power in a closed group. */
   readonly owner?: Address
 }
 

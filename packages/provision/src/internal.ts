@@ -23,7 +23,7 @@ export { recoverMember, type RecoverMemberRequest } from './alliance/recover/rec
 export { proposeToMembers } from './alliance/inbox/propose-extensions.ts'
 export { startOrganisation } from './alliance/create/create-organisation.ts'
 export { isFree } from './free-port.ts'
-export { startScript, suiteOfNode } from './add-node/join-groups.ts'
+export { assertMayJoin, startScript, suiteOfNode } from './add-node/join-groups.ts'
 export { hasAskedWith, type OrganisationRequest } from './alliance/create/create-organisation.ts'
 export type { ChainPlan } from './build-chain/build-chain.ts'
 export { describeChain } from './build-chain/describe-certificate.ts'

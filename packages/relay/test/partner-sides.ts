@@ -114,13 +114,16 @@ export class Side {
   }
 }
 
+/** Every account adds versions to a name of the CNS, as every member does in the closed groups of an alliance. */
+const RULES = { hasCppMembers: true }
+
 /** Two chains, and a folder for their members. */
 export class TwoChains {
   readonly root: string = mkdtempSync(join(tmpdir(), 'bcos-ts-partners-'))
   #nodes: readonly Awaited<ReturnType<typeof startDevNode>>[] = []
 
   async start(): Promise<void> {
-    this.#nodes = await Promise.all([startDevNode(), startDevNode()])
+    this.#nodes = await Promise.all([startDevNode(RULES), startDevNode(RULES)])
   }
 
   async stop(): Promise<void> {
@@ -139,7 +142,10 @@ export class TwoChains {
     }
     return async () => {
       await this.#nodes[0]!.stop()
-      this.#nodes = this.#nodes.with(0, await startDevNode({ port: Number(new URL(url).port) }))
+      this.#nodes = this.#nodes.with(
+        0,
+        await startDevNode({ ...RULES, port: Number(new URL(url).port) }),
+      )
       for (const raw of raws) await open().transactRaw(raw)
     }
   }

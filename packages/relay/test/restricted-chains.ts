@@ -106,6 +106,7 @@ export async function deploy(
 
 export async function restrictDeployment(client: Client): Promise<void> {
   const governance = new Governance({ client, account: committee })
+  await governance.grantCommitteeMember(committee.address)
   await governance.grantOperator(operator.address)
 }
 

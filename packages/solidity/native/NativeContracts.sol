@@ -185,7 +185,7 @@ interface IContractLifeCycle {
 
 /// A committee that votes on its members, and names operators. At address 0x1008.
 interface IChainGovernance {
-    // For: committee members, by vote; without a committee, the node key of a sealer, or anybody in a group without safe_rules.
+    // For: committee members, by vote; without a committee the owner, or anybody in a group without safe_rules.
     function grantCommitteeMember(address user) external returns (int256);
     // For: committee members, by vote.
     function revokeCommitteeMember(address user) external returns (int256);

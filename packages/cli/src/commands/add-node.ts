@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import {
   addFurtherNode,
   addTwin,
+  assertMayJoin,
   type FurtherNodeRequest,
   joinGroups,
   planNode,
@@ -11,7 +12,7 @@ import {
 } from '@bcos-ts/provision/internal'
 import { withSigner } from '@bcos-ts/provision/internal/extension'
 import { filesOf, isOrganisation } from '@bcos-ts/provision/internal/organisation'
-import { accountOfSigner } from '@bcos-ts/sdk'
+import { accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
 import { type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
@@ -55,7 +56,7 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       '--node-key <pkcs11:…>',
       'in an alliance: its key in a PKCS#11 token (default: a new file)',
     )
-    .option('--account <file>', 'key of a member of the committee (default: FOLDER/owner.pem)')
+    .option('--account <file>', 'key that may add nodes (default: FOLDER/owner.pem)')
     .option('--password-file <file>', 'password of that key')
     .option(...ENCODING)
     .option('--no-start', 'only create the files')
@@ -71,39 +72,52 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
       const days = daysOf('--days', flags.days)
       const command = [process.execPath, MAIN_FILE]
       const node = await planNode({ chain, host, agency, days, command })
-      const folder = join(chain, node.folder)
-      await writeNode(node, chain)
-      terminal.print(`Made ${folder}, node id ${node.nodeId}`)
-      const { notes = [], steps = [] } = node
-      for (const note of notes) terminal.print(note)
-      for (const step of steps) terminal.print(`Before its first start, ${step}.`)
-      if (!flags.start || steps.length > 0) {
-        return terminal.print(
-          `Start it with ${folder}/start.sh; the owner then calls addObserver and addSealer.`,
-        )
-      }
-      terminal.status('starting the node')
-      startScript(join(folder, 'start.sh'))
-      await addToGroups(node, { ...flags, role, folder }, terminal)
-      terminal.clearStatus()
-      const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
-      terminal.print(`It runs, and is ${role} of ${groups}.`)
+      if (flags.start && (node.steps ?? []).length === 0)
+        return startAndJoin(node, { ...flags, role, chain }, terminal)
+      const folder = await writeAndReport(node, chain, terminal)
+      terminal.print(
+        `Start it with ${folder}/start.sh; the owner then calls addObserver and addSealer.`,
+      )
     })
 }
 
-async function addToGroups(
-  node: Awaited<ReturnType<typeof planNode>>,
-  flags: AddNodeFlags & { readonly role: 'sealer' | 'observer'; readonly folder: string },
+type NewNode = Awaited<ReturnType<typeof planNode>>
+
+/** Resolves with the folder of the node. */
+async function writeAndReport(node: NewNode, chain: string, terminal: Terminal): Promise<string> {
+  const folder = join(chain, node.folder)
+  await writeNode(node, chain)
+  terminal.print(`Made ${folder}, node id ${node.nodeId}`)
+  for (const note of node.notes ?? []) terminal.print(note)
+  for (const step of node.steps ?? []) terminal.print(`Before its first start, ${step}.`)
+  return folder
+}
+
+/** Creates nothing if a group would refuse the account. */
+async function startAndJoin(
+  node: NewNode,
+  flags: AddNodeFlags & { readonly role: 'sealer' | 'observer'; readonly chain: string },
   terminal: Terminal,
 ): Promise<void> {
-  const { role, folder, account = node.ownerFile } = flags
-  const suite = await suiteOfNode(folder)
+  const { role, chain, account = node.ownerFile } = flags
+  const suite = await suiteOfNode(node.tokenFolders?.[1] ?? '')
   const progress = (text: string): void => terminal.status(text)
   const request = { ...node, url: node.url ?? '', member: node.neighbour, role, suite, progress }
-  if (account === undefined) return joinGroups(request)
-  return withSigner({ ...flags, account }, { suite, terminal }, (signer) =>
-    joinGroups({ ...request, account: accountOfSigner(signer, suite) }),
-  )
+  const add = async (signer?: SigningAccount): Promise<void> => {
+    await assertMayJoin({ ...request, account: signer })
+    const folder = await writeAndReport(node, chain, terminal)
+    progress('starting the node')
+    startScript(join(folder, 'start.sh'))
+    await joinGroups({ ...request, account: signer })
+  }
+  await (account === undefined
+    ? add()
+    : withSigner({ ...flags, account }, { suite, terminal }, (one) =>
+        add(accountOfSigner(one, suite)),
+      ))
+  terminal.clearStatus()
+  const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
+  terminal.print(`It runs, and is ${role} of ${groups}.`)
 }
 
 /** `undefined` for the folder of a chain. Throws for an option that does not fit the folder. */

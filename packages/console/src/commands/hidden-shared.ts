@@ -142,6 +142,7 @@ export async function warnOfNoCommittee(session: Session, isBacked: boolean): Pr
   )
   if (
     (status === 0 && output.length > 0) ||
+    (await session.client.getOwner()) !== undefined ||
     (await new Governance(reader).listCommitteeMembers()).length > 0
   )
     return

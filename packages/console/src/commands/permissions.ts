@@ -100,7 +100,8 @@ function commandsOf(right: Right): readonly ConsoleCommand[] {
     run: async (session, args) => {
       const entries = await right.list(new Permission(await session.user()), subjectIn(args))
       const rows = entries.map(({ address, enableNumber }) => [address, enableNumber])
-      const empty = 'No account has this permission, so everybody can do it.'
+      const empty =
+        'No account is on this list. Everybody can do it, unless an owner has the right alone.'
       return table(['address', 'enable_num'], rows, empty)
     },
   }

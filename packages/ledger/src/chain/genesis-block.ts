@@ -15,10 +15,9 @@ import {
 } from '@bcos-ts/protocol/internal'
 import { enableEthereum } from '@bcos-ts/protocol/internal/ethereum'
 import {
-  COMMITTEE_VOTES,
   EXTENSIONS,
+  OWNER_KEY,
   plainExtensionsOf,
-  rowsOfOwner,
   rowsOfTerms,
 } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
@@ -53,10 +52,6 @@ function genesisBatch(
   for (const id of sortNodeIds(genesis.sealers)) {
     const type = working.has(id) ? 'wSealer' : 'sealer'
     rows.add(Name.consensus, 'node', { type, node_id: id, enable_num: '0' })
-  }
-  if (genesis.owner !== undefined) {
-    tables.create(COMMITTEE_VOTES, undefined)
-    for (const [table, key, values] of rowsOfOwner(genesis.owner)) rows.add(table, key, values)
   }
   if (genesis.ethereum !== undefined) {
     enableEthereum(tables, genesis.ethereum, 0)
@@ -97,6 +92,7 @@ function configOf(
       : []),
     ...(members === undefined ? [] : [[CLOSED_GROUP_KEY, members] as const]),
     ...plainExtensionsOf(genesis).map((name) => [EXTENSIONS[name].key, 1] as const),
+    ...(genesis.owner === undefined ? [] : [[OWNER_KEY, genesis.owner] as const]),
     ...rowsOfTerms(genesis.terms ?? {}, genesis.closed?.members ?? []),
   ]
 }

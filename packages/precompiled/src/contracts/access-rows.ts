@@ -5,6 +5,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
+import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { fieldOf, newRow, systemTable, where } from './rows.ts'
@@ -51,9 +52,16 @@ export function isCommitteeMember(tables: StateTables, address: ByteText): boole
   return isGranted(tables, { table: SystemTableName.tableAccess, address })
 }
 
-/** The members of the committee, with those that were added in this block. */
+/** The owner of the group, as a list of at most one account. It opens no table. */
+export function ownersOf(tables: StateTables): readonly Address[] {
+  const rows = tables.committedRows(SystemTableName.config, OWNER_KEY)
+  return rows.flatMap(({ fields }) => fields.get('value') ?? [])
+}
+
+/** The members of the committee, with those that were added in this block. Without any, the owner takes its place. */
 export function committeeOf(tables: StateTables): readonly Address[] {
   const rows = accessTable(tables).select(SystemTableName.tableAccess)
+  if (rows.length === 0) return ownersOf(tables)
   return rows.map((row) => fieldOf(row, 'address').replace(/^0x/, ''))
 }
 

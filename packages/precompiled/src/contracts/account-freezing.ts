@@ -6,7 +6,7 @@
 import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { hasOwnership } from '../ownership.ts'
-import { isCommitteeMember, isOfCommittee, prefixed } from './access-rows.ts'
+import { isCommitteeMember, isOfCommittee, ownersOf, prefixed } from './access-rows.ts'
 import { type AccountView, setFrozen, tableOfAccount, viewAccount } from './account-rows.ts'
 
 /** Error code for an account that cannot be changed, or 0. */
@@ -27,6 +27,9 @@ export function freezeAccount(call: NativeFrame, address: Address): number {
   if (code === ResultCode.accountMissing || code === ResultCode.notAccount) return code
   if (!isOfCommittee(call)) return ResultCode.noAuthorized
   if (isCommitteeMember(call.tables, prefixed(address))) return ResultCode.noAuthorized
+  // The owner could not unfreeze itself.
+  if (address === call.origin && ownersOf(call.tables).includes(address))
+    return ResultCode.noAuthorized
   return code === ResultCode.accountFrozen
     ? code
     : setFrozen(call, tableOfAccount(call, address), true)

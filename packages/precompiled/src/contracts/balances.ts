@@ -4,7 +4,7 @@
  */
 import { assert, utf8 } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { type Address, CLOSED_GROUP_KEY, SystemTableName } from '@bcos-ts/protocol/internal'
+import { type Address, CLOSED_GROUP_KEY } from '@bcos-ts/protocol/internal'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import {
   BALANCES_ADDRESS,
@@ -17,7 +17,7 @@ import type { NativeBalances, TableDefinition } from '@bcos-ts/protocol/internal
 import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { accessTable, isOfCommittee, prefixed } from './access-rows.ts'
+import { committeeOf, isOfCommittee, prefixed } from './access-rows.ts'
 import { type Proposal, vote } from './committee-votes.ts'
 import { fieldOf, newRow, ownTable, putRow, where } from './rows.ts'
 import { committedConfig, writeConfig } from './system-config.ts'
@@ -76,8 +76,7 @@ function changeSupply(call: NativeFrame, account: Address, amount: bigint): void
 }
 
 function isGoverned({ tables }: NativeFrame): boolean {
-  const hasCommittee = accessTable(tables).select(SystemTableName.tableAccess).length > 0
-  return hasCommittee || committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
+  return committeeOf(tables).length > 0 || committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
 }
 
 function mint(call: NativeFrame, to: Address, amount: bigint): void {

@@ -189,7 +189,7 @@ export const chainGovernance: NativeContract = {
   functions: [
     builtIn('grantCommitteeMember(address user) returns (int256)', {
       administers: IN_OPEN_GROUPS,
-      permission: `${byVote}; without a committee, the node key of a sealer, or anybody in a group without safe_rules`,
+      permission: `${byVote}; without a committee the owner, or anybody in a group without safe_rules`,
       run: grantMember,
     }),
     builtIn('revokeCommitteeMember(address user) returns (int256)', {

@@ -5,15 +5,19 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
-import { COMMITTEE_VOTES } from '@bcos-ts/protocol/internal/groups'
-import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
+import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
-import { accessTable, isCommitteeMember, prefixed } from './access-rows.ts'
+import { accessTable, isCommitteeMember, ownersOf, prefixed } from './access-rows.ts'
 import { fieldOf, firstRow, newRow, ownTable, where } from './rows.ts'
 
 /** Votes are valid for this number of blocks. */
 const VOTE_LIFETIME_BLOCKS = 10_000
 
+const DEFINITION: TableDefinition = {
+  name: '_sys_committee_votes_',
+  keyField: 'key',
+  valueFields: 'value,origin,block_limit',
+}
 const THRESHOLD_KEY = 'auth_threshold'
 const DEFAULT_THRESHOLD = 0.5
 const FIRST_WEIGHT = '1'
@@ -45,9 +49,9 @@ export function thresholdText(threshold: number): ByteText {
 
 /** The table of votes, weights and threshold. The first access creates it, even by a query. */
 function votesTable(tables: StateTables): Table {
-  const open = tables.open(COMMITTEE_VOTES.name)
+  const open = tables.open(DEFINITION.name)
   if (open !== undefined) return open
-  const table = ownTable(tables, COMMITTEE_VOTES)
+  const table = ownTable(tables, DEFINITION)
   const threshold = newRow(tables, { value: thresholdText(DEFAULT_THRESHOLD) })
   table.insert(THRESHOLD_KEY, threshold, undefined)
   return table
@@ -139,7 +143,7 @@ function castVote({ tables, origin, blockNumber }: NativeFrame, { key, value }: 
   table.remove(key, { condition: expired, writer: undefined })
 }
 
-/** The weights and the threshold before this block. It opens no table. */
+/** The weights and the threshold before this block, or the owner without a committee. It opens no table. */
 export function committedCommittee(tables: StateTables): {
   readonly weights: ReadonlyMap<Address, number>
   readonly threshold: number
@@ -148,8 +152,13 @@ export function committedCommittee(tables: StateTables): {
     tables
       .committedRows(table, key)
       .flatMap((row) => (row.isRemoved ? [] : (row.fields.get(field) ?? '')))
-  const value = (key: ByteText): ByteText | undefined => read(COMMITTEE_VOTES.name, key, 'value')[0]
+  const value = (key: ByteText): ByteText | undefined => read(DEFINITION.name, key, 'value')[0]
   const members = read(SystemTableName.tableAccess, SystemTableName.tableAccess, 'address')
+  if (members.length === 0)
+    return {
+      weights: new Map(ownersOf(tables).map((one) => [one, 1])),
+      threshold: DEFAULT_THRESHOLD,
+    }
   const weights = members.map((member) => {
     const weight = Number(value(weightKey(member)) ?? FIRST_WEIGHT)
     return [member.toLowerCase().replace(/^0x/, ''), weight] as const

@@ -70,6 +70,6 @@ export function tableWriter(call: Frame, table: Table): Writer {
   const isClosed = committedConfig(tables, EXTENSION_KEYS.closed_group) !== undefined
   const holder = owner === '' ? 'a native contract' : `0x${owner}`
   return refuse(
-    `The table ${name} belongs to ${holder}. ${isClosed ? 'The sealers let' : 'The committee lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
+    `The table ${name} belongs to ${holder}. ${isClosed ? 'The sealers let' : 'The owner or the committee of the group lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
   )
 }

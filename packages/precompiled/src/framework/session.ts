@@ -25,7 +25,7 @@ import { committedConfig } from '../contracts/system-config.ts'
 import { assertMayAdminister } from '../contracts/unmanaged-contracts.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
 import { hasOwnership } from '../ownership.ts'
-import { assertAdministrator, hasSafeRules } from '../safe-rules.ts'
+import { asAdministrator, hasSafeRules } from '../safe-rules.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -224,11 +224,9 @@ export class Session implements NativeSession {
   ): Uint8Array {
     const args = argumentsOf(called, input)
     const isByVote = called.administration !== undefined && this.gate.isClosed
-    if (called.administration !== undefined && !isByVote) {
-      if (hasSafeRules(frame.tables)) assertAdministrator(frame, called.administration, args[0])
-      else assertMayAdminister(frame, called.administration)
-    }
-    const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
+    const result = isByVote
+      ? runByVote(frame, { address, called, args })
+      : called.run(allowed(frame, called, args), args)
     for (const operation of called.charges) frame.gas.charge(operation)
     if (called.abi !== undefined && result instanceof Uint8Array) return result
     return encodeResult(called, result)
@@ -246,6 +244,18 @@ export class Session implements NativeSession {
     if (found === undefined) return typeof contract.unknown === 'function' ? undefined : []
     return found.criticalFields?.(argumentsOf(found, input))
   }
+}
+
+/** The frame in which a function runs without a vote. Fails the call if its caller may not administer the group. */
+function allowed<TSelf>(
+  frame: NativeFrame<TSelf>,
+  { administration }: NativeFunction<TSelf>,
+  args: readonly ArgumentValue[],
+): NativeFrame<TSelf> {
+  if (administration === undefined) return frame
+  if (hasSafeRules(frame.tables)) return asAdministrator(frame, administration, args[0])
+  assertMayAdminister(frame, administration)
+  return frame
 }
 
 function argumentsOf({ abi, inputs }: NativeFunction<never>, input: Uint8Array): ArgumentValue[] {

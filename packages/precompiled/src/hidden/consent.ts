@@ -66,6 +66,7 @@ export function voteOfGroup(
     )
   if (call.sender !== call.origin || !committee.includes(call.origin))
     refuse('the committee votes on this, and each member sends the transaction itself')
+  if (call.isDecided === true) return undefined
   const code = voteOfTwo(call, proposal, () => 1)
   return code === 1 ? undefined : ResultCode.voteCounted
 }

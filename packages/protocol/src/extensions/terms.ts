@@ -16,6 +16,8 @@ export interface GroupTerms {
 
 /** Key in `_sys_config_` of the auditors that a group requires. Its value is `GIVER/KEYS`, or empty. */
 export const REQUIRED_AUDITORS_KEY = 'required_auditors'
+/** Key in `_sys_config_` of the account that administers an open group while it has no committee (protocol/safe-rules). */
+export const OWNER_KEY = 'owner'
 /** 100 years, as for a vote. */
 export const DOCUMENT_DAYS_MAX = 36_525
 /** The form of a public viewing key. */

@@ -3,7 +3,7 @@ import type { NewGroup } from '../ports/node-management.ts'
 import type { Address, NodeId } from '../primitives.ts'
 
 const ABOUT_OWNER =
-  '    ; the first committee; with it the group has safe_rules, which C++ nodes cannot run\n'
+  '    ; administers the group until it founds a committee; with it the group has safe_rules, which C++ nodes cannot run\n'
 
 /** Variable values of a genesis. The others have the defaults of 2.x. */
 export interface GenesisChoices extends NewGroup {

@@ -13,12 +13,12 @@ export {
 } from '../extensions/fields.ts'
 export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
 export { hasOnlyBcosTs } from '../extensions/only-bcos-ts.ts'
-export { COMMITTEE_VOTES, rowsOfOwner } from '../extensions/owner.ts'
 export {
   DOCUMENT_DAYS_MAX,
   giverOf,
   type GroupTerms,
   keysOfTerms,
+  OWNER_KEY,
   REQUIRED_AUDITORS_KEY,
   rowsOfTerms,
   VIEWING_KEY,

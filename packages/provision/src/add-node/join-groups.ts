@@ -8,9 +8,16 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/protocol/internal/ini'
-import { accountOf, Client, Consensus, type SigningAccount } from '@bcos-ts/sdk'
+import {
+  accountOf,
+  Client,
+  Consensus,
+  NativeAddress,
+  NativeContract,
+  type SigningAccount,
+} from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
-import { localTokenOf, NodeNotAddedError, readText } from '@bcos-ts/shell/internal'
+import { localTokenOf, NodeNotAddedError, readText, UsageError } from '@bcos-ts/shell/internal'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
 const CONNECT_MS = 60_000
@@ -72,6 +79,36 @@ export async function joinGroups(request: JoinRequest): Promise<void> {
   for (const groupId of request.groups) await joinGroup(request, groupId)
 }
 
+/** Throws `CLI_USAGE` if a group would refuse the account. A member that does not answer refuses nothing yet. */
+export async function assertMayJoin(request: JoinRequest): Promise<void> {
+  const { nodeId, member, suite } = request
+  const transport = localTransport({
+    url: member,
+    getToken: localTokenOf(request.tokenFolders?.[1] ?? ''),
+  })
+  const account = await accountIn(request)
+  for (const groupId of request.groups) {
+    const client = new Client({ transport, groupId, suite })
+    const consensus = new NativeContract({ client, account }, NativeAddress.consensus)
+    await consensus
+      .readOutput({ signature: 'addObserver(string)', values: [nodeId] })
+      .catch((error: unknown) => {
+        if (!isBcosError(error)) throw error
+        if (error.code === 'SDK_CALL_FAILED')
+          throw new UsageError(
+            `group ${groupId}`,
+            `it would refuse the node; name a key with --account. ${error.message}`,
+          )
+      })
+  }
+}
+
+async function accountIn({ account, ownerFile, suite }: JoinRequest): Promise<SigningAccount> {
+  if (account !== undefined) return account
+  if (ownerFile === undefined) return accountOf(systemRandom.bytes(32), suite)
+  return accountOf(privateKeyFromPem(await readText(ownerFile)).secretKey, suite)
+}
+
 async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
   const { nodeId, url, member, role, suite, progress } = request
   const [ownToken, getToken] = request.tokenFolders?.map((folder) => localTokenOf(folder)) ?? []
@@ -85,13 +122,7 @@ async function joinGroup(request: JoinRequest, groupId: number): Promise<void> {
     groupId,
     suite,
   })
-  const { ownerFile } = request
-  const owner =
-    ownerFile === undefined || request.account
-      ? undefined
-      : privateKeyFromPem(await readText(ownerFile))
-  const account = request.account ?? accountOf(owner?.secretKey ?? systemRandom.bytes(32), suite)
-  const consensus = new Consensus({ client, account })
+  const consensus = new Consensus({ client, account: await accountIn(request) })
   progress(`group ${groupId}: waiting for the connection to its members`)
   await waitOrFail(request, 'its members do not see it', async () =>
     (await client.node.getNodeIDList()).includes(nodeId),

@@ -1,5 +1,5 @@
 /**
- * The owner of a new chain: the account that is the committee of each open group in block 0.
+ * The owner of a new chain: the account that administers each open group from block 0 on.
  * @module
  */
 import { existsSync } from 'node:fs'

@@ -27,6 +27,9 @@ import { readExtensions } from './group-extensions.ts'
 import { assertPossible, proposalOf, withClient, writeProposal } from './propose.ts'
 import { applyProposal, signProposal, type VoteOptions } from './vote.ts'
 
+const OLD_TABLES =
+  'Existing tables have no recorded creator, so every account still writes them. Protect each in the console: grantUserTableManager TABLE ACCOUNT'
+
 /** The options of `bcos-ts extension adopt`, as typed. */
 export interface AdoptOptions extends Pick<VoteOptions, 'passwordFile' | 'encoding'> {
   /** Key files of members of the committee. */
@@ -108,6 +111,7 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
     await signProposal(file, { ...quiet, account }, terminal)
   const sender = options.account?.[0]
   const isOn = await applyProposal([file], { ...quiet, account: sender, isSent: true }, terminal)
+  if (isOn && name === 'safe_rules') terminal.print(OLD_TABLES)
   if (isOn) rmSync(file)
   else
     terminal.print(
@@ -124,6 +128,7 @@ async function foundCommittee({
   options,
   terminal,
 }: Adoption): Promise<void> {
+  if ((await client.getOwner()) !== undefined) return
   const suite = await client.suite()
   const sealers = await client.getSealerList()
   const keys = nodes.map(({ files }) => openPrivateKey(files.node.key))
@@ -142,6 +147,6 @@ async function foundCommittee({
   const { code, message } = await governance.grantCommitteeMember(owner)
   if (code < 0) throw new ProbeFailedError(`group ${client.groupId} refuses its owner: ${message}`)
   terminal.print(
-    `The owner of group ${client.groupId} is ${owner}. Its key is ${file}: keep a backup.`,
+    `The committee of group ${client.groupId} is ${owner}. Its key is ${file}: keep a backup.`,
   )
 }

@@ -33,14 +33,13 @@ export async function readExtensions(
   group: StoredGroup,
   client?: Client,
 ): Promise<GroupExtensions> {
-  const { groupId, ethereum, sealers, owner } = group.genesis
+  const { groupId, ethereum, sealers } = group.genesis
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
   const inFile = new Set(extensionsOf(group.genesis))
   const chainId = ethereum?.chainId
   if (found === undefined) {
-    const hasCommittee = owner !== undefined
-    return { names: inFile, chainId, height: 0, sealerCount: sealers.length, hasCommittee }
+    return { names: inFile, chainId, height: 0, sealerCount: sealers.length, hasCommittee: false }
   }
   // For these extensions, trust only the chain's state. An older group's genesis file may have been rewritten from
   // today's template, which names them.

@@ -286,13 +286,15 @@ async function votersOf(client: Client, signed: SignedProposal): Promise<readonl
   ]
 }
 
-/** Lists the committee members with their weights. Empty for a closed group, where the committee has no power. */
+/** Lists the committee members with their weights, or without any the owner. Empty for a closed group, where the committee has no power. */
 async function committeeOf(client: Client, suite: CryptoSuite): Promise<[string, number][]> {
   const account = generateAccount(suite)
   const describe = selectorOf(GroupSignature.describe, suite)
   if ((await client.call(account.address, GROUP_MEMBERS_ADDRESS, describe)).status === 0) return []
   const governance = new Governance({ client, account })
   const members = (await governance.listCommitteeMembers()).map(({ address }) => bareHex(address))
+  const owner = members.length === 0 ? await client.getOwner() : undefined
+  if (owner !== undefined) return [[bareHex(owner), 1]]
   return Promise.all(
     members.map(async (id): Promise<[string, number]> => [
       id,

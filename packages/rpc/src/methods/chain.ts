@@ -5,6 +5,7 @@
 import { to0x } from '@bcos-ts/common'
 import { type Block, sortNodeIds } from '@bcos-ts/protocol/internal'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/internal/ethereum'
+import { OWNER_KEY } from '@bcos-ts/protocol/internal/groups'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method } from '../method.ts'
@@ -22,6 +23,7 @@ const READABLE_CONFIG: ReadonlySet<string> = new Set([
   'enable_charge_mgr',
   ETHEREUM_CHAIN_ID_KEY,
   GAS_PRICE_KEY,
+  OWNER_KEY,
 ])
 
 /** The number of a block that exists, or `RPC_BLOCK_NUMBER_NOT_FOUND`. */

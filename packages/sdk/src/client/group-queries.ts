@@ -116,6 +116,18 @@ export class GroupQueries {
     return this.#ask('getSystemConfigByKey', readText, key)
   }
 
+  /** The account that administers the group while it has no committee; `undefined` for a group without an owner. */
+  async getOwner(): Promise<string | undefined> {
+    try {
+      const owner = await this.getSystemConfigByKey('owner')
+      return owner === '' ? undefined : `0x${owner}`
+    } catch (error) {
+      // C++ nodes refuse the key.
+      if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+      throw error
+    }
+  }
+
   /** The chain id of Ethereum's transactions; `undefined` for a group without the extension `ethereum`. */
   async getEthereumChainId(): Promise<number | undefined> {
     try {
