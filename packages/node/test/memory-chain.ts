@@ -51,6 +51,7 @@ export interface MemoryChainInit {
   readonly closed?: NonNullable<GenesisParameters['closed']>
   readonly sealers?: GenesisParameters['sealers']
   readonly timestamp?: bigint
+  readonly owner?: string
   readonly contracts?: ChainContracts
   readonly suite?: CryptoSuite
 }
