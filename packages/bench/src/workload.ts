@@ -90,8 +90,16 @@ export const WORKLOADS: readonly Workload[] = [
         types,
         suite,
       )
-      return (index) =>
-        insert([table, `key ${index}`, JSON.stringify({ item: 'apple', price: `${index}` }), ''])
+      // Only its creator writes a table.
+      return (index) => ({
+        ...insert([
+          table,
+          `key ${index}`,
+          JSON.stringify({ item: 'apple', price: `${index}` }),
+          '',
+        ]),
+        account,
+      })
     },
   },
   ...LARGE_WORKLOADS,

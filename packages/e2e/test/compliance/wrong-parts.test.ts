@@ -1,7 +1,9 @@
 // @module-tag essential
 import { execFile } from 'node:child_process'
-import { join } from 'node:path'
-import { expect, it } from 'vitest'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
 import type { JsonTestResults } from 'vitest/node'
 
 const VITEST = join(import.meta.dirname, '../../../../node_modules/vitest/vitest.mjs')
@@ -26,12 +28,14 @@ it(
   'each compliance suite fails for a part with a deliberate mistake',
   { tags: 'essential' },
   async () => {
-    const report = await new Promise<string>((resolve) => {
-      const command = [VITEST, 'run', '--reporter=json']
+    const report = join(mkdtempSync(join(tmpdir(), 'bcos-ts-report-')), 'report.json')
+    onTestFinished(() => rmSync(dirname(report), { recursive: true }))
+    await new Promise((resolve) => {
+      const command = [VITEST, 'run', '--reporter=json', `--outputFile=${report}`]
       const options = { cwd: import.meta.dirname, maxBuffer: 2 ** 26, timeout: 120_000 }
-      execFile(process.execPath, command, options, (_, stdout) => resolve(stdout))
+      execFile(process.execPath, command, options, resolve)
     })
-    const { testResults }: JsonTestResults = JSON.parse(report)
+    const { testResults }: JsonTestResults = JSON.parse(readFileSync(report, 'utf8'))
     const tests = testResults.flatMap(({ assertionResults }) => assertionResults)
     for (const [part, words] of Object.entries(FINDINGS)) {
       const failed = tests

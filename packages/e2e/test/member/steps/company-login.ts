@@ -47,7 +47,7 @@ export const COMPANY_LOGIN: Moves = {
       for (const person of people) {
         provider.people.set(person, {
           preferred_username: person,
-          realm_access: { roles: ['clerk'] },
+          realm_access: { roles: ['bcos:clerk'] },
         })
         browser.person = person
         await browser.open(`${publicUrl}/api/oidc/start`)
