@@ -61,7 +61,7 @@ const LOOP_BYTES_MAX = 96
 /** The host would read only the low byte of such a character. */
 const WIDE_CHARACTER = /[\u0100-\uffff]/
 
-/** Bytes of hexadecimal text of either case, with or without `0x`. Throws {@link InvalidHexError}. */
+/** Bytes of hexadecimal text of either case, with or without `0x`. Throws `COMMON_INVALID_HEX`. */
 export function fromHex(text: string): Uint8Array {
   textArgument(text, 'hexadecimal text')
   const digits = text.startsWith('0x') ? text.slice(2) : text

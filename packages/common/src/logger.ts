@@ -1,4 +1,4 @@
-/** Severity of a record; {@link LOG_LEVELS} has the order. */
+/** Severity of a record; `LOG_LEVELS` has the order. */
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
 
 /** From the most verbose to the most severe. */

@@ -22,7 +22,7 @@ export interface Metrics {
   count(name: string, by?: number): void
   gauge(name: string, value: number): void
   snapshot(): Readonly<Record<string, number>>
-  /** Supports labels and histograms. Parts call it through {@link recorderOf}. */
+  /** Supports labels and histograms. Parts call it through `recorderOf`. */
   series?(series: Series): Recorder
 }
 

@@ -13,7 +13,7 @@ export interface Committee {
   readonly working: readonly number[]
   /** Node ids of the working sealers, as in block headers. */
   readonly workingIds: readonly NodeId[]
-  /** Index of this node, or {@link NOT_A_SEALER} when it does not take part. */
+  /** Index of this node, or `NOT_A_SEALER` when it does not take part. */
   readonly self: number
   readonly quorum: number
   readonly maxFaulty: number

@@ -385,7 +385,7 @@ function expectCarriedKey(suite: CryptoSuite, signature: Uint8Array, keys: KeyPa
   expect(suite.verify(relabelled, digest, keys.publicKey)).toBe(true)
 }
 
-/** What every {@link Signer} must do, for a hardware module or a key service of your own. */
+/** What every `Signer` must do, for a hardware module or a key service of your own. */
 export function describeSigner(
   name: string,
   suite: CryptoSuite,

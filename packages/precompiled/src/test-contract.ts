@@ -57,7 +57,7 @@ type Named<TSignature, TName> = Extract<TSignature, TName | `${TName & string}($
 /** A contract with a state of its own. */
 export interface ContractTest<TSignature extends string, TEvent extends string> {
   /**
-   * Runs one transaction. A refused one is rolled back, and throws {@link CallRefusedError}. Name an overloaded function
+   * Runs one transaction. A refused one is rolled back, and throws `PRECOMPILED_CALL_REFUSED`. Name an overloaded function
    * by its whole signature.
    */
   call<TName extends NameIn<TSignature> | TSignature>(

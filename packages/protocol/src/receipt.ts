@@ -17,7 +17,7 @@ export interface Receipt {
    * negative (protocol/execution §11).
    */
   readonly gasUsed: bigint
-  /** Address of the created contract, otherwise {@link ZERO_ADDRESS}. */
+  /** Address of the created contract, otherwise `ZERO_ADDRESS`. */
   readonly contractAddress: Address
   /** 256 bytes. */
   readonly logBloom: Uint8Array

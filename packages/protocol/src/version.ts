@@ -36,7 +36,7 @@ const HIDDEN_TRANSFER_CONTRACTS: readonly number[] = [
 export interface VersionRules {
   /** As configured, such as `2.9.0`. */
   readonly supported: string
-  /** From 2.10 on, the C++ node of the chain's own version is the reference instead of {@link BINARY_VERSION}. */
+  /** From 2.10 on, the C++ node of the chain's own version is the reference instead of `BINARY_VERSION`. */
   readonly binaryVersion?: string
 
   // Configuration (protocol/cryptography §1, protocol/p2p §1)
@@ -196,7 +196,7 @@ export interface VersionRules {
   readonly savesTraffic: boolean
 }
 
-/** Throws {@link UnsupportedVersionError} for an unsupported format version. */
+/** Throws `PROTOCOL_UNSUPPORTED_VERSION` for an unsupported format version. */
 export function versionRules(supported: string): VersionRules {
   const release = releaseOf(supported)
   if (release === undefined) throw new UnsupportedVersionError(supported, reasonAgainst(supported))

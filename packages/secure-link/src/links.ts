@@ -42,15 +42,15 @@ export interface SecureLinksInit {
 /** Links whose key and certificates can be replaced while they are in use. */
 export interface RenewableLinks extends SecureLinks {
   /**
-   * Uses these for new handshakes. Existing links stay open. Throws {@link LinkFailedError} of the kind `own-invalid`
+   * Uses these for new handshakes. Existing links stay open. Throws `LINK_FAILED` of the kind `own-invalid`
    * without any change.
    */
   renew(credentials: Credentials): void
-  /** Makes the handshake over a stream, without a time limit. Destroying the stream ends it. Throws {@link LinkFailedError}. */
+  /** Makes the handshake over a stream, without a time limit. Destroying the stream ends it. Throws `LINK_FAILED`. */
   secure?(stream: Duplex, role: LinkRole): Promise<SecureLink>
 }
 
-/** Throws {@link LinkFailedError} of the kind `own-invalid` when the key does not match the certificate. */
+/** Throws `LINK_FAILED` of the kind `own-invalid` when the key does not match the certificate. */
 export function createSecureLinks(init: SecureLinksInit): RenewableLinks {
   return new Links(init)
 }

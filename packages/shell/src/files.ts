@@ -16,7 +16,7 @@ export function unwritable(file: string): (error: unknown) => never {
   }
 }
 
-/** Reads a small file, and opens an encrypted one of a member. Throws {@link UnreadableFileError} and `CLI_MEMBER_LOCKED`. */
+/** Reads a small file, and opens an encrypted one of a member. Throws `CLI_FILE_UNREADABLE` and `CLI_MEMBER_LOCKED`. */
 export async function readBytes(file: string): Promise<Uint8Array> {
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UnreadableFileError(file, systemReasonOf(error), error)
@@ -28,12 +28,12 @@ export async function readBytes(file: string): Promise<Uint8Array> {
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length)
 }
 
-/** Reads a small file of settings, or one with keys or JSON. Throws {@link UnreadableFileError}. */
+/** Reads a small file of settings, or one with keys or JSON. Throws `CLI_FILE_UNREADABLE`. */
 export async function readText(file: string): Promise<string> {
   return textOfSettings(await readBytes(file))
 }
 
-/** Reads certificates or a private key in PEM, DER, base64 or PKCS#7, as PEM text. Throws {@link UnreadableFileError}. */
+/** Reads certificates or a private key in PEM, DER, base64 or PKCS#7, as PEM text. Throws `CLI_FILE_UNREADABLE`. */
 export async function readPemText(file: string): Promise<string> {
   return pemOfFile(await readBytes(file))
 }

@@ -16,7 +16,7 @@ export function wholeNumber(option: string, text: string, { min = 1, max }: Boun
   throw new UsageError(option, `${text} is not a whole number from ${range}`)
 }
 
-/** A decimal number within limits. Throws {@link UsageError}. */
+/** A decimal number within limits. Throws `CLI_USAGE`. */
 export function parseCount(
   text: string,
   place: string,

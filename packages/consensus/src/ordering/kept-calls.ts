@@ -37,7 +37,7 @@ export interface KeptCall {
 /** `used`: a call with the key has taken effect, and its record is gone. `expired`: none takes effect any more. */
 export type Finding = KeptCall | 'used' | 'expired'
 
-/** Calls `deliver` unless the key forbids that. Returns its result, `NO_RESULT` or a {@link Refusal}. */
+/** Calls `deliver` unless the key forbids that. Returns its result, `NO_RESULT` or a `Refusal`. */
 export type Admit = (key: Uint8Array, value: Uint8Array, deliver: () => unknown) => unknown
 
 /** The room of each member. */

@@ -13,7 +13,7 @@ const OF_FUNCTION = ['run', 'criticalFields', 'allowsDelegatedCalls', 'allowsSta
 
 /**
  * Defines a native contract. Only its functions reach its state. It refuses delegated calls, writes in a static call, and
- * invalid call data. Throws {@link InvalidDeclarationError}.
+ * invalid call data. Throws `PRECOMPILED_INVALID_DECLARATION`.
  *
  * @example
  * ```ts

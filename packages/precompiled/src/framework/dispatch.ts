@@ -13,7 +13,7 @@ export class Dispatcher {
   readonly #suite: Suite
   readonly #tables = new Map<FunctionTable<never>, ReadonlyMap<number, number>>()
 
-  /** Throws {@link InvalidDeclarationError} for two functions with the same selector. */
+  /** Throws `PRECOMPILED_INVALID_DECLARATION` for two functions with the same selector. */
   constructor(suite: Suite, contracts: Iterable<FunctionTable<undefined>>) {
     this.#suite = suite
     for (const contract of contracts) this.#indexesOf(contract)

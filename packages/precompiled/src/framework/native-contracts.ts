@@ -25,7 +25,7 @@ export interface NativeContractsInit {
 }
 
 /**
- * Creates the native contracts of a chain. Throws {@link InvalidDeclarationError} when two have the same address or a
+ * Creates the native contracts of a chain. Throws `PRECOMPILED_INVALID_DECLARATION` when two have the same address or a
  * custom one is outside its range.
  */
 export function createNativeContracts(init: NativeContractsInit): NativeContracts {

@@ -27,12 +27,12 @@ export class Refusal extends Error {
   }
 }
 
-/** Throws a {@link Refusal}, by default without a specific message. That of a custom contract may be any text. */
+/** Throws a `Refusal`, by default without a specific message. That of a custom contract may be any text. */
 export function refuse(text: ByteText = UNSPECIFIED_FAILURE): never {
   throw new Refusal(text)
 }
 
-/** Throws a {@link Refusal} of the storage layer. */
+/** Throws a `Refusal` of the storage layer. */
 export function refuseAsStorage(text: ByteText): never {
   throw new Refusal(text, true)
 }

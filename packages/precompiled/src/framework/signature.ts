@@ -114,7 +114,7 @@ export interface ParsedSignature {
 
 const SIGNATURE = /^(\w+)\(([^()]*)\)(?: (view|pure))?(?: returns \(([^()]+)\))?$/
 
-/** Parses a signature. Throws {@link InvalidDeclarationError}. */
+/** Parses a signature. Throws `PRECOMPILED_INVALID_DECLARATION`. */
 export function parseSignature(signature: string): ParsedSignature {
   const match = SIGNATURE.exec(signature)
   if (match === null) {

@@ -82,7 +82,7 @@ export function eventItemOf(
 const topicsOf = ({ inputs = [] }: AbiItem): number =>
   inputs.reduce((count, { indexed }) => count + Number(indexed === true), 1)
 
-/** Reads a log as a known event. Throws {@link InvalidAbiError} for a log that does not fit. */
+/** Reads a log as a known event. Throws `PROTOCOL_INVALID_ABI` for a log that does not fit. */
 export function decodeEventAs(item: AbiItem, log: Pick<LogEntry, 'topics' | 'data'>): DecodedEvent {
   const inputs = item.inputs ?? []
   const plain = decodeAbi(
@@ -131,7 +131,7 @@ export function decodeErrorText(output: Uint8Array, suite: CryptoSuite): string 
   }
 }
 
-/** Parses an ABI file. Throws {@link InvalidAbiError}. */
+/** Parses an ABI file. Throws `PROTOCOL_INVALID_ABI`. */
 export function parseAbi(json: string): readonly AbiItem[] {
   let items: unknown
   try {

@@ -9,7 +9,7 @@ const WORD = 32
 /** No block can contain more items, so a larger length is invalid. */
 const ITEMS_MAX = 1_000_000
 
-/** Decodes ABI data strictly. Throws {@link InvalidAbiError} for data that no encoder produces. */
+/** Decodes ABI data strictly. Throws `PROTOCOL_INVALID_ABI` for data that no encoder produces. */
 export function decodeAbi(
   types: readonly (string | AbiParameter)[],
   data: Uint8Array,

@@ -23,7 +23,7 @@ const ROUND_NUMBER = /^-?\d{1,15}0*$/
 const TRUE: ReadonlySet<AbiValue> = new Set([true, 'true', 1, 1n, '1'])
 const FALSE: ReadonlySet<AbiValue> = new Set([false, 'false', 0, 0n, '0'])
 
-/** Standard ABI encoding of arguments, without a selector. Throws {@link InvalidAbiError}. */
+/** Standard ABI encoding of arguments, without a selector. Throws `PROTOCOL_INVALID_ABI`. */
 export function encodeAbi(
   types: readonly (string | AbiParameter)[],
   values: readonly AbiValue[],

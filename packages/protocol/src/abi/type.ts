@@ -26,7 +26,7 @@ const ARRAY = /^(.*)\[(\d*)\]$/
 /** Maximum nesting of arrays. Each level needs a recursive call. */
 const DIMENSIONS_MAX = 32
 
-/** Parses `uint256[]`, `bytes32`, `tuple` with components. Throws {@link InvalidAbiError}. */
+/** Parses `uint256[]`, `bytes32`, `tuple` with components. Throws `PROTOCOL_INVALID_ABI`. */
 export function parseAbiType(parameter: string | AbiParameter): AbiType {
   const { type, components } =
     typeof parameter === 'string' ? { type: parameter, components: undefined } : parameter

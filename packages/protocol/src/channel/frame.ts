@@ -162,7 +162,7 @@ export class ChannelFrameDecoder {
     this.#queue.push(piece)
   }
 
-  /** The next complete frame, or `undefined` until more data arrive. Throws {@link InvalidChannelFrameError}. */
+  /** The next complete frame, or `undefined` until more data arrive. Throws `PROTOCOL_INVALID_FRAME`. */
   next(): ChannelFrame | undefined {
     const length = this.#queue.peekUint32(0)
     if (length === undefined) return undefined

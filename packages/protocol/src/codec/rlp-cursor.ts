@@ -30,7 +30,7 @@ export class RlpCursor {
     return this.end >= this.limit
   }
 
-  /** Moves to the next item. Throws {@link InvalidRlpError} for non-canonical or incomplete encoding. */
+  /** Moves to the next item. Throws `PROTOCOL_INVALID_RLP` for non-canonical or incomplete encoding. */
   next(): void {
     const { bytes, limit, end: at } = this
     const first = bytes[at]

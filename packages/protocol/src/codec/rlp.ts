@@ -140,7 +140,7 @@ export function decodeSequence(bytes: Uint8Array, itemsMax: number = ITEMS_MAX):
   return new RlpList(bytes, readItems(bytes, { start: 0, end: bytes.length, itemsMax }))
 }
 
-/** A list of at most `itemsMax` items that fills the bytes exactly. Throws {@link InvalidRlpError}. */
+/** A list of at most `itemsMax` items that fills the bytes exactly. Throws `PROTOCOL_INVALID_RLP`. */
 export function decodeList(bytes: Uint8Array, itemsMax: number = ITEMS_MAX): RlpList {
   bytes = bytesArgument(bytes, 'bytes')
   enterList(cursor, bytes)
@@ -148,7 +148,7 @@ export function decodeList(bytes: Uint8Array, itemsMax: number = ITEMS_MAX): Rlp
   return new RlpList(bytes, readItems(bytes, { start, end, itemsMax }))
 }
 
-/** Moves the cursor before the first item of a list that fills the bytes exactly. Throws {@link InvalidRlpError}. */
+/** Moves the cursor before the first item of a list that fills the bytes exactly. Throws `PROTOCOL_INVALID_RLP`. */
 export function enterList(at: RlpCursor, bytes: Uint8Array): void {
   at.enter(bytes, 0, bytes.length)
   at.next()

@@ -62,7 +62,7 @@ const BYTE_FIELDS = (1 << Field.data) | (1 << Field.extraData) | (1 << Field.hea
 /** Where the items of the last checked transaction start. */
 export const starts: Int32Array = new Int32Array(ITEMS_MAX)
 
-/** Returns whether the encoding is canonical. Throws {@link InvalidTransactionError}. */
+/** Returns whether the encoding is canonical. Throws `PROTOCOL_INVALID_TRANSACTION`. */
 export function checkItems(raw: Uint8Array, suite: SuiteName): boolean {
   return isPlainlyCanonical(raw, suite) || checkEachItem(raw, suite)
 }

@@ -34,7 +34,7 @@ export function countTransactionList(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset, WORD).getUint32(0, true)
 }
 
-/** Returns views of the transactions, at most `countMax`. Throws {@link InvalidBlockError}. */
+/** Returns views of the transactions, at most `countMax`. Throws `PROTOCOL_INVALID_BLOCK`. */
 export function splitTransactionList(
   bytes: Uint8Array,
   countMax: number = COUNT_MAX,

@@ -73,7 +73,7 @@ const LAYOUTS = {
   4: { nonce: 1, tip: 2, fee: 3, gas: 4, to: 5, v: 10 },
 } as const
 
-/** Accepts only the canonical encoding, so that a transaction has one hash. Throws {@link InvalidTransactionError}. */
+/** Accepts only the canonical encoding, so that a transaction has one hash. Throws `PROTOCOL_INVALID_TRANSACTION`. */
 export function decodeFields(raw: Uint8Array): DecodedFields {
   const type = typeOf(raw)
   try {

@@ -30,7 +30,7 @@ const cursor = new RlpCursor()
 export class EthereumTransaction extends Transaction {
   readonly #decoded: DecodedFields
 
-  /** `rawHash` is the hash of `raw`, if the caller knows it. Throws {@link InvalidTransactionError}. */
+  /** `rawHash` is the hash of `raw`, if the caller knows it. Throws `PROTOCOL_INVALID_TRANSACTION`. */
   constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array | HashText | HashInBatch) {
     raw = bytesArgument(raw, 'raw')
     if (suite.name !== 'standard') {
@@ -143,7 +143,7 @@ function isValidList(raw: Uint8Array): boolean {
   return true
 }
 
-/** Decodes a transaction of either kind, and keeps `raw` without a copy. Throws {@link InvalidTransactionError}. */
+/** Decodes a transaction of either kind, and keeps `raw` without a copy. Throws `PROTOCOL_INVALID_TRANSACTION`. */
 export function decodeAnyTransaction(
   raw: Uint8Array,
   suite: CryptoSuite,

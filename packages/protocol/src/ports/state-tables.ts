@@ -41,7 +41,7 @@ export interface Condition {
 }
 
 /**
- * An open table of a block. Writes return the number of rows, or {@link NOT_AUTHORIZED}. An undeclared field throws
+ * An open table of a block. Writes return the number of rows, or `NOT_AUTHORIZED`. An undeclared field throws
  * `STATE_UNDECLARED_FIELD`.
  */
 export interface Table {
@@ -96,7 +96,7 @@ export interface StateTables {
   readonly parentNumber: number
   /** The table, or `undefined` when it is not in the catalogue. System tables always exist. */
   open(name: string): Table | undefined
-  /** Adds a table to the catalogue `_sys_tables_`: 0, {@link TABLE_EXISTS} or {@link NOT_AUTHORIZED}. */
+  /** Adds a table to the catalogue `_sys_tables_`: 0, `TABLE_EXISTS` or `NOT_AUTHORIZED`. */
   create(definition: TableDefinition, writer: Writer): number
   /**
    * Creates a row without a table. With `replacesKey`, writing it to a system table replaces all rows of its key

@@ -78,7 +78,7 @@ export interface WriteBatch {
 export interface TableStorage extends Startable {
   /** Whether batches may contain only the changes for keys with many rows. @default false */
   readonly takesDeltas?: boolean
-  /** Whether batches must list their {@link WriteBatch.changes}. @default false */
+  /** Whether batches must list their `WriteBatch.changes`. @default false */
   readonly takesChanges?: boolean
   /** All rows of a key, including removed ones; empty when there are none. */
   select(table: string, key: ByteText): readonly StoredRow[]

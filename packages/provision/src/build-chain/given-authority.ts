@@ -17,7 +17,7 @@ import type { GivenAuthority } from './options.ts'
 /**
  * Reads an existing chain CA from `folder`: `ca.crt`, `ca.key`, and `root.crt` if it is an intermediate CA. For SM2,
  * the names have the prefix `gm`. For secp256k1, the CA's own key may also be RSA or on another curve. Throws
- * {@link UsageError} or {@link UnreadableFileError}.
+ * `CLI_USAGE` or `CLI_FILE_UNREADABLE`.
  */
 export async function readGivenAuthority(
   folder: string,
@@ -58,7 +58,7 @@ export async function readGivenAuthority(
 
 /**
  * Opens an authority's private key from a PEM file or an HSM, and asks for its password if it has one. Throws
- * {@link UnreadableFileError}.
+ * `CLI_FILE_UNREADABLE`.
  */
 export async function readSigner(
   file: string,
@@ -79,7 +79,7 @@ export async function readSigner(
 /** Whether a key in PEM is encrypted, in the form of PKCS#8 or in the older one of OpenSSL. */
 export const hasPassword = (pem: string): boolean => /ENCRYPTED PRIVATE KEY|DEK-Info:/.test(pem)
 
-/** Reads all certificates in a file, of which there must be at least one. Throws {@link UnreadableFileError}. */
+/** Reads all certificates in a file, of which there must be at least one. Throws `CLI_FILE_UNREADABLE`. */
 export async function readCertificates(
   file: string,
 ): Promise<readonly [Certificate, ...Certificate[]]> {

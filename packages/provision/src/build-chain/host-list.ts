@@ -35,7 +35,7 @@ const RESERVED: ReadonlySet<string> = new Set(['cert', 'gmcert'])
 
 /**
  * Parses the value of `-l`, such as `ip:n,ip:n`. All nodes get the default agency and group 1. Throws
- * {@link UsageError}.
+ * `CLI_USAGE`.
  */
 export function parseHostList(text: string): readonly HostShare[] {
   return itemsOf(text).map((part) => {
@@ -46,7 +46,7 @@ export function parseHostList(text: string): readonly HostShare[] {
 
 /**
  * Parses the file of `-f`, whose lines are `ip:n agency groups [p2p,channel,rpc]`. Ignores empty lines and `#`
- * comments. Throws {@link UsageError}.
+ * comments. Throws `CLI_USAGE`.
  */
 export function parseHostFile(text: string, file: string): readonly HostShare[] {
   const shares = text.split(/\r\n?|\n/).flatMap((line, index) => {
@@ -59,7 +59,7 @@ export function parseHostFile(text: string, file: string): readonly HostShare[] 
   return shares
 }
 
-/** Parses three ports in the form `p2p,channel,rpc`. Throws {@link UsageError}. */
+/** Parses three ports in the form `p2p,channel,rpc`. Throws `CLI_USAGE`. */
 export function parsePorts(text: string, place: string): Ports {
   const numbers = itemsOf(text).map((part) =>
     parseCount(part, place, { min: PORT_MIN, max: PORT_MAX }),
@@ -113,7 +113,7 @@ function parseHost(text: string, place: string): { readonly host: string; readon
 
 /**
  * Validates a host name or IP address, which also becomes a folder name. Removes the brackets of an IPv6 address.
- * Throws {@link UsageError}.
+ * Throws `CLI_USAGE`.
  */
 export function parseAddress(text: string, place: string): string {
   const v6 = text.replace(/^\[(.*)\]$/, '$1')

@@ -19,7 +19,7 @@ const PORT_MAX = 65_535
 
 /**
  * Gives each node a name, a folder and ports. Nodes on one host that share the same first ports get consecutive ones.
- * Throws {@link UsageError} for invalid or duplicate ports.
+ * Throws `CLI_USAGE` for invalid or duplicate ports.
  */
 export function placeNodes(settings: ChainSettings): readonly NodePlace[] {
   const total = settings.hosts.reduce((sum, { count }) => sum + count, 0)

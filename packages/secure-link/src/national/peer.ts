@@ -57,7 +57,7 @@ const fastSm2Verifier: CertificateVerifier = {
 }
 const VERIFIERS: readonly CertificateVerifier[] = [fastSm2Verifier, ...ecVerifiers]
 
-/** Checks chain, validity, purpose and host of a peer's certificates. Throws {@link LinkFailedError}. */
+/** Checks chain, validity, purpose and host of a peer's certificates. Throws `LINK_FAILED`. */
 export function peerOf(ders: readonly Uint8Array[], terms: PeerTerms): NationalPeer {
   const [signing, ...others] = ders.map((der) => parsed(der))
   if (signing === undefined) throw refusal('the peer has no certificate', Alert.handshakeFailure)

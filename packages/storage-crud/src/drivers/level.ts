@@ -1,5 +1,5 @@
 /**
- * {@link TableStorage} in LevelDB or RocksDB: one synced batch for each block, a checksum for each value. Large blocks
+ * `TableStorage` in LevelDB or RocksDB: one synced batch for each block, a checksum for each value. Large blocks
  * are in files in the same folder.
  * @module
  */

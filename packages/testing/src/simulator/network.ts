@@ -39,7 +39,7 @@ export interface Links<TMessage> extends Pick<Site, 'bytesPerMs' | 'delayMs'> {
 
 /**
  * A network that delays, loses, duplicates and reorders messages, and that can be partitioned. Nodes are numbers.
- * Messages to a crashed node are lost, even when it restarts before they arrive. With {@link Links}, messages
+ * Messages to a crashed node are lost, even when it restarts before they arrive. With `Links`, messages
  * also wait for the uplink of their sender, and keep their order as long as the links are healthy.
  */
 export class SimulatedNetwork<TMessage> {

@@ -27,7 +27,7 @@ export async function choosePorts(host: string): Promise<AlliancePorts> {
   throw new UsageError('--ports', `none of ${TRIES} ranges is free; name four free ports`)
 }
 
-/** Parses the value of `--ports`, which has the form `p2p,channel,rpc,reception`. Throws {@link UsageError}. */
+/** Parses the value of `--ports`, which has the form `p2p,channel,rpc,reception`. Throws `CLI_USAGE`. */
 export function parseAlliancePorts(text: string): AlliancePorts {
   const parts = text.split(',').map((part) => part.trim())
   const [p2p = 0, channel = 0, rpc = 0, reception = 0] = parts.map(Number)
