@@ -122,7 +122,7 @@ describe.skipIf(reason !== undefined)(
     })
 
     it('changes one field of one row, and asks before it removes one', async () => {
-      const tables = new Tables(test.client, test.account)
+      const tables = new Tables(test.client, accountOf(owner, test.account.suite))
       await tables.create('t', 'id', ['text', 'day'])
       const row = { text: 'a\r\nb\nc', day: '2027-12-15' }
       for (let count = 0; count < 3; count++) await tables.insert('t', 'k', row)
