@@ -82,6 +82,7 @@ it(
     const sale = `HiddenNftSale ${shop} sell ${nft} 1`
     await as(
       'seller',
+      `grantCommitteeMember ${seller}`,
       `createBackedAsset cny ${token} 1 ${auditor}`,
       'createHiddenAsset gold',
       'openHiddenAccount cny seller.pem',
