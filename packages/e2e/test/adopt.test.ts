@@ -1,7 +1,7 @@
 // @module-tag system
 /** A running chain with the rules of 2.x gets an owner and the safe rules with one command. */
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, renameSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseHostList } from '@bcos-ts/provision'
 import { generateAccount, SystemConfig, Tables } from '@bcos-ts/sdk'
@@ -36,6 +36,17 @@ it('adopts the protections, also with a node on another machine', async () => {
   const proposal = join(chain.folder, 'proposal-safe_rules-1.json')
   expect(waiting).toEqual({ isOk: false, text: expect.stringContaining(`sign ${proposal}`) })
   renameSync(join(elsewhere, 'config.ini'), join(other.folder, 'config.ini'))
+  // A member sends the file back with a proposal of its own.
+  const honest = readFileSync(proposal, 'utf8')
+  rmSync(proposal)
+  const swap = ['propose', 'hidden_transfers', '-o', proposal, '--rpc', other.url]
+  expect((await run('extension', ...swap)).isOk).toBe(true)
+  expect(await run('extension', 'adopt', chain.folder)).toEqual({
+    isOk: false,
+    text: expect.stringContaining('it proposes hidden_transfers for group 1'),
+  })
+  expect(await client.request('getExtensions')).toMatchObject({ hidden_transfers: { isOn: false } })
+  writeFileSync(proposal, honest)
   expect((await run('extension', 'sign', proposal, '--node', other.folder)).isOk).toBe(true)
 
   const done = await run('extension', 'adopt', chain.folder)

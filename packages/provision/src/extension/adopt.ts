@@ -24,6 +24,7 @@ import {
 import { newOwner, OWNER_FILE } from '../build-chain/owner.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { readExtensions } from './group-extensions.ts'
+import { readProposal } from './proposal-file.ts'
 import { assertPossible, proposalOf, withClient, writeProposal } from './propose.ts'
 import { applyProposal, signProposal, type VoteOptions } from './vote.ts'
 
@@ -100,6 +101,14 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
     const proposal = await proposalOf(name, { rpc, output: file, group: String(group) }, client)
     const genesis = bareHex(await client.getBlockHashByNumber(0))
     await writeProposal(file, { group, genesis, proposal, signatures: [] })
+  }
+  // Other members have had the file, and these keys sign it without showing it.
+  const found = await readProposal([file])
+  if (found.proposal.name !== name || found.group !== group) {
+    throw new UsageError(
+      file,
+      `it proposes ${found.proposal.name} for group ${found.group}, not ${name} for group ${group}. Nothing was signed. Delete it, and repeat this command`,
+    )
   }
   const quiet = { ...options, rpc, getToken, isQuiet: true, account: undefined }
   const members = await client.getGroupPeers()
