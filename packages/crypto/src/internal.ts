@@ -11,3 +11,11 @@ export { inlineSignatureBatches } from './signature-batches.ts'
 export { nodeIdOf } from './address.ts'
 export { cryptoErrorGuide } from './error-guide.ts'
 export { CertificateChainError, InvalidKeyError } from './errors.ts'
+export {
+  decryptInTopic,
+  encryptInTopic,
+  newTopicKey,
+  openTopicKey,
+  topicHeaderOf,
+  type TopicKey,
+} from './topic-cipher.ts'

@@ -118,9 +118,10 @@ const GUIDE = {
   SDK_TIME_UNIT: {
     cause:
       'A contract reads `block.timestamp` and has a time unit such as `1 hours`, which counts seconds. Blocks count milliseconds in a group without the extension `ethereum`.',
-    evidence: 'Thrown before a deployment is sent, with the file and the line of a time unit.',
+    evidence:
+      'Thrown before a deployment is sent, with the file and the line of a time unit. In bytecode, the client finds a number such as 86400.',
     remedy:
-      'Use `block.timestamp / 1000`, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. Or use a group with the extension `ethereum`.',
+      'Use `block.timestamp / 1000`, also in imported files, and then add the line `// block.timestamp counts milliseconds` to the file of the contract. For correct code of another compiler, set `countsMilliseconds` to `true` in its artifact or in the options of `Contract.deploy`. Or use a group with the extension `ethereum`.',
   },
   SDK_OTHER_SUITE: {
     cause:
@@ -148,6 +149,13 @@ const GUIDE = {
     remedy:
       'Run `bcos-ts explain` with the code. Other nodes learn about a new subscription within five seconds.',
   },
+  SDK_PRIVATE_TOPIC: {
+    cause:
+      'The client does not know the keys of the subscribers, or the answer comes from a subscriber that could not decrypt the message.',
+    evidence: 'Thrown by `sendPrivate` and `broadcastPrivate`.',
+    remedy:
+      'Call `publishPrivate` on the client that sends. For subscribers of the official SDKs, pass `isEncrypted: false`, and encrypt secret payloads yourself.',
+  },
   SDK_INVALID_TOPIC: {
     cause: 'The topic has more than 254 bytes.',
     evidence: 'Thrown by the client before it sends anything.',
@@ -157,6 +165,13 @@ const GUIDE = {
     cause: 'The function needs notifications from the node, and HTTP does not support them.',
     evidence: 'Thrown by the client before it sends anything.',
     remedy: 'Connect with `webSocketTransport` or `channelTransport`.',
+  },
+  SDK_SYSTEM_CONTRACT_ERROR: {
+    cause:
+      'A system contract refused a write, and changed nothing. For example, the account has no permission, or the change was made before.',
+    evidence:
+      'Thrown by the client; the code is in `details.nativeCode`, and a sent transaction has its `receipt`.',
+    remedy: 'Run `bcos-ts explain` with the code.',
   },
   SDK_TABLE_ERROR: {
     cause:

@@ -382,6 +382,17 @@ export class AmopFailedError extends SdkError<
   }
 }
 
+/** A message of a private topic cannot be encrypted, or its answer cannot be decrypted. */
+export class PrivateTopicError extends SdkError<'SDK_PRIVATE_TOPIC', { readonly topic: string }> {
+  constructor(topic: string, reason: string) {
+    super(
+      'SDK_PRIVATE_TOPIC',
+      `private topic ${topic}: ${reason}. Subscribers of the official SDKs need the option isEncrypted: false`,
+      { details: { topic } },
+    )
+  }
+}
+
 /** An AMOP topic is longer than 254 bytes. */
 export class InvalidTopicError extends SdkError<'SDK_INVALID_TOPIC', { readonly topic: string }> {
   constructor(topic: string) {

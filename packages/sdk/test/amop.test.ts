@@ -84,7 +84,8 @@ describe('messages between applications', () => {
       heard.push(`${name}: ${fromUtf8(payload)}`)
       return 'thanks'
     })
-    await expect(sender.sendPrivate(topic, 'early')).rejects.toMatchObject({
+    await expect(sender.sendPrivate(topic, 'early')).rejects.toThrow('call publishPrivate first')
+    await expect(sender.sendPrivate(topic, 'early', { isEncrypted: false })).rejects.toMatchObject({
       details: { amopCode: 100 },
     })
     sender.publishPrivate(topic, [`04${PUBLIC_KEY}`])
@@ -102,6 +103,30 @@ describe('messages between applications', () => {
     expect(verdict.mock.lastCall?.[2]).toBe(false)
     await expect(stranger.amop.sendPrivate('plans', 'x')).rejects.toMatchObject({
       details: { amopCode: 100 },
+    })
+  })
+
+  it('on a private topic are secret to a stranger that the nodes take for a subscriber', async () => {
+    const { sender, receiver, far, isKnown } = await two()
+    const name = '#!$TopicNeedVerify_salaries'
+    const [heard, overheard]: string[][] = [[], []]
+    const stop = receiver.subscribePrivate('salaries', SECRET, ({ payload }) => {
+      heard!.push(fromUtf8(payload))
+    })
+    clientOf(transportTo(far, 'websocket')).amop.subscribe(name, ({ payload }) => {
+      overheard!.push(String.fromCodePoint(...payload))
+      return 'forged'
+    })
+    sender.publishPrivate('salaries', [generateAccount(standardSuite).publicKey, PUBLIC_KEY])
+    await until('it was checked', isKnown(name))
+    await sender.broadcastPrivate('salaries', 'earns 9000')
+    await sender.broadcastPrivate('salaries', 'for Java', { isEncrypted: false })
+    await until('both came', () => heard!.length === 2 && overheard!.length === 2)
+    expect(heard).toEqual(['earns 9000', 'for Java'])
+    expect(overheard).toEqual([expect.not.stringContaining('9000'), 'for Java'])
+    stop()
+    await expect(sender.sendPrivate('salaries', 'earns 9000')).rejects.toMatchObject({
+      code: 'SDK_PRIVATE_TOPIC',
     })
   })
 
