@@ -6,7 +6,15 @@ import { systemClock } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevChain } from '@bcos-ts/dev-chain'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
-import { Client, Contract, generateAccount, httpTransport, readArtifact } from '@bcos-ts/sdk'
+import {
+  artifactCode,
+  Client,
+  Contract,
+  type DeployOptions,
+  generateAccount,
+  httpTransport,
+  readArtifact,
+} from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { bcosTs } from './support.ts'
 
@@ -53,6 +61,24 @@ it('a program deploys a lock of one hour only where it lasts an hour', async () 
   })
   expect(await clientOf(plain).getBlockNumber()).toBe(before)
   expect([await minutesOf(plain, 'Divided'), await minutesOf(ethereum, 'Lock')]).toEqual([60, 60])
+})
+
+it('a program that has only the bytecode gets the same refusal, and can overrule it', async () => {
+  const deploy = (name: string, options?: DeployOptions) => {
+    const artifact = readArtifact(readFileSync(join(folder, `${name}.json`), 'utf8'))
+    const init = {
+      client: clientOf(plain),
+      account: generateAccount(standardSuite),
+      abi: artifact.abi,
+    }
+    return Contract.deploy(init, artifactCode(artifact), [], options)
+  }
+  await expect(deploy('Lock')).rejects.toMatchObject({
+    code: 'SDK_TIME_UNIT',
+    message: expect.stringMatching(/the number 3600 in its code.*countsMilliseconds/),
+  })
+  await expect(deploy('Divided')).resolves.toBeInstanceOf(Contract)
+  await expect(deploy('Lock', { countsMilliseconds: true })).resolves.toBeInstanceOf(Contract)
 })
 
 it.each(['deploy @.sol', 'deploy @.json', 'deployByCNS @.sol 1'])(

@@ -156,11 +156,12 @@ async function readArtifactFile(file: string, { suite }: Wanted): Promise<Compil
     if (text.trimStart().startsWith('['))
       return { name: nameOf(file), abi: parseAbi(text.trim()), code: new Uint8Array() }
     const artifact = readArtifact(text)
-    const { abi, contractName: name = nameOf(file), timeUnit } = artifact
+    const { abi, contractName: name = nameOf(file), timeUnit, countsMilliseconds } = artifact
     return {
       name,
       abi,
       timeUnit,
+      countsMilliseconds,
       code: artifactCode(artifact, suite === undefined ? {} : { suite }),
     }
   } catch (error) {

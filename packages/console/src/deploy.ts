@@ -50,7 +50,7 @@ export async function deployContract(
   }
   const inputs = abi.find(({ type }) => type === 'constructor')?.inputs ?? []
   const values = parseAbiValues(`constructor of ${name}`, inputs, typed)
-  await assertTimeUnitsFit((await session.user()).client, name, compiled.timeUnit)
+  await assertTimeUnitsFit((await session.user()).client, compiled)
   const used: UsedLibraries = new Map()
   const linked = await withLibraries(session, compiled, used, option)
   const data = concatBytes(linked, encodeAbi(inputs, values))

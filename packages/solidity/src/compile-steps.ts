@@ -11,6 +11,7 @@ import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import {
+  countsMilliseconds,
   mayHaveTimeUnits,
   type ParsedSource,
   type SyntaxNode,
@@ -148,7 +149,8 @@ function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit
     }
   return {
     made,
-    contractOf: (name) => toContract({ unit: main, name }, units, { toCode, sourceOf, timeUnitOf }),
+    contractOf: (name) =>
+      toContract({ unit: main, name }, units, { toCode, sourceOf, timeUnitOf, sources }),
   }
 }
 
@@ -156,6 +158,7 @@ interface Maker {
   readonly toCode: (unit: string, output: ContractOutput) => Uint8Array
   readonly sourceOf: (unit: string, contract: string) => PublishedSource | undefined
   readonly timeUnitOf: (unit: string, contract: string) => string | undefined
+  readonly sources: CompileRequest['sources']
 }
 
 function toContract(
@@ -178,6 +181,7 @@ function toContract(
     code: maker.toCode(unit, output),
     ...(source && { source }),
     ...(timeUnit !== undefined && { timeUnit }),
+    ...(countsMilliseconds(maker.sources.get(unit) ?? '') && { countsMilliseconds: true }),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }

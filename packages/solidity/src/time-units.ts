@@ -49,6 +49,9 @@ export interface ParsedSource {
 export const mayHaveTimeUnits = (source: string): boolean =>
   wordsOf(source).some((word) => TIME_UNITS.has(word))
 
+/** Whether a file declares that it handles milliseconds. */
+export const countsMilliseconds = (source: string): boolean => hasComment(source, MARKER)
+
 function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
   const nodes = [root]
   for (const node of nodes)
@@ -65,7 +68,7 @@ export function timeUnitFinder(
   sources: ReadonlyMap<string, ParsedSource>,
 ): (unit: string, contract: string) => string | undefined {
   const marked = new Set(
-    sources.keys().filter((unit) => hasComment(sources.get(unit)!.text, MARKER)),
+    sources.keys().filter((unit) => countsMilliseconds(sources.get(unit)!.text)),
   )
   const unitOf = new Map<SyntaxNode, string>()
   const byId = new Map<number | undefined, SyntaxNode>()

@@ -103,7 +103,7 @@ async function compileFile(
     warning = `no code for national chains: ${error.message}`
   }
   return contracts.map((contract) => {
-    const { name, abi, errors = [], timeUnit } = contract
+    const { name, abi, errors = [], timeUnit, countsMilliseconds } = contract
     const guomi = national.find((one) => one.name === name)
     // Errors of other contracts, which this one may pass on.
     const entries = new Map([...abi, ...errors].map((item) => [JSON.stringify(item), item]))
@@ -113,6 +113,7 @@ async function compileFile(
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the ABI of a file may contain errors
       abi: [...entries.values()] as Artifact['abi'],
       ...(timeUnit !== undefined && { timeUnit }),
+      ...(countsMilliseconds === true && { countsMilliseconds }),
       ...codeOf(contract),
       ...(guomi && { guomi: codeOf(guomi) }),
     }

@@ -23,6 +23,8 @@ export interface Artifact<TAbi extends AnyAbi = Abi> extends ArtifactCode {
   readonly guomi?: ArtifactCode
   /** Only `bcos-ts compile` writes it: see `CompiledContract`. */
   readonly timeUnit?: string
+  /** The contract expects `block.timestamp` in milliseconds, so its durations are not checked. */
+  readonly countsMilliseconds?: boolean
 }
 
 /** The chain that code is for. */
@@ -51,6 +53,7 @@ export function readArtifact(content: unknown): Artifact {
     linkReferences,
     guomi,
     timeUnit,
+    countsMilliseconds,
   } = members
   if (
     !Array.isArray(abi) ||
@@ -68,6 +71,7 @@ export function readArtifact(content: unknown): Artifact {
     ...(linkReferences && { linkReferences }),
     ...(guomi && { guomi }),
     ...(typeof timeUnit === 'string' && { timeUnit }),
+    ...(countsMilliseconds === true && { countsMilliseconds }),
   }
 }
 

@@ -12,10 +12,12 @@ export interface CompiledContract {
   /** Errors of other contracts in the sources, which this one may pass on. */
   readonly errors?: readonly AbiErrorItem[]
   /**
-   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`. Absent if its source
-   * declares that it handles milliseconds.
+   * Where a contract that reads `block.timestamp` has a time unit, such as `1 hours in Lock.sol:7`. Absent with
+   * `countsMilliseconds`.
    */
   readonly timeUnit?: string | undefined
+  /** Whether its file has the line `// block.timestamp counts milliseconds`. */
+  readonly countsMilliseconds?: boolean | undefined
   /** JSON with all that compiles it again, to publish: see `Publication`. */
   readonly source?: unknown
 }

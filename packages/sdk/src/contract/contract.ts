@@ -154,7 +154,8 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     options?: DeployOptions,
   ): Promise<Contract<TAbi>>
   /**
-   * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws the errors of `Client.send`.
+   * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws `SDK_TIME_UNIT` and the errors
+   * of `Client.send`.
    */
   static deploy<const TAbi extends AnyAbi>(
     init: ContractInit<TAbi>,
@@ -166,19 +167,25 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     init: Omit<ContractInit, 'abi'> & { readonly abi?: AnyAbi },
     given: Artifact<AnyAbi> | Uint8Array | string,
     args?: unknown,
-    { publish }: DeployOptions = {},
+    { publish, countsMilliseconds }: DeployOptions = {},
   ): Promise<Contract<AnyAbi>> {
     const { client, account } = init
     if (account === undefined) throw new NoAccountError('deploy')
     const isArtifact = typeof given === 'object' && given !== null && 'abi' in given
     const abi = init.abi ?? (isArtifact ? given.abi : [])
-    const code = isArtifact ? deployableCode(given, account.suite) : given
+    const found = isArtifact ? deployableCode(given, account.suite) : given
+    const code = typeof found === 'string' ? fromHex(found) : bytesArgument(found, 'code')
     const constructor = itemsOf(abi).find(({ type }) => type === 'constructor')
     const data = concatBytes(
-      typeof code === 'string' ? fromHex(code) : bytesArgument(code, 'code'),
+      code,
       encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
-    if (isArtifact) await assertTimeUnitsFit(client, given.contractName, given.timeUnit)
+    if (countsMilliseconds !== true)
+      await assertTimeUnitsFit(client, {
+        ...(isArtifact && given),
+        name: isArtifact ? given.contractName : undefined,
+        code,
+      })
     const published = publish && { extraData: publishedData(publish, abi) }
     const receipt = await client.send(account, { data, ...published }, abi)
     return new Contract(receipt.contractAddress, { client, account, abi })

@@ -1,5 +1,14 @@
 import type { Client } from '../client/client.ts'
 import { SdkError } from '../errors.ts'
+import { secondsInCode } from './seconds-in-code.ts'
+
+/** What is known of the way in which a contract counts time. */
+interface TimedContract {
+  readonly name?: string | undefined
+  readonly code: Uint8Array
+  readonly timeUnit?: string | undefined
+  readonly countsMilliseconds?: boolean | undefined
+}
 
 /** A contract expects `block.timestamp` in seconds, and the group counts milliseconds. */
 class TimeUnitError extends SdkError<
@@ -11,18 +20,23 @@ class TimeUnitError extends SdkError<
       'SDK_TIME_UNIT',
       `${name} is not deployed: ${timeUnit} counts seconds, but block.timestamp counts milliseconds in this group, so the time would pass 1000 times too fast. ` +
         `Use block.timestamp / 1000, and then add the line "// block.timestamp counts milliseconds" to the file of ${name}. ` +
+        'For correct code of another compiler, set "countsMilliseconds": true in its artifact or in the options of Contract.deploy. ' +
         'Or use a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"',
       { details: { name, timeUnit } },
     )
   }
 }
 
-/** Throws `SDK_TIME_UNIT` for a contract with a `timeUnit`, unless the blocks of the group count seconds. */
-export async function assertTimeUnitsFit(
-  client: Client,
-  name: string | undefined,
-  timeUnit: string | undefined,
-): Promise<void> {
+function timeUnitOf({ code, timeUnit, countsMilliseconds }: TimedContract): string | undefined {
+  if (countsMilliseconds === true) return undefined
+  if (timeUnit !== undefined) return timeUnit
+  const seconds = secondsInCode(code)
+  return seconds === undefined ? undefined : `the number ${seconds} in its code probably`
+}
+
+/** Throws `SDK_TIME_UNIT` for a contract that counts seconds, unless the blocks of the group do so too. */
+export async function assertTimeUnitsFit(client: Client, contract: TimedContract): Promise<void> {
+  const timeUnit = timeUnitOf(contract)
   if (timeUnit !== undefined && (await client.getEthereumChainId()) === undefined)
-    throw new TimeUnitError(name ?? 'the contract', timeUnit)
+    throw new TimeUnitError(contract.name ?? 'the contract', timeUnit)
 }

@@ -80,7 +80,9 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
     approval: 'always',
     check: async (request, { group }) => {
       const { data } = planDeployment(group, request.name, request)
-      await assertTimeUnitsFit(group.client, request.name, readArtifact(request.artifact).timeUnit)
+      const artifact = readArtifact(request.artifact)
+      const code = artifactCode(artifact, { suite: group.suite.name })
+      await assertTimeUnitsFit(group.client, { ...artifact, name: request.name, code })
       return { name: request.name, contract: `0x${toHex(group.suite.hash(data))}` }
     },
     plan: async ({ group, terms, payload }) => planDeployment(group, terms.name ?? '', payload),

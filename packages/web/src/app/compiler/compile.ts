@@ -30,6 +30,7 @@ export interface Compiled {
   readonly code: Uint8Array
   readonly needsLibraries: boolean
   readonly timeUnit?: string | undefined
+  readonly countsMilliseconds?: boolean | undefined
   /** All that compiles it again. */
   readonly source?: unknown
 }

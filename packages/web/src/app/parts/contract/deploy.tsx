@@ -19,19 +19,22 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const chain = useChain()
   const action = useAction()
   const [isPublished, setPublished] = useState(true)
-  const { name, abi, code, needsLibraries, source, timeUnit } = compiled
+  const { name, abi, code, needsLibraries, source, countsMilliseconds } = compiled
   const inputs = abi.find(isConstructor)?.inputs ?? []
   const isDeployable = code.length > 0 && !needsLibraries
   const deploy = ({ text, texts }: FormValues): void => {
     void action.run(async (account) => {
       const { client } = chain
-      await assertTimeUnitsFit(client, name, timeUnit)
+      await assertTimeUnitsFit(client, compiled)
       const args = argumentsOf(inputs, texts('argument'))
       const publish = isPublished
         ? { name, source: text('source') === '' ? undefined : source }
         : undefined
       const address = addressOf(
-        await Contract.deploy({ client, account, abi }, code, args, { publish }),
+        await Contract.deploy({ client, account, abi }, code, args, {
+          publish,
+          countsMilliseconds,
+        }),
       )
       keepContract(chain, { address, name, abi })
       location.hash = linkTo(chain.groupId, 'contract', address)
