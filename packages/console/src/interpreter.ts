@@ -4,6 +4,7 @@ import { UnknownCommandError } from './errors.ts'
 import { helpOf } from './help.ts'
 import { nameOf } from './line.ts'
 import { resolveNames } from './names.ts'
+import { withRefusalOf } from './native.ts'
 import type { Output } from './output.ts'
 import { assertReadable } from './readable-text.ts'
 import type { Session } from './session.ts'
@@ -42,7 +43,8 @@ export class Interpreter {
     if (HELP_FLAGS.has(first)) return helpOf(command)
     const session = this.#session
     const args = Arguments.of(command, text, session.isInAlliance)
-    const output = await command.run(session, await resolveNames(session, command, args))
+    const resolved = await resolveNames(session, command, args)
+    const output = await withRefusalOf(command.name, async () => command.run(session, resolved))
     return session.votes?.withCount(output) ?? output
   }
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { ResultCode } from '@bcos-ts/protocol/internal'
+import { SystemContractError } from '@bcos-ts/sdk/internal'
 import { ContractRefusalError } from './errors.ts'
 import { type Json, json, type Output } from './output.ts'
 
@@ -43,6 +44,21 @@ export function resultOutput(
 export function accepted<T extends Result>(command: string, result: T): T {
   if (result.code >= 0) return result
   throw new ContractRefusalError(command, result, result.receipt?.transactionHash ?? null)
+}
+
+/** Runs a command. Throws `CONSOLE_CONTRACT_REFUSED` if a system contract refuses it. */
+export async function withRefusalOf(command: string, run: () => Promise<Output>): Promise<Output> {
+  try {
+    return await run()
+  } catch (error) {
+    if (!(error instanceof SystemContractError)) throw error
+    const { nativeCode: code, reason: message } = error.details
+    throw new ContractRefusalError(
+      command,
+      { code, message },
+      error.receipt?.transactionHash ?? null,
+    )
+  }
 }
 
 /** Whether a vote accepted the proposal or more votes are needed (protocol/system-contracts §9). */

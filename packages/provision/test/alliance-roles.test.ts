@@ -110,7 +110,9 @@ describe('agents', () => {
       expect(await write(account)).toBe(0)
       expect(await write(stranger)).toBe(-50_000)
       const consensus = new Consensus({ client: members.of(a).client, account })
-      expect(await consensus.addObserver(nodeOf(b))).toMatchObject({ code: -50_000 })
+      await expect(consensus.addObserver(nodeOf(b))).rejects.toMatchObject({
+        details: { nativeCode: -50_000 },
+      })
 
       for (const one of [a, b]) {
         const signature = await members

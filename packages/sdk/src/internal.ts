@@ -15,7 +15,7 @@ export {
   withoutLogin,
 } from './transports/credentials.ts'
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
-export { withRefusalAsCode } from './services/tables.ts'
+export { SystemContractError, withRefusalAsCode } from './services/system-contract.ts'
 export { uploadDocument } from './documents/documents.ts'
 export { assertTimeUnitsFit } from './contract/time-units.ts'
 export { functionNamed } from './contract/find-item.ts'

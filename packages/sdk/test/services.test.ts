@@ -23,7 +23,7 @@ import {
   SystemConfig,
   Tables,
 } from '../src/index.ts'
-import { withRefusalAsCode } from '../src/services/tables.ts'
+import { withRefusalAsCode } from '../src/services/system-contract.ts'
 import { NOTES_ABI, notesCode, setup } from './support.ts'
 import { SEALER, suiteOf } from './test-chain.ts'
 
@@ -31,8 +31,10 @@ const SUITES: readonly SuiteName[] = ['standard', 'guomi']
 
 const ok = { code: 1, message: 'success' }
 const refused = (code: number, words: RegExp) => ({
-  code,
+  code: 'SDK_SYSTEM_CONTRACT_ERROR',
   message: expect.stringMatching(words) as unknown,
+  details: { nativeCode: code },
+  receipt: { status: 0 },
 })
 
 const unchanged = (nativeCode: number, words: RegExp) => ({
@@ -57,7 +59,7 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const service = new SystemConfig(await user())
     expect(await service.setValueByKey('tx_count_limit', '2000')).toMatchObject(ok)
     expect(await service.getValueByKey('tx_count_limit')).toBe('2000')
-    expect(await service.setValueByKey('tx_count_limit', 'many')).toMatchObject(
+    await expect(service.setValueByKey('tx_count_limit', 'many')).rejects.toMatchObject(
       refused(ResultCode.invalidConfigValue, /out of its range/),
     )
   })
@@ -65,14 +67,14 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
   it('change who takes part, after a look at whether it makes sense', async () => {
     const service = new Consensus(await user())
     const stranger = 'ee'.repeat(64)
-    const outcome = (code: number) => ({ code, receipt: undefined })
-    expect(await service.addSealer('abc')).toMatchObject(outcome(-51_100))
-    expect(await service.addSealer(stranger)).toMatchObject(outcome(-51_102))
-    expect(await service.addObserver(stranger)).toMatchObject(outcome(-51_102))
-    expect(await service.removeNode(stranger)).toMatchObject(outcome(-51_103))
-    expect(await service.addSealer(SEALER.toUpperCase())).toMatchObject(outcome(-51_104))
-    expect(await service.removeNode(SEALER)).toMatchObject(refused(-51_101, /last sealer/))
-    expect(await service.addObserver(SEALER)).toMatchObject(refused(-51_101, /last sealer/))
+    const outcome = (code: number) => ({ details: { nativeCode: code }, receipt: undefined })
+    await expect(service.addSealer('abc')).rejects.toMatchObject(outcome(-51_100))
+    await expect(service.addSealer(stranger)).rejects.toMatchObject(outcome(-51_102))
+    await expect(service.addObserver(stranger)).rejects.toMatchObject(outcome(-51_102))
+    await expect(service.removeNode(stranger)).rejects.toMatchObject(outcome(-51_103))
+    await expect(service.addSealer(SEALER.toUpperCase())).rejects.toMatchObject(outcome(-51_104))
+    await expect(service.removeNode(SEALER)).rejects.toMatchObject(refused(-51_101, /last sealer/))
+    await expect(service.addObserver(SEALER)).rejects.toMatchObject(refused(-51_101, /last sealer/))
   })
 
   it('name contracts', async () => {
@@ -84,7 +86,9 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
       abi: '[{"a":1}]',
     }
     expect(await service.registerCns(entry)).toMatchObject(ok)
-    expect(await service.registerCns(entry)).toMatchObject(refused(-51_200, /has this version/))
+    await expect(service.registerCns(entry)).rejects.toMatchObject(
+      refused(-51_200, /has this version/),
+    )
     expect(await service.registerCns({ ...entry, version: '1.1' })).toMatchObject(ok)
     expect(await service.selectByName('notes')).toEqual([entry, { ...entry, version: '1.1' }])
     expect(await service.selectByName('nothing')).toEqual([])
@@ -102,11 +106,13 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     for (const kind of kinds) {
       expect(await service.list(kind)).toEqual([])
       expect(await service.grant(kind, account.address)).toMatchObject(ok)
-      expect(await service.grant(kind, account.address)).toMatchObject(refused(-51_000, /already/))
+      await expect(service.grant(kind, account.address)).rejects.toMatchObject(
+        refused(-51_000, /already/),
+      )
       expect(await service.list(kind)).toMatchObject([{ address: `0x${account.address}` }])
     }
     const stranger = new SystemConfig({ client, account: other })
-    expect(await stranger.setValueByKey('tx_count_limit', '5')).toMatchObject(
+    await expect(stranger.setValueByKey('tx_count_limit', '5')).rejects.toMatchObject(
       refused(-50_000, /no permission/),
     )
     await expect(client.send(other, { data: notesCode(suiteName) })).rejects.toMatchObject({
@@ -114,11 +120,11 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     })
     for (const kind of kinds) {
       expect(await service.revoke(kind, account.address)).toMatchObject(ok)
-      expect(await service.revoke(kind, account.address)).toMatchObject(
+      await expect(service.revoke(kind, account.address)).rejects.toMatchObject(
         refused(-51_001, /not have/),
       )
     }
-    expect(await service.grantPermissionManager(other.address)).toMatchObject(
+    await expect(service.grantPermissionManager(other.address)).rejects.toMatchObject(
       refused(-51_004, /committee/),
     )
     const tables = new Tables(client, account)
@@ -149,9 +155,9 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
       { address: `0x${other.address}` },
     ])
     expect(await service.revokeContractWrite(address, other.address)).toMatchObject(ok)
-    expect(await service.grantContractWrite(SEALER.slice(0, 40), other.address)).toMatchObject(
-      refused(-51_003, /no contract/),
-    )
+    await expect(
+      service.grantContractWrite(SEALER.slice(0, 40), other.address),
+    ).rejects.toMatchObject(refused(-51_003, /no contract/))
   })
 
   it('keep rows', async () => {
@@ -221,18 +227,20 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     expect(await service.getStatus(address)).toMatchObject({ state: 'available' })
     expect(await service.getStatus(SEALER.slice(0, 40))).toMatchObject({ state: 'nonexistent' })
     expect(await service.freeze(address)).toMatchObject(ok)
-    expect(await service.freeze(address)).toMatchObject(refused(-51_900, /frozen already/))
+    await expect(service.freeze(address)).rejects.toMatchObject(refused(-51_900, /frozen already/))
     expect(await service.getStatus(address)).toMatchObject({ state: 'frozen' })
     await expect(contract.send('note', 1n, 1n)).rejects.toMatchObject({ details: { status: 30 } })
     expect(await service.unfreeze(address)).toMatchObject(ok)
-    expect(await service.unfreeze(address)).toMatchObject(refused(-51_901, /not frozen/))
+    await expect(service.unfreeze(address)).rejects.toMatchObject(refused(-51_901, /not frozen/))
     expect(await service.listManager(address)).toEqual([`0x${account.address}`])
     expect(await service.grantManager(address, other.address)).toMatchObject(ok)
     expect(await service.listManager(address)).toHaveLength(2)
     const stranger = new ContractLifeCycle({ client, account: generateAccount(suite) })
-    expect(await stranger.freeze(address)).toMatchObject(refused(-51_905, /not manage/))
+    await expect(stranger.freeze(address)).rejects.toMatchObject(
+      refused(-51_905, new RegExp(`not manage.*0x${account.address}, 0x${other.address}`)),
+    )
     expect(await service.revokeManager(address, other.address)).toMatchObject(ok)
-    expect(await service.revokeManager(address, account.address)).toMatchObject(
+    await expect(service.revokeManager(address, account.address)).rejects.toMatchObject(
       refused(-51_907, /last manager/),
     )
   })
@@ -264,7 +272,7 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     expect(Object.values(await service.queryVotesOfThreshold())).toMatchObject([
       [{ voter: member }],
     ])
-    expect(await service.updateThreshold(100)).toMatchObject(refused(-52_003, /0 to 99/))
+    await expect(service.updateThreshold(100)).rejects.toMatchObject(refused(-52_003, /0 to 99/))
     const fellow = new Governance({ client, account: other })
     expect(await fellow.updateThreshold(60)).toMatchObject(ok)
     expect(await service.queryThreshold()).toBe(60)
@@ -273,7 +281,7 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const operator = generateAccount(suite)
     expect(await service.grantOperator(operator.address)).toMatchObject(ok)
     expect(await service.listOperators()).toMatchObject([{ address: `0x${operator.address}` }])
-    expect(await service.grantOperator(account.address)).toMatchObject(
+    await expect(service.grantOperator(account.address)).rejects.toMatchObject(
       refused(-52_005, /committee/),
     )
     await deploy({ client, account: operator })
@@ -292,13 +300,17 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const { client, account, other } = await user()
     const service = new GasCharge({ client, account })
     await new Governance({ client, account }).grantCommitteeMember(account.address)
-    expect(await service.charge(other.address, 5)).toMatchObject(refused(-53_000, /not a charger/))
+    await expect(service.charge(other.address, 5)).rejects.toMatchObject(
+      refused(-53_000, /not a charger/),
+    )
     expect(await service.grantCharger(account.address)).toMatchObject({ code: 0 })
     expect(await service.listChargers()).toEqual([`0x${account.address}`])
     expect(await service.queryRemainGas(other.address)).toBeUndefined()
     expect(await service.charge(other.address, 500n)).toMatchObject({ code: 0, remainGas: 500n })
     expect(await service.deduct(other.address, 200)).toMatchObject({ code: 0, remainGas: 300n })
-    expect(await service.deduct(other.address, 301)).toMatchObject(refused(-53_003, /so much gas/))
+    await expect(service.deduct(other.address, 301)).rejects.toMatchObject(
+      refused(-53_003, /so much gas/),
+    )
     expect(await service.queryRemainGas(other.address)).toBe(300n)
     expect(await service.revokeCharger(account.address)).toMatchObject({ code: 0 })
   })
@@ -335,10 +347,10 @@ describe.each(SUITES)('services of a %s chain', (suiteName) => {
     const { client, account } = await user()
     const transfer = new DagTransfer({ client, account })
     expect(await transfer.userAdd('a', 10)).toMatchObject({ code: 0 })
-    expect(await transfer.userAdd('a', 10)).toMatchObject(refused(-51_403, /exists/))
+    await expect(transfer.userAdd('a', 10)).rejects.toMatchObject(refused(-51_403, /exists/))
     expect(await transfer.userSave('b', 5n)).toMatchObject({ code: 0 })
     expect(await transfer.userTransfer('a', 'b', 4)).toMatchObject({ code: 0 })
-    expect(await transfer.userDraw('b', 100)).toMatchObject(refused(-51_404, /too low/))
+    await expect(transfer.userDraw('b', 100)).rejects.toMatchObject(refused(-51_404, /too low/))
     expect([await transfer.userBalance('a'), await transfer.userBalance('b')]).toEqual([6n, 9n])
     expect(await transfer.userBalance('c')).toBeUndefined()
     const hello = new HelloWorld({ client, account })

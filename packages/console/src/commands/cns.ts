@@ -83,7 +83,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
         option === '--source'
           ? await registerContract(await session.user(), { ...entry, abi, source: compiled.source })
           : await registry.registerCns(entry)
-      const { code, message } = accepted('deployByCNS', registered)
+      const { code, message } = registered
       return fields([
         ['transaction hash', transactionHash],
         ['contract address', address],

@@ -17,7 +17,7 @@ import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { sourceFor } from '../deploy.ts'
 import { ArgumentError, ConsoleStateError } from '../errors.ts'
-import { accepted, resultOutput } from '../native.ts'
+import { resultOutput } from '../native.ts'
 import { fields, type Json, message, type Output, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
@@ -115,10 +115,7 @@ async function publishVerified(
       )
     }
   }
-  accepted(
-    'serveVerifier',
-    await registerContract(user, { name: source.contract, address, abi: found.abi, source }),
-  )
+  await registerContract(user, { name: source.contract, address, abi: found.abi, source })
   session.say(`Published ${source.contract} at ${request.address}.`)
 }
 

@@ -16,6 +16,7 @@ import {
   generateAccount,
   Governance,
   type RpcError,
+  SystemContractError,
 } from '@bcos-ts/sdk/internal'
 import { type Json, type Member, mine, type Network } from './network.ts'
 import { type RecordedBlock, secretKeyOf } from './recording.ts'
@@ -230,7 +231,10 @@ export async function reachOtherCodes(network: Network, governed: number): Promi
   const client = over(network, member)
   const { codes, steps } = network.journal
   const expectCode = async (label: string, code: number, found: Promise<{ code: number }>) => {
-    const result = await found
+    const result = await found.catch((error: unknown) => {
+      if (error instanceof SystemContractError) return { code: error.details.nativeCode }
+      throw error
+    })
     if (result.code !== code) throw new Error(`${label}: ${result.code}, not ${code}`)
     codes.add(code)
     steps.push(label)

@@ -16,7 +16,7 @@ import {
   NativeContract,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { localTransport } from '@bcos-ts/sdk/internal'
+import { localTransport, SystemContractError } from '@bcos-ts/sdk/internal'
 import { localTokenOf, NodeNotAddedError, readText, UsageError } from '@bcos-ts/shell/internal'
 import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
@@ -143,7 +143,8 @@ async function accept(
   groupId: number,
 ): Promise<void> {
   const { code, message } = await change.catch((error: unknown) => {
-    if (!isBcosError(error, 'SDK_TRANSACTION_FAILED')) throw error
+    if (!isBcosError(error, 'SDK_TRANSACTION_FAILED') && !(error instanceof SystemContractError))
+      throw error
     throw new NodeNotAddedError(`group ${groupId} refuses it: ${error.message}`, error)
   })
   if (code < 0) throw new NodeNotAddedError(`group ${groupId} refuses it: ${message} (${code})`)

@@ -8,6 +8,7 @@
 import { bareHex } from '@bcos-ts/common/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { type Client, Cns, generateAccount, type TransactionReceipt } from '@bcos-ts/sdk'
+import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { UsageError } from '@bcos-ts/shell/internal'
 import { ChainPort, type RelayChain } from '../chain-port.ts'
 import type { DoneStep } from '../end-steps.ts'
@@ -27,7 +28,9 @@ export async function announce(chain: RelayChain, { hash, address }: DoneStep): 
   const isListed = async (): Promise<boolean> =>
     (await cns.selectByNameAndVersion(name, hash)).length > 0
   if (await isListed()) return
-  const { message } = await cns.registerCns({ name, version: hash, address, abi: '[]' })
+  const { message } = await withRefusalAsCode(
+    cns.registerCns({ name, version: hash, address, abi: '[]' }),
+  )
   if (!(await isListed()))
     throw new UsageError(
       'the name service',

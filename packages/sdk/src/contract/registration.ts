@@ -18,6 +18,7 @@ import { codeOf } from '../client/failure.ts'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { InvalidArtifactError } from '../errors.ts'
 import { NativeAddress, type NativeResult, type NativeUser } from '../services/native-contract.ts'
+import { unlessRefused } from '../services/system-contract.ts'
 
 /** What the group learns about a contract besides its ABI. It stays in the chain for ever. */
 export interface Publication {
@@ -31,6 +32,8 @@ export interface Publication {
 export interface DeployOptions {
   /** Publishes name and ABI in the same transaction. Default: nothing is published. */
   readonly publish?: Publication | undefined
+  /** The contract expects `block.timestamp` in milliseconds, so its durations are not checked. */
+  readonly countsMilliseconds?: boolean | undefined
 }
 
 /** A deployed contract to publish. */
@@ -51,8 +54,8 @@ export function publishedData({ name, source }: Publication, abi: AnyAbi): Uint8
 
 /**
  * Publishes a contract that exists, as an entry of the CNS. The latest registration of its deployer is valid, or else the
- * first of anybody. A refusal is returned as a code, like that of `Cns.registerCns`. Throws `SDK_INVALID_ARTIFACT` for an
- * address without code, `PROTOCOL_INVALID_ABI`, and the errors of `Client.send`.
+ * first of anybody. Throws `SDK_INVALID_ARTIFACT` for an address without code, `PROTOCOL_INVALID_ABI`,
+ * `SDK_SYSTEM_CONTRACT_ERROR`, and the errors of `Client.send`.
  */
 export async function registerContract(
   { client, account }: NativeUser,
@@ -74,7 +77,7 @@ export async function registerContract(
   )
   const receipt = await client.send(account, { to: NativeAddress.cns, data, extraData })
   const code = codeOf(receipt.output) ?? 0
-  return { receipt, code, message: resultCodeMessage(code) }
+  return unlessRefused('registerContract', { receipt, code, message: resultCodeMessage(code) })
 }
 
 /**

@@ -20,6 +20,7 @@ import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { type NativeCall, NativeContract, type NativeResult } from '../services/native-contract.ts'
+import { SystemContract } from '../services/system-contract.ts'
 import { type DocumentContent, openContent, type OpenDocument, Upload } from './content.ts'
 
 const NO_SEAT =
@@ -109,11 +110,11 @@ export class Documents {
   }
 
   /**
-   * Ends the access of the parties. Only the sending member can. Code -52012: it was erased before. With the extension
+   * Ends the access of the parties. Only the sending member can. `SDK_SYSTEM_CONTRACT_ERROR` with -52012: it was erased before. With the extension
    * `ownership`, the regulators keep their copies, and `erasure` of the record says which other ones remain.
    */
   async erase(id: string): Promise<NativeResult> {
-    return (await this.#contract()).write({ signature: 'erase(bytes32)', values: [idOf(id)] })
+    return this.#write({ signature: 'erase(bytes32)', values: [idOf(id)] })
   }
 
   /** The own account of the member whose node answers. */
@@ -138,12 +139,12 @@ export class Documents {
   /** Votes on who receives every later document. Code -54000: more votes are needed. In an alliance the agents do this. */
   async voteRegulators(members: readonly string[]): Promise<NativeResult> {
     const values = [members.length === 0 ? 'none' : members.map(bareHex).join()]
-    return (await this.#contract()).write({ signature: 'setRegulators(string)', values })
+    return this.#write({ signature: 'setRegulators(string)', values })
   }
 
   /** Votes on the limits of later documents. Code -54000: more votes are needed. */
   async voteLimits({ quotaBytes, keepSeconds }: DocumentLimits): Promise<NativeResult> {
-    return (await this.#contract()).write({
+    return this.#write({
       signature: 'setLimits(uint256,uint256)',
       values: [quotaBytes, keepSeconds],
     })
@@ -185,7 +186,11 @@ export class Documents {
     ...values: readonly AbiValue[]
   ): Promise<NativeResult> {
     await this.#requireOwnership()
-    return (await this.#contract()).write({ signature, values })
+    return this.#write({ signature, values })
+  }
+
+  async #write(call: NativeCall): Promise<NativeResult> {
+    return new SystemContract(await this.#contract(), DOCUMENTS_ADDRESS).write(call)
   }
 
   async #requireOwnership(): Promise<void> {

@@ -1,11 +1,7 @@
 import { address0x } from '../client/hex.ts'
 import { JsonReader, readList } from '../json/read.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** A registered contract. */
 export interface CnsEntry {
@@ -18,10 +14,10 @@ export interface CnsEntry {
 
 /** Contract names: `CNS` (protocol/system-contracts §5). */
 export class Cns {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.cns)
+    this.#contract = new SystemContract(user, NativeAddress.cns)
   }
 
   /** Codes: -50000, -50102 invalid address, -51200 the version exists, -51201 the version is too long. */

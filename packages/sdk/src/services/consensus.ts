@@ -2,7 +2,8 @@ import { isBcosError } from '@bcos-ts/common'
 import { ResultCode, resultCodeMessage } from '@bcos-ts/protocol/internal'
 import type { RpcError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import { NativeAddress, NativeContract, type NativeUser } from './native-contract.ts'
+import { NativeAddress, type NativeUser } from './native-contract.ts'
+import { SystemContract, SystemContractError } from './system-contract.ts'
 
 /** Result of the contract: one member was removed. */
 const REMOVED = 1
@@ -10,8 +11,8 @@ const REMOVED = 1
 const NOT_A_MEMBER = -40_009
 
 /**
- * Result of a membership change. There is no receipt when the client refused it, or when the requested node has left the group
- * with this change: it then answers no queries.
+ * Result of a membership change. There is no receipt when the requested node has left the group with this change: it then
+ * answers no queries.
  */
 export interface ConsensusResult {
   readonly receipt: TransactionReceipt | undefined
@@ -24,19 +25,19 @@ export interface ConsensusResult {
  * Nodes accept unknown node ids, and the group may then wait for such a node forever.
  */
 export class Consensus {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.consensus)
+    this.#contract = new SystemContract(user, NativeAddress.consensus)
   }
 
   /** Codes: -50000, -51100, -51102 not reachable from the requested node, -51104 already a sealer. */
   async addSealer(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
-    if (!isNodeId(id)) return withoutReceipt(ResultCode.invalidNodeId)
-    if ((await client.getSealerList()).includes(id)) return withoutReceipt(ResultCode.alreadySealer)
-    if (!(await this.#isInReach(id))) return withoutReceipt(ResultCode.nodeUnreachable)
+    if (!isNodeId(id)) throw refusal(ResultCode.invalidNodeId)
+    if ((await client.getSealerList()).includes(id)) throw refusal(ResultCode.alreadySealer)
+    if (!(await this.#isInReach(id))) throw refusal(ResultCode.nodeUnreachable)
     return this.#contract.write({ signature: 'addSealer(string)', values: [id] })
   }
 
@@ -44,10 +45,9 @@ export class Consensus {
   async addObserver(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
-    if (!isNodeId(id)) return withoutReceipt(ResultCode.invalidNodeId)
-    if ((await client.getObserverList()).includes(id))
-      return withoutReceipt(ResultCode.alreadyObserver)
-    if (!(await this.#isInReach(id))) return withoutReceipt(ResultCode.nodeUnreachable)
+    if (!isNodeId(id)) throw refusal(ResultCode.invalidNodeId)
+    if ((await client.getObserverList()).includes(id)) throw refusal(ResultCode.alreadyObserver)
+    if (!(await this.#isInReach(id))) throw refusal(ResultCode.nodeUnreachable)
     return this.#contract.write({ signature: 'addObserver(string)', values: [id] })
   }
 
@@ -55,12 +55,13 @@ export class Consensus {
   async removeNode(nodeId: string): Promise<ConsensusResult> {
     const { client } = this.#contract
     const id = nodeId.toLowerCase()
-    if (!isNodeId(id)) return withoutReceipt(ResultCode.invalidNodeId)
-    if (!(await client.getGroupPeers()).includes(id)) return withoutReceipt(ResultCode.notGroupPeer)
+    if (!isNodeId(id)) throw refusal(ResultCode.invalidNodeId)
+    if (!(await client.getGroupPeers()).includes(id)) throw refusal(ResultCode.notGroupPeer)
     try {
       return await this.#contract.write({ signature: 'remove(string)', values: [id] })
     } catch (error) {
-      if (hasLeft(error)) return withoutReceipt(REMOVED)
+      if (hasLeft(error))
+        return { receipt: undefined, code: REMOVED, message: resultCodeMessage(REMOVED) }
       throw error
     }
   }
@@ -81,6 +82,9 @@ function isNodeId(text: string): boolean {
   return /^[0-9a-f]{128}$/.test(text)
 }
 
-function withoutReceipt(code: number): ConsensusResult {
-  return { receipt: undefined, code, message: resultCodeMessage(code) }
+function refusal(code: number): SystemContractError {
+  return new SystemContractError('the change of the node', {
+    code,
+    message: resultCodeMessage(code),
+  })
 }

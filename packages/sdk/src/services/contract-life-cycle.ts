@@ -1,11 +1,7 @@
-import type { Address } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import { address0x } from '../client/hex.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract, SystemContractError } from './system-contract.ts'
 
 /** Whether a contract can be called. `notContract`: the address exists, but has no code. */
 export type ContractState = 'available' | 'frozen' | 'nonexistent' | 'notContract'
@@ -29,28 +25,26 @@ const WORDS: readonly (readonly [string, ContractState])[] = [
  * already a manager, -51903 not a contract, -51904 no account, -51905 not a manager, -51906, -51907 the last manager.
  */
 export class ContractLifeCycle {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.contractLifeCycle)
+    this.#contract = new SystemContract(user, NativeAddress.contractLifeCycle)
   }
 
   freeze(contract: Address): Promise<NativeResult> {
-    return this.#contract.write({ signature: 'freeze(address)', values: [address0x(contract)] })
+    return this.#manage('freeze(address)', contract)
   }
 
   unfreeze(contract: Address): Promise<NativeResult> {
-    return this.#contract.write({ signature: 'unfreeze(address)', values: [address0x(contract)] })
+    return this.#manage('unfreeze(address)', contract)
   }
 
   grantManager(contract: Address, account: Address): Promise<NativeResult> {
-    const values = [address0x(contract), address0x(account)]
-    return this.#contract.write({ signature: 'grantManager(address,address)', values })
+    return this.#manage('grantManager(address,address)', contract, account)
   }
 
   revokeManager(contract: Address, account: Address): Promise<NativeResult> {
-    const values = [address0x(contract), address0x(account)]
-    return this.#contract.write({ signature: 'revokeManager(address,address)', values })
+    return this.#manage('revokeManager(address,address)', contract, account)
   }
 
   async getStatus(contract: Address): Promise<ContractStatus> {
@@ -71,5 +65,19 @@ export class ContractLifeCycle {
       outputs: ['int256', 'address[]'],
     })
     return Array.isArray(managers) ? managers.map(String) : []
+  }
+
+  /** The refusal of 2.x is only a code, so the client adds who manages the contract. */
+  async #manage(signature: string, contract: Address, ...more: Address[]): Promise<NativeResult> {
+    try {
+      return await this.#contract.write({ signature, values: [contract, ...more].map(address0x) })
+    } catch (error) {
+      if (!(error instanceof SystemContractError)) throw error
+      const { name, nativeCode: code, reason } = error.details
+      const managers = code === ResultCode.notManager ? await this.listManager(contract) : []
+      if (managers.length === 0) throw error
+      const message = `${reason}; its managers are ${managers.join(', ')}`
+      throw new SystemContractError(name, { code, message, receipt: error.receipt })
+    }
   }
 }

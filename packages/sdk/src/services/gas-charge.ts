@@ -1,24 +1,20 @@
 import type { Address } from '@bcos-ts/protocol'
 import { address0x } from '../client/hex.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** Result of a change to an account's gas. */
 export interface GasChargeResult extends NativeResult {
-  /** Remaining gas of the account; 0 when the contract refused. */
+  /** Remaining gas of the account. */
   readonly remainGas: bigint
 }
 
 /** Account gas: `GasChargeManage` (protocol/system-contracts §10). Codes: -52009 a contract, -52011 frozen, -53000 to -53007. */
 export class GasCharge {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.gasChargeManage)
+    this.#contract = new SystemContract(user, NativeAddress.gasChargeManage)
   }
 
   charge(account: Address, gas: bigint | number): Promise<GasChargeResult> {

@@ -1,12 +1,8 @@
 import type { Address } from '@bcos-ts/protocol'
 import { address0x } from '../client/hex.ts'
 import { JsonReader, readList, readText } from '../json/read.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** A committee member or operator. */
 export interface GovernanceMember {
@@ -50,10 +46,10 @@ const WORDS: readonly (readonly [string, AccountState])[] = [
  * and 0 when they need more votes. Codes: -52000 to -52012.
  */
 export class Governance {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.chainGovernance)
+    this.#contract = new SystemContract(user, NativeAddress.chainGovernance)
   }
 
   /** Without a committee, the first member is accepted without a vote. */

@@ -19,7 +19,8 @@ export { NativeAddress, type NativeContractName } from '@bcos-ts/protocol/abi'
 /** Result of a transaction to a native contract. */
 export interface NativeResult {
   readonly receipt: TransactionReceipt
-  /** Number of changed rows, or 0. Negative codes are errors: see `ResultCode` of `@bcos-ts/protocol`. */
+  /** Number of changed rows, or 0. The classes of system contracts throw a refusal, and return -54000 or -54001 for a vote
+   * that needs further votes. `NativeContract` returns every code: see `ResultCode` of `@bcos-ts/protocol`. */
   readonly code: number
   /** Message of the code; `success` for 0 and above. */
   readonly message: string

@@ -1,18 +1,14 @@
 import type { Address } from '@bcos-ts/protocol'
 import { address0x } from '../client/hex.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** Declares contract functions that can run in parallel: `ParallelConfig` (protocol/system-contracts §7). */
 export class ParallelConfig {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.parallelConfig)
+    this.#contract = new SystemContract(user, NativeAddress.parallelConfig)
   }
 
   /** The first `criticalSize` arguments are the conflict keys. Effective from the next block on. */

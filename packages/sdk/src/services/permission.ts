@@ -1,12 +1,8 @@
-import { type Address, SystemTableName } from '@bcos-ts/protocol/internal'
+import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { address0x } from '../client/hex.ts'
 import { JsonReader, readList } from '../json/read.ts'
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract, SystemContractError } from './system-contract.ts'
 
 /** A permission of an account. */
 export interface PermissionEntry {
@@ -42,10 +38,10 @@ const TABLES: Readonly<Record<PermissionKind, string>> = {
  * revoking: -50000, -51001 not granted, -51004.
  */
 export class Permission {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.permission)
+    this.#contract = new SystemContract(user, NativeAddress.permission)
   }
 
   grant(kind: PermissionKind, account: Address): Promise<NativeResult> {
@@ -71,6 +67,20 @@ export class Permission {
 
   listUserTable(table: string): Promise<readonly PermissionEntry[]> {
     return this.#list(table)
+  }
+
+  /** Gives a table from before the extension `safe_rules` its owner: an account or a contract. That cannot be undone. */
+  async assignTable(table: string, owner: Address): Promise<NativeResult> {
+    const values = [table, address0x(owner)]
+    const result = await this.#contract.write({ signature: 'assignTable(string,address)', values })
+    // 2.x answers an unknown function of this contract with an empty success.
+    if (result.receipt.output.length > 0) return result
+    const message = 'the group lacks the extension safe_rules'
+    throw new SystemContractError('assignTable', {
+      ...result,
+      code: ResultCode.noAuthorized,
+      message,
+    })
   }
 
   grantDeployAndCreate(account: Address): Promise<NativeResult> {

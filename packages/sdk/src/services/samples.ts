@@ -2,19 +2,15 @@
  * Example contracts of the C++ node, also used for benchmarks.
  * @module
  */
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** Balances that transactions of one block can change in parallel: `DagTransfer` (protocol/system-contracts §14). */
 export class DagTransfer {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.dagTransfer)
+    this.#contract = new SystemContract(user, NativeAddress.dagTransfer)
   }
 
   /** Codes: -51400 empty name, -51403 exists. */
@@ -53,10 +49,10 @@ export class DagTransfer {
 
 /** A shared text: `HelloWorld`, on nodes that have it (protocol/system-contracts §15). */
 export class HelloWorld {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.helloWorld)
+    this.#contract = new SystemContract(user, NativeAddress.helloWorld)
   }
 
   async get(): Promise<string> {

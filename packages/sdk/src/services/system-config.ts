@@ -1,9 +1,5 @@
-import {
-  NativeAddress,
-  NativeContract,
-  type NativeResult,
-  type NativeUser,
-} from './native-contract.ts'
+import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
+import { SystemContract } from './system-contract.ts'
 
 /** Settings of a group (protocol/permissions §1). */
 export type SystemConfigKey =
@@ -16,10 +12,10 @@ export type SystemConfigKey =
 
 /** Settings of a group: `SystemConfig` (protocol/system-contracts §1). Read values with `client.getSystemConfigByKey`. */
 export class SystemConfig {
-  readonly #contract: NativeContract
+  readonly #contract: SystemContract
 
   constructor(user: NativeUser) {
-    this.#contract = new NativeContract(user, NativeAddress.systemConfig)
+    this.#contract = new SystemContract(user, NativeAddress.systemConfig)
   }
 
   /** Codes: -50000 no permission, -51300 unknown setting or invalid value. */

@@ -63,17 +63,6 @@ export function accepted(table: string, result: NativeResult): NativeResult {
   throw new TableError(table, result.code, result.receipt)
 }
 
-/** The result of a write, with a refusal as its negative code: for consoles, which show all native contracts alike. */
-export async function withRefusalAsCode(write: Promise<NativeResult>): Promise<NativeResult> {
-  try {
-    return await write
-  } catch (error) {
-    if (!(error instanceof TableError) || error.receipt === undefined) throw error
-    const code = error.details.nativeCode
-    return { receipt: error.receipt, code, message: resultCodeMessage(code) }
-  }
-}
-
 /**
  * CRUD tables of a chain: `TableFactory` and `CRUD` (protocol/system-contracts §2, §3). A condition that the contract
  * would drop or compare wrongly throws `PROTOCOL_INVALID_CONDITION`, and nothing is sent. A refusal of the contract

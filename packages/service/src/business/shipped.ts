@@ -8,7 +8,7 @@ import { type AbiItem, type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
-import { heightSoon } from '@bcos-ts/sdk/internal'
+import { heightSoon, withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import { fail } from '../errors.ts'
 import type { AssetContract, SharedName } from './group-memory.ts'
 import type { Group } from './group.ts'
@@ -155,9 +155,8 @@ export async function ensureShared(
   const data = await makerOf(group, name)
   const { contractAddress: maker } = await client.send(account, { data })
   const address = await addressBy(group, maker, name)
-  const { message } = await registerContract(
-    { client, account },
-    { name, address, abi: abiOf(name), version: maker },
+  const { message } = await withRefusalAsCode(
+    registerContract({ client, account }, { name, address, abi: abiOf(name), version: maker }),
   )
   return (
     (await findShared(group, name)) ??

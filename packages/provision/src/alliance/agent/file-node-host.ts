@@ -16,7 +16,7 @@ import { encryptNewKeys, genesisText, settingsOfNewGroup } from '@bcos-ts/node/i
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
-import { fullPage } from '@bcos-ts/sdk/internal'
+import { fullPage, SystemContractError } from '@bcos-ts/sdk/internal'
 import { extensionsSection, settingsOfAllianceGroup } from '../../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../../extension/chain-ids.ts'
 import { pastFileOf } from '../group-past.ts'
@@ -192,7 +192,10 @@ export class FileNodeHost implements NodeHost {
       observer: () => consensus.addObserver(nodeId),
       none: () => consensus.removeNode(nodeId),
     }
-    const { code, message } = await change[role]()
+    const { code, message } = await change[role]().catch((error: unknown) => {
+      if (!(error instanceof SystemContractError)) throw error
+      return { code: error.details.nativeCode, message: error.details.reason }
+    })
     if (code < 0) throw new RefusedError(`in group ${group}, ${message} (${code})`)
   }
 
