@@ -186,6 +186,11 @@ const TEXTS = {
     'it lacks the extension safe_rules: any account writes a table without an access list, a contract sees any value that a sender claims, and a stranger can add a version to a name of CNS',
   noSafeRulesRemedy:
     'Update all nodes of the group. Then run: bcos-ts extension adopt CHAIN_FOLDER. In an alliance, run: bcos-ts extension propose {name} -g {group} --folder FOLDER',
+  openTables: 'every account can write {count} of its tables from before safe_rules: {tables}',
+  openTablesRemedy:
+    'For each, type in the console: assignTable TABLE OWNER. OWNER is the contract that writes the table, or else its account.',
+  tablesUnlisted:
+    'an encrypted database cannot list its tables; each table from before safe_rules needs assignTable TABLE OWNER in the console',
   noCommittee:
     'it has no committee, so any account can remove its sealers, or make itself the committee',
   noCommitteeRemedy:

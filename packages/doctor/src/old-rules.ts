@@ -1,22 +1,26 @@
+/**
+ * Finds groups whose rules or settings are less safe than those of a new group (operating/upgrade).
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
 import type { NodeFiles, StoredGroup } from '@bcos-ts/node/internal'
 import { missingExtensions } from '@bcos-ts/protocol/internal/groups'
 import {
   type ChainIdUse,
   type GroupExtensions,
+  openTablesOf,
   readExtensions,
   usesOf,
 } from '@bcos-ts/provision/internal'
 import { urlOfNode } from '@bcos-ts/provision/internal/organisation'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-/**
- * Finds groups whose rules or settings are less safe than those of a new group (operating/upgrade).
- * @module
- */
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { failed, type Finding, skipped, warning } from './finding.ts'
 import { say, sayMissing } from './messages.ts'
 
 const TIMEOUT_MS = 5000
+
+const TABLES_SHOWN = 20
 
 const SEALERS_FOR_ONE_LIAR = 4
 
@@ -45,6 +49,8 @@ export async function checkRules(
     try {
       const extensions = await readExtensions(group, client)
       findings.push(...checkGroup(group, extensions))
+      if (client !== undefined && extensions.names.has('safe_rules'))
+        findings.push(...(await checkTables(group, client)))
       uses.push(...usesOf(group, extensions))
     } catch (error) {
       // The check of the data has the remedy.
@@ -82,6 +88,23 @@ function checkGroup(
     findings.push(warning(check, detail, say('acceptsUnprovenRemedy', { group })))
   }
   return findings
+}
+
+async function checkTables(stored: StoredGroup, client: Client): Promise<Finding[]> {
+  const group = stored.genesis.groupId
+  const open = await openTablesOf(client.group(group), stored).catch((error: unknown) => {
+    // The group is stopped, or the node is no member of it.
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return []
+    throw error
+  })
+  const check = say('groupRules', { group })
+  if (open === undefined) return [skipped(check, say('tablesUnlisted'))]
+  if (open.length === 0) return []
+  const more = open.length > TABLES_SHOWN ? ', …' : ''
+  const tables = open.slice(0, TABLES_SHOWN).join(', ') + more
+  return [
+    warning(check, say('openTables', { count: open.length, tables }), say('openTablesRemedy')),
+  ]
 }
 
 function checkChainIds(uses: readonly ChainIdUse[]): Finding[] {

@@ -5,6 +5,7 @@
 export * from './index.ts'
 export { assignGroup } from './alliance/assign-group.ts'
 export { type ChainIdUse, usesOf } from './extension/chain-ids.ts'
+export { openTablesOf } from './extension/open-tables.ts'
 export { type GroupExtensions, readExtensions } from './extension/group-extensions.ts'
 export { allConnected } from './local-chain/node-process.ts'
 export {

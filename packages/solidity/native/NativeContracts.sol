@@ -157,6 +157,8 @@ interface IPermission {
     // For: a manager of the contract.
     function revokeWrite(address contractAddress, address user) external returns (int256);
     function queryPermission(address contractAddress) external view returns (string memory json);
+    // For: a member of the committee.
+    function assignTable(string memory tableName, address owner) external returns (int256);
 }
 
 /// By which of its parameters calls of a contract function conflict. At address 0x1006.

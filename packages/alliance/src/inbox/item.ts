@@ -72,6 +72,7 @@ const TEXTS = {
   'Permission.insert': 'add {account} to the only accounts that may write the table {tableName}',
   'Permission.remove':
     'remove {account} from the list of writers of the table {tableName}; an empty list lets all write',
+  'Permission.assignTable': 'make {owner} the owner and only writer of the table {tableName}',
   'Permission.grantWrite':
     'add {user} to the only accounts that may write the contract {contractAddress}',
   'Permission.revokeWrite':

@@ -110,4 +110,21 @@ function commandsOf(right: Right): readonly ConsoleCommand[] {
   return [change('grant', allow), change('revoke', revoke), list]
 }
 
-export const PERMISSION_COMMANDS: readonly ConsoleCommand[] = RIGHTS.flatMap(commandsOf)
+const ASSIGN_TABLE: ConsoleCommand = {
+  name: 'assignTable',
+  theme: 'permissions',
+  summary: 'give a table from before safe_rules its owner: the account or contract that writes it',
+  parameters: [TABLE, ACCOUNT],
+  details: 'The owner stays for good. grantUserTableManager allows further writers.',
+  example: `assignTable t_test ${CONTRACT_EXAMPLE}`,
+  run: async (session, args) => {
+    const service = new Permission(await session.administrator())
+    const result = await service.assignTable(args.get(TABLE.name), args.get(ACCOUNT.name))
+    return resultOutput('assignTable', result)
+  },
+}
+
+export const PERMISSION_COMMANDS: readonly ConsoleCommand[] = [
+  ...RIGHTS.flatMap(commandsOf),
+  ASSIGN_TABLE,
+]

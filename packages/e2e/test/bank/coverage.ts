@@ -83,6 +83,9 @@ export const NOT_CALLED: Readonly<Record<string, Functions>> = {
   'Only agents call it, and the member test runs them.': {
     GroupMembers: 'setMandate setNodes',
   },
+  'Only a group that has adopted safe_rules has tables without an owner. adopt.test.ts calls it.': {
+    Permission: 'assignTable',
+  },
   'The model does not know weights of votes.': {
     ChainGovernance: 'updateCommitteeMemberWeight updateThreshold',
   },

@@ -93,22 +93,17 @@ export class FileGroupRegistry implements GroupRegistry {
     replaceFile(paths.status, status)
   }
 
-  async create(group: NewGroup): Promise<void> {
+  /** The group gets no owner, because the key of another group's owner may have been replaced since. */
+  async create(group: NewGroup, hasSafeRules = false): Promise<void> {
     const { genesis, settings } = this.#paths(group.groupId)
-    makeFolder(this.#configFolder)
-    replaceFile(settings, settingsOfNewGroup(this.#configFolder))
-    replaceFile(genesis, this.#withRules(genesisText({ ...group, consensus: 'pbft' })))
-  }
-
-  /**
-   * A group of `generateGroup` has `safe_rules` if block 0 of the first group has it, which holds for all nodes of a chain
-   * or for none. It gets no owner, because the key of the first group may have been replaced since.
-   */
-  #withRules(genesis: string): string {
+    const text = genesisText({ ...group, consensus: 'pbft' })
     const [first] = this.ids()
     const isSafe =
-      first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules')
-    return isSafe === true ? withKeys(genesis, 'extensions', { safe_rules: 'true' }) : genesis
+      hasSafeRules ||
+      (first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules') === true)
+    makeFolder(this.#configFolder)
+    replaceFile(settings, settingsOfNewGroup(this.#configFolder))
+    replaceFile(genesis, isSafe ? withKeys(text, 'extensions', { safe_rules: 'true' }) : text)
   }
 
   read(groupId: number): GroupSettings {

@@ -14,7 +14,12 @@ import {
   type Timers,
 } from '@bcos-ts/common/internal'
 import type { Group } from '@bcos-ts/ledger/internal'
-import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol/internal'
+import {
+  EXTENSION_KEYS,
+  GroupCode,
+  type NodeId,
+  type Transaction,
+} from '@bcos-ts/protocol/internal'
 import type {
   GroupChange,
   GroupManagement,
@@ -288,7 +293,10 @@ export class GroupManager implements GroupManagement, Startable {
       const { registry } = this.#init
       // Writes the status first, because a genesis file without a status would start with the node.
       await registry.setStatus(group.groupId, 'STOPPED')
-      await registry.create(group)
+      const hasSafeRules = this.groups().some(
+        ({ chain }) => chain.systemConfig(EXTENSION_KEYS.safe_rules) !== undefined,
+      )
+      await registry.create(group, hasSafeRules)
       return successOf('generate', group.groupId)
     })
   }

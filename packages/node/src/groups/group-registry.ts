@@ -13,8 +13,11 @@ export interface GroupRegistry {
   /** The stored status text; `undefined` for a group without one. */
   status(groupId: number): string | undefined
   setStatus(groupId: number, status: GroupStatus): Promise<void>
-  /** Writes the settings first and the genesis last, because only the genesis defines a group. */
-  create(group: NewGroup): Promise<void>
+  /**
+   * Writes the settings first and the genesis last, because only the genesis defines a group. The group gets `safe_rules` if
+   * the genesis of the first group has it, or if the caller has found it in the state of a running group.
+   */
+  create(group: NewGroup, hasSafeRules?: boolean): Promise<void>
   /** Throws the errors of configuration files: `CONFIG_UNREADABLE`, `CONFIG_SYNTAX`, `CONFIG_INVALID_VALUE`. */
   read(groupId: number): GroupSettings
 }

@@ -16,6 +16,7 @@ import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/port
 import { compactJson } from '@bcos-ts/protocol/json'
 import { builtIn, BY_VOTE, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { hasSafeRules } from '../safe-rules.ts'
 import { lowerCase, parseAddress } from '../text.ts'
 import {
   accessTable,
@@ -31,6 +32,7 @@ import {
 import { isManager } from './account-rows.ts'
 import { GRANT_TABLE_NAME_BYTES_MAX } from './limits.ts'
 import { fieldOf } from './rows.ts'
+import { assignTable } from './table-owners.ts'
 import { isUnmanaged } from './unmanaged-contracts.ts'
 
 /** System tables, which are granted by their own name. Every other name refers to a user table. */
@@ -172,6 +174,12 @@ export const permission: NativeContract = {
     builtIn('queryPermission(address contractAddress) view returns (string json)', {
       existsIn: hasManagers,
       run: ({ tables }, contract) => describe(tables, accountTable(contract)),
+    }),
+    builtIn('assignTable(string tableName, address owner) returns (int256)', {
+      administers: BY_VOTE,
+      existsIn: (_, tables) => tables === undefined || hasSafeRules(tables),
+      permission: 'a member of the committee',
+      run: assignTable,
     }),
   ],
 }

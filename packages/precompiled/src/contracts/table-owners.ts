@@ -2,7 +2,8 @@
  * The extensions `table_owners` and `safe_rules` (protocol/table-owners): a table belongs to the account or contract that has created it.
  * @module
  */
-import { EXTENSION_KEYS, userTable } from '@bcos-ts/protocol/internal'
+import { type Address, EXTENSION_KEYS, ResultCode, userTable } from '@bcos-ts/protocol/internal'
+import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, Table, Writer } from '@bcos-ts/protocol/internal/ports'
 import { readValue, writeValue } from '../closed-group/stored.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
@@ -13,8 +14,6 @@ type Frame = NativeFrame<unknown>
 
 /** No access list has this writer, so only a table without a list accepts it. */
 const UNLISTED = 'unlisted'
-
-const ownerKey = (table: string): string => `table_owner_${table}`
 
 /** What the state before a block says about the owners of tables. */
 interface Owners {
@@ -45,14 +44,28 @@ function ownersIn(tables: StateTables): Owners {
 /** Empty for a table without an owner. */
 function ownerOf(tables: StateTables, table: string, { committed }: Owners): string {
   if (committed !== undefined && !committed.has(table))
-    committed.set(table, committedConfig(tables, ownerKey(table))?.value)
-  return committed?.get(table) ?? readValue(tables, ownerKey(table))
+    committed.set(table, committedConfig(tables, tableOwnerKey(table))?.value)
+  return committed?.get(table) ?? readValue(tables, tableOwnerKey(table))
 }
 
 /** Makes the direct caller the owner of the table that it has just created. */
 export function recordTableOwner({ tables, sender }: Frame, table: string): void {
-  if (ownersIn(tables).areRecorded) writeValue(tables, ownerKey(table), sender)
+  if (ownersIn(tables).areRecorded) writeValue(tables, tableOwnerKey(table), sender)
 }
+
+/** Gives a table from before the extension an owner, once. */
+export function assignTable({ tables, rules }: Frame, name: string, owner: Address): number {
+  const table = userTable(name, rules)
+  if (tables.open(table) === undefined) return ResultCode.tableMissing
+  const owners = ownersIn(tables)
+  const present = ownerOf(tables, table, owners)
+  if (present !== '' || owners.areComplete)
+    refuse(`The table ${name} belongs to ${holderOf(present)} already.`)
+  writeValue(tables, tableOwnerKey(table), owner)
+  return 1
+}
+
+const holderOf = (owner: string): string => (owner === '' ? 'a native contract' : `0x${owner}`)
 
 /**
  * Returns the writer that the access list of the table must accept. Fails the call unless its direct caller owns the table,
@@ -68,8 +81,7 @@ export function tableWriter(call: Frame, table: Table): Writer {
   if (sender === owner) return origin
   const name = table.name.slice(userTable('', rules).length)
   const isClosed = committedConfig(tables, EXTENSION_KEYS.closed_group) !== undefined
-  const holder = owner === '' ? 'a native contract' : `0x${owner}`
   return refuse(
-    `The table ${name} belongs to ${holder}. ${isClosed ? 'The sealers let' : 'The owner or the committee of the group lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
+    `The table ${name} belongs to ${holderOf(owner)}. ${isClosed ? 'The sealers let' : 'The owner or the committee of the group lets'} another account or contract write it with: grantUserTableManager ${name} 0x${sender}`,
   )
 }

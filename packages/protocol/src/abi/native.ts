@@ -53,7 +53,8 @@ const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
   cns: 'insert(string name,string version,string address,string abi)',
   permission: `insert(string tableName,string account) remove(string tableName,string account)
     grantWrite(address contractAddress,address account)
-    revokeWrite(address contractAddress,address account)`,
+    revokeWrite(address contractAddress,address account)
+    assignTable(string tableName,address owner)`,
   parallelConfig: `
     registerParallelFunctionInternal(address contractAddress,string function,uint256 criticalSize)
     unregisterParallelFunctionInternal(address contractAddress,string function)`,

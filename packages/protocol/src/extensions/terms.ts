@@ -18,6 +18,8 @@ export interface GroupTerms {
 export const REQUIRED_AUDITORS_KEY = 'required_auditors'
 /** Key in `_sys_config_` of the account that administers an open group while it has no committee (protocol/safe-rules). */
 export const OWNER_KEY = 'owner'
+/** Key in `_sys_config_` of the owner of a table, whose name has its prefix (protocol/table-owners). */
+export const tableOwnerKey = (table: string): string => `table_owner_${table}`
 /** 100 years, as for a vote. */
 export const DOCUMENT_DAYS_MAX = 36_525
 /** The form of a public viewing key. */

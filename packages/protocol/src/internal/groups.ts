@@ -19,6 +19,7 @@ export {
   type GroupTerms,
   keysOfTerms,
   OWNER_KEY,
+  tableOwnerKey,
   REQUIRED_AUDITORS_KEY,
   rowsOfTerms,
   VIEWING_KEY,

@@ -16,7 +16,6 @@ import {
   localTokenOf,
   existingPassword,
   openAccountFile,
-  ProbeFailedError,
   type Terminal,
   UsageError,
   writeNew,
@@ -24,12 +23,10 @@ import {
 import { newOwner, OWNER_FILE } from '../build-chain/owner.ts'
 import { urlOfNode } from '../url-of-node.ts'
 import { readExtensions } from './group-extensions.ts'
+import { openTablesOf } from './open-tables.ts'
 import { readProposal } from './proposal-file.ts'
 import { assertPossible, proposalOf, withClient, writeProposal } from './propose.ts'
 import { applyProposal, signProposal, type VoteOptions } from './vote.ts'
-
-const OLD_TABLES =
-  'Existing tables have no recorded creator, so every account still writes them. Protect each in the console: grantUserTableManager TABLE ACCOUNT'
 
 /** The options of `bcos-ts extension adopt`, as typed. */
 export interface AdoptOptions extends Pick<VoteOptions, 'passwordFile' | 'encoding'> {
@@ -48,7 +45,7 @@ interface Adoption {
 
 /**
  * Signs with the running nodes in the folder of a chain, and gives each open group without a committee an owner. Resolves
- * with `false` if signatures of others are missing. A repeated call goes on. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`.
+ * with `false` if signatures of others or owners of tables are missing. A repeated call goes on. Throws `CLI_USAGE` and `CLI_PROBE_FAILED`.
  */
 export async function adoptProtections(
   chain: string,
@@ -77,18 +74,34 @@ const addressOfNode = ({ files }: NodeFolder) => ({
 })
 
 async function adoptInGroup(adoption: Adoption): Promise<boolean> {
-  const { nodes, client, terminal } = adoption
+  const { nodes, client } = adoption
   for (;;) {
     const { names } = await readExtensions(nodes[0]!.group(client.groupId), client)
     // A vote switches the extensions that it includes on too, so the list is read again.
     const [name] = missingExtensions(names)
     if (name === undefined) {
       if (!names.has('closed_group')) await foundCommittee(adoption)
-      terminal.print(`Group ${client.groupId} has all protections of a new group.`)
-      return true
+      return reportTables(adoption)
     }
     if (!(await switchOn(name, adoption))) return false
   }
+}
+
+/** The chain has not recorded who has created its older tables, and a guess could lock their writers out. */
+async function reportTables({ nodes, client, terminal }: Adoption): Promise<boolean> {
+  const { groupId } = client
+  const open = await openTablesOf(client, nodes[0]!.group(groupId))
+  if (open?.length === 0) {
+    terminal.print(`Group ${groupId} has all protections of a new group.`)
+    return true
+  }
+  terminal.print(
+    open === undefined
+      ? `Group ${groupId} has the safe rules, but its encrypted database cannot list its older tables. For each, type in the console: assignTable TABLE OWNER`
+      : `Every account still writes these older tables of group ${groupId}: ${open.join(', ')}. For each, type in the console: assignTable TABLE OWNER`,
+  )
+  terminal.print('OWNER is the contract that writes the table, or else its account.')
+  return open === undefined
 }
 
 async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolean> {
@@ -120,7 +133,6 @@ async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolea
     await signProposal(file, { ...quiet, account }, terminal)
   const sender = options.account?.[0]
   const isOn = await applyProposal([file], { ...quiet, account: sender, isSent: true }, terminal)
-  if (isOn && name === 'safe_rules') terminal.print(OLD_TABLES)
   if (isOn) rmSync(file)
   else
     terminal.print(
@@ -153,8 +165,7 @@ async function foundCommittee({
   }
   const ask = () => existingPassword(terminal, file, options)
   const owner = addressOf(await keyOfFile(await openAccountFile(file), ask))
-  const { code, message } = await governance.grantCommitteeMember(owner)
-  if (code < 0) throw new ProbeFailedError(`group ${client.groupId} refuses its owner: ${message}`)
+  await governance.grantCommitteeMember(owner)
   terminal.print(
     `The committee of group ${client.groupId} is ${owner}. Its key is ${file}: keep a backup.`,
   )

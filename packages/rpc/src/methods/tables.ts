@@ -4,6 +4,7 @@
  */
 import { type ByteText, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { SystemTableName, userTable } from '@bcos-ts/protocol/internal'
+import { tableOwnerKey } from '@bcos-ts/protocol/internal/groups'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/internal/json'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { memberGroupOf, method, type Method } from '../method.ts'
@@ -20,7 +21,8 @@ const POSITION = /^(\d{1,9}):(.*)$/s
 export const getTables: Method = method(['i', 's', 'i'], async (call, [groupId, after, count]) => {
   const prefix = userTable('', call.rules)
   const from = prefix + utf8ToText(after)
-  const keys = memberGroupOf(call, groupId).rowsOf?.(SystemTableName.tables, from)
+  const group = memberGroupOf(call, groupId)
+  const keys = group.rowsOf?.(SystemTableName.tables, from)
   if (keys === undefined) return null
   const tables: JsonObject[] = []
   const countMax = pageSize(count)
@@ -29,12 +31,14 @@ export const getTables: Method = method(['i', 's', 'i'], async (call, [groupId, 
     const fields = rows.findLast(({ isRemoved }) => !isRemoved)?.fields
     if (fields === undefined || key === from) continue
     if (tables.length === countMax) return { tables, next: tables.at(-1)?.['name'] ?? null }
+    const owner = group.chain.systemConfig(tableOwnerKey(key))?.value
     tables.push({
       name: textToUtf8(key.slice(prefix.length)),
       keyField: textToUtf8(fields.get('key_field') ?? ''),
       valueFields: textToUtf8(fields.get('value_field') ?? '')
         .split(',')
         .map((name) => name.trim()),
+      ...(owner !== undefined && { owner: `0x${owner}` }),
     })
   }
   return { tables, next: null }

@@ -170,6 +170,11 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '未启用 safe_rules 扩展：任何账户都能写入没有访问列表的表，合约会看到发送方随意声明的金额，陌生账户还能为他人的 CNS 名称添加版本',
   noSafeRulesRemedy:
     '请升级群组的所有节点，然后运行：bcos-ts extension adopt CHAIN_FOLDER。在联盟中请运行：bcos-ts extension propose {name} -g {group} --folder FOLDER',
+  openTables: '有 {count} 张早于 safe_rules 的表可由任何账户写入：{tables}',
+  openTablesRemedy:
+    '请在控制台逐个输入：assignTable TABLE OWNER。OWNER 是写入该表的合约；如果没有合约，则是写入该表的账户。',
+  tablesUnlisted:
+    '加密的数据库无法列出其中的表；早于 safe_rules 的每张表都需要在控制台执行 assignTable TABLE OWNER',
   noCommittee: '没有委员会，任何账户都能移除共识节点，或让自己成为委员会',
   noCommitteeRemedy:
     '请运行：bcos-ts extension adopt CHAIN_FOLDER。如果有 C++ 节点，请改为在控制台输入 grantCommitteeMember ACCOUNT。',

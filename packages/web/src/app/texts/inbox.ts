@@ -95,6 +95,7 @@ export const PHRASES_ZH: Readonly<Record<PhraseName, string>> = {
   'SystemConfig.setValueByKey': '把 {key} 设为 {value}',
   'Permission.insert': '把 {account} 加入表 {tableName} 的写入名单，名单之外的账户不能写入',
   'Permission.remove': '把 {account} 移出表 {tableName} 的写入名单；名单为空时所有账户都能写入',
+  'Permission.assignTable': '让 {owner} 成为表 {tableName} 的所有者和唯一写入方',
   'Permission.grantWrite':
     '把 {user} 加入合约 {contractAddress} 的写入名单，名单之外的账户不能写入',
   'Permission.revokeWrite':
