@@ -5,6 +5,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { accountOf, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
+import { openAccountFile } from '@bcos-ts/shell/internal'
 import type { AccountStore, LoadedAccount } from './account-store.ts'
 
 /** Keys that may be those of the owner: files, and the public secret keys of development chains. */
@@ -15,6 +16,7 @@ export async function ownerAmong(
   keys: OwnerKeys,
   client: Client,
   store: AccountStore,
+  say: (line: string) => void,
 ): Promise<LoadedAccount | undefined> {
   const suite = await client.suite()
   const governance = new Governance({ client, account: generateAccount(suite) })
@@ -24,15 +26,35 @@ export async function ownerAmong(
     ? members.map(({ address }) => address)
     : [await client.getOwner()]
   if (accounts[0] === undefined) return undefined
-  for (const key of await keys(suite)) {
-    // A file of another chain may be for the other suite.
+  const skipped: string[] = []
+  for (const key of await plainFirst(await keys(suite))) {
+    // A file of another chain may be for the other suite, of another user, or have another password.
     const loaded =
       typeof key === 'string'
-        ? await store.load(key).catch(nothingIf('CONSOLE_STATE'))
+        ? await store.load(key).catch((error: unknown) => {
+            if (!isBcosError(error)) throw error
+            skipped.push(`the console cannot sign with ${key}: ${error.message}`)
+          })
         : { account: accountOf(key, suite), file: 'the first key of the development chain' }
-    if (accounts.includes(`0x${loaded?.account.address}`)) return loaded
+    if (loaded && accounts.includes(`0x${loaded.account.address}`)) return loaded
   }
+  for (const line of skipped) say(line)
   return undefined
+}
+
+/** The user is asked for a password only if no other key fits. */
+async function plainFirst(keys: readonly (string | Uint8Array)[]): Promise<typeof keys> {
+  const asks = await Promise.all(
+    keys.map(
+      async (key) =>
+        typeof key === 'string' &&
+        openAccountFile(key).then(
+          ({ isEncrypted }) => isEncrypted,
+          () => false,
+        ),
+    ),
+  )
+  return [...keys.filter((_, at) => !asks[at]), ...keys.filter((_, at) => asks[at])]
 }
 
 function nothingIf(code: string): (error: unknown) => undefined {

@@ -149,11 +149,11 @@ class ConsoleProgram {
     else terminal.status(text)
   }
 
-  async #confirm(warning: string): Promise<boolean> {
+  async #confirm(warning: string): Promise<boolean | undefined> {
     const repl = this.#repl
     this.#terminal.say(warning)
-    if (repl === undefined || this.#options.yes === true) return true
-    return repl.withoutReading(async () => askYesNo(this.#terminal, 'Go on?'))
+    if (this.#options.yes === true) return true
+    return repl?.withoutReading(async () => askYesNo(this.#terminal, 'Go on?'))
   }
 
   async #askPassword(what: string, isNew: boolean): Promise<string> {

@@ -46,7 +46,7 @@ describe('a group without one of its sealers', () => {
       'of the 4 sealers that remain, 2 are connected, and blocks need the votes of 3',
     ],
   ])('%s', async (_, group: Group, warning) => {
-    const loss = await lossOfSealer(nodeOf(group), idOf(0))
+    const loss = (await lossOfSealer(nodeOf(group), idOf(0)))?.warning
     if (warning === undefined) expect(loss).toBeUndefined()
     else expect(loss).toContain(warning)
   })

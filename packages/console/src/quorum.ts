@@ -20,11 +20,19 @@ export function toleranceOf({ voters, isRaft }: SealerCount): number {
   return isRaft ? Math.max(0, Math.floor((voters - 1) / 2)) : maxFaulty(voters)
 }
 
+export interface SealerLoss {
+  readonly warning: string
+  readonly stopsGroup: boolean
+}
+
 /**
  * A warning to confirm before a node stops being a sealer; `undefined` when there is no risk. Nodes count as reachable
  * when the requested node is connected to them.
  */
-export async function lossOfSealer(client: Client, nodeId: string): Promise<string | undefined> {
+export async function lossOfSealer(
+  client: Client,
+  nodeId: string,
+): Promise<SealerLoss | undefined> {
   const [sealers, inReach, isRaft, committee] = await Promise.all([
     client.getSealerList(),
     client.node.getNodeIDList(),
@@ -40,11 +48,13 @@ export async function lossOfSealer(client: Client, nodeId: string): Promise<stri
   const needed = after.voters - tolerance
   const running = left.filter((sealer) => inReach.includes(sealer)).length
   if (running < needed) {
-    return `of the ${left.length} sealers that remain, ${running} are connected, and blocks need the votes of ${needed}: the group will produce no more blocks`
+    const warning = `of the ${left.length} sealers that remain, ${running} are connected, and blocks need the votes of ${needed}: the group will produce no more blocks`
+    return { warning, stopsGroup: true }
   }
   if (tolerance > 0) return undefined
   const now = toleranceOf(before)
-  return `the group will have ${left.length} ${left.length === 1 ? 'sealer' : 'sealers'} and tolerate no failure (now ${now}): when one stops, no more blocks are made`
+  const warning = `the group will have ${left.length} ${left.length === 1 ? 'sealer' : 'sealers'} and tolerate no failure (now ${now}): when one stops, no more blocks are made`
+  return { warning, stopsGroup: false }
 }
 
 /** The committee of rPBFT. Other groups, and releases before 2.6, refuse the request. */

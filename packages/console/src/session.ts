@@ -58,8 +58,8 @@ export interface SessionInit {
   readonly askPassword: (what: string, isNew: boolean) => Promise<string>
   /** Prints a message next to the result. */
   readonly say: (line: string) => void
-  /** Shows a warning and asks the user to confirm. Scripts continue without a question. */
-  readonly confirm: (warning: string) => Promise<boolean>
+  /** Shows a warning and asks the user to confirm. `undefined` in a script without `--yes`. */
+  readonly confirm: (warning: string) => Promise<boolean | undefined>
   /** Shows or hides the description of a long operation. */
   readonly progress: (text: string | undefined) => void
   /** Shows incoming data. `source` is the command that subscribed to them. */
@@ -152,9 +152,14 @@ export class Session {
     this.#init.say(line)
   }
 
-  /** Asks for confirmation after a warning. */
-  async confirm(warning: string): Promise<boolean> {
-    return this.#init.confirm(warning)
+  /** Asks for confirmation after a warning. `inScripts` is the answer of a script without `--yes`, which otherwise fails. */
+  async confirm(warning: string, inScripts?: boolean): Promise<boolean> {
+    const answer = (await this.#init.confirm(warning)) ?? inScripts
+    if (answer !== undefined) return answer
+    throw new ConsoleStateError(
+      'the script',
+      'nothing was changed; add --yes to accept the warning above',
+    )
   }
 
   /** Shows a description while waiting, on a terminal only. */
@@ -394,7 +399,9 @@ export class Session {
   async administrator(): Promise<NativeUser> {
     const { ownerKeys, account } = this.#init
     if (ownerKeys === undefined || account !== undefined || this.#isChosen) return this.user()
-    const owner = await ownerAmong(ownerKeys, this.#client, await this.accounts())
+    const owner = await ownerAmong(ownerKeys, this.#client, await this.accounts(), (line) =>
+      this.say(line),
+    )
     if (owner === undefined) return this.user()
     this.say(`the owner signs, with ${owner.file}`)
     return { client: this.#client, account: owner.account }

@@ -421,9 +421,8 @@ describe('the commands of 2.x', () => {
     expect(results[20]).toMatchObject({ remainGas: '100' })
     expect(results[21]).toMatchObject({ remainGas: '100' })
     expect(results[22]).toMatchObject({ remainGas: '60' })
-    const endless = await commands(
-      'setSystemConfigByKey tx_gas_limit 300000000000; setSystemConfigByKey tx_gas_limit 300000000',
-    )
+    const endless = await commands('setSystemConfigByKey tx_gas_limit 300000000000')
+    expect([endless.exitCode, endless.err]).toEqual([1, expect.stringContaining('add --yes')])
     expect(endless.err).toMatch(/^tx_gas_limit: one transaction .* stop the group for 10 minutes/m)
     const refused = await commands('setSystemConfigByKey tx_count_limit none')
     expect([refused.exitCode, refused.err]).toEqual([

@@ -292,7 +292,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: 'eraseDocument 0',
     run: async (session, args) => {
       const id = await idOf('eraseDocument', session, args)
-      if (!(await session.confirm(`The parties lose the content of ${id} for good.`)))
+      if (!(await session.confirm(`The parties lose the content of ${id} for good.`, true)))
         return message('Nothing is erased.')
       const documents = new Documents(await session.user())
       const result = await documents.erase(id)

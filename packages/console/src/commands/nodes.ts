@@ -33,7 +33,7 @@ const PEERS: Parameter = {
 }
 
 const DETAILS_OF_LOSS =
-  'The console asks for confirmation if the group would tolerate no failure or have too few votes; not in scripts and with --yes.'
+  'The console asks for confirmation if the group would tolerate no failure or have too few votes. A script needs --yes for the latter.'
 
 function member(
   name: string,
@@ -50,8 +50,9 @@ function member(
     example: `${name} ${NODE_ID_EXAMPLE}`,
     run: async (session, args) => {
       const nodeId = args.get('nodeId')
-      const warning = takesVote ? await lossOfSealer(session.client, nodeId) : undefined
-      if (warning !== undefined && !(await session.confirm(`${name}: ${warning}.`))) {
+      const loss = takesVote ? await lossOfSealer(session.client, nodeId) : undefined
+      const inScripts = loss?.stopsGroup === true ? undefined : true
+      if (loss !== undefined && !(await session.confirm(`${name}: ${loss.warning}.`, inScripts))) {
         return message('Nothing was changed.', { isChanged: false })
       }
       return resultOutput(name, await change(new Consensus(await session.administrator()), nodeId))

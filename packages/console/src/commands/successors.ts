@@ -111,7 +111,7 @@ export const SUCCESSOR_COMMANDS: readonly ConsoleCommand[] = [
         const init = {
           to: signer.address,
           tokens,
-          confirm: (text: string) => session.confirm(text),
+          confirm: (text: string) => session.confirm(text, false),
           show,
         }
         return [...(await takeOverTokens(user, init)), ...(await endAllowances(user, init))]
