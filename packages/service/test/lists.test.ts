@@ -548,7 +548,21 @@ describe('the identity of a list', { concurrent: false }, () => {
     await pays(74, 'north', 'shop,74,,rent', { batch: 'feb' })
     const south = 'shop,74,,rent\nshop,75'
     await pays(149, 'south', south, (await stops('south', south, { batch: 'feb' })).anew)
-    await pays(149, 'south', south, { batch: 'mar' }, NEXT_MONTH)
+    await pays(149, 'south', south, { batch: 'mar', repeatsRows: true }, NEXT_MONTH)
+  })
+
+  it('pays a finished list again under a new name only with --repeat-rows, and then once', async () => {
+    const rents = 'shop,76,,hall\nshop,77,,yard'
+    await pays(153, 'rents', rents, { batch: 'april' })
+    await stops('rents', rents, { batch: 'April rents' }, NEXT_MONTH)
+    await stops('rents', `${rents}\nshop,78,,shed`, { batch: 'april-corrected' })
+    const next = { batch: 'may rents', repeatsRows: true }
+    await pays(153, 'rents', rents, next, NEXT_MONTH)
+    await pays(0, 'rents', rents, next, NEXT_MONTH)
+    const { text } = await run('rents', rents, { repeatsRows: true }).catch((error) => ({
+      text: String(error),
+    }))
+    expect(text).toContain('it needs the name of the new list')
   })
 
   it('does not repeat what 0.2.0 has paid, which read fewer columns and kept no index', async () => {

@@ -176,3 +176,18 @@ describe('while the issuer is away', () => {
     expect((await statementOf('bank', asset)).underWay).toBeUndefined()
   })
 })
+
+it('stops a list at a transfer that it repeats, unless the issuer has returned it', async () => {
+  const asset = await all.linkedAsset(50)
+  const stopAfter = async (amount: string, reference: string) => {
+    const order = { to: 'mill', toGroup, asset, amount, reference }
+    const { result } = await write(all.of.shop, 'transfer', order)
+    const { state } = await all.end(result?.transfer ?? '')
+    const content = btoa(`to,amount,reference\nmill,${amount},${reference}`)
+    const { stop } = await all.of.shop.call('checkList', { group, name: 'a.csv', asset, content })
+    return [state, stop?.reason]
+  }
+  await write(all.of.mill, 'openAccount', { name: 'main', asset })
+  expect(await stopAfter('45', 'BILL-1')).toEqual(['delivered', 'paidElsewhere'])
+  expect(await stopAfter('46', 'BILL-2')).toEqual(['returned', undefined])
+})

@@ -32,6 +32,7 @@ interface PayFlags extends MemberFlags {
   readonly list?: string
   readonly asset?: string
   readonly batch?: string
+  readonly repeatRows?: boolean
   readonly continue?: string
   readonly columns?: string
   readonly skipLines?: string
@@ -148,7 +149,8 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .option('--to-group <group>', 'pay the receiver in that group, through the issuer')
     .option('--list <file>', 'CSV or .xlsx with receivers and amounts; up to 20,000 rows')
     .option('--asset <name>', 'with --list: the asset of rows that name none')
-    .option('--batch <name>', 'with --list: the name of the list; a new name declares new debts')
+    .option('--batch <name>', 'with --list: the name of the list')
+    .option('--repeat-rows', 'with a new --batch: pay rows again that earlier lists have paid')
     .option('--continue <id>', 'with --list: the earlier list that this file continues')
     .option('--columns <roles>', 'with --list: such as "receiver=Name,amount=D,ignore=Fee"')
     .option('--skip-lines <lines>', 'with --list: lines to leave out, such as 2,40-42')
@@ -158,8 +160,8 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .action(
       action((to: Given, amount: Given, asset: Given, flags: PayFlags) => {
         if (flags.list !== undefined) return payList(parts, flags.list, to, flags)
-        if ((flags.asset ?? flags.batch) !== undefined)
-          throw new UsageError('--list', '--asset and --batch need it')
+        if ([flags.asset, flags.batch, flags.repeatRows].some((one) => one !== undefined))
+          throw new UsageError('--list', '--asset, --batch and --repeat-rows need it')
         if ((flags.continue ?? flags.columns ?? flags.skipLines ?? flags.sheet) !== undefined)
           throw new UsageError('--list', '--continue, --columns, --skip-lines and --sheet need it')
         if (flags.encoding !== undefined) throw new UsageError('--list', '--encoding needs it')
@@ -201,7 +203,9 @@ function payList(
       'a list is paid within its group; pay each transfer by itself',
     )
   if (flags.key !== undefined)
-    throw new UsageError('--key', 'each row of a list has its own key; --batch pays a list anew')
+    throw new UsageError('--key', 'each row of a list has its own key; --batch names the list')
+  if (flags.repeatRows === true && batch === undefined)
+    throw new UsageError('--repeat-rows', 'name the new list with --batch, such as 2027-03')
   if (batch?.trim() === '') throw new UsageError('--batch', 'its name is empty')
   if ((batch?.length ?? 0) > BATCH_NAME_MAX)
     throw new UsageError('--batch', `its name can have ${BATCH_NAME_MAX} characters`)
@@ -213,6 +217,7 @@ function payList(
     skippedLines,
     decimalMark,
     keepsInvoiceOpen: flags.keepInvoiceOpen,
+    repeatsRows: flags.repeatRows,
   }
   return withMemberContext(parts, flags, (all, member) =>
     all.payList(member, { file, asset, batch, continued, isAgreed, ...reader }),

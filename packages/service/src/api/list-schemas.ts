@@ -25,10 +25,10 @@ export const LIST_PARAMETERS: Readonly<Record<keyof Api.ListRequest, z.ZodType>>
   name: text('The name of the file, such as payments.csv.', 255),
   account: BY_ACCOUNT.account,
   asset: text('The asset of rows that name none.').optional(),
-  batch: text(
-    'The name of the list. A new name declares new debts, unless the same rows were paid in the last four days.',
-    BATCH_NAME_MAX,
-  ).optional(),
+  batch: text('The name of the list. Each name pays its rows once.', BATCH_NAME_MAX).optional(),
+  repeatsRows: flag(
+    'With a new name in batch: pays rows again that earlier lists have paid, such as the rent of each month.',
+  ),
   continue: text('The id of the list that this file continues.').optional(),
   columns: text('Such as "receiver=Name,amount=D,ignore=Fee".', 4000).optional(),
   skipLines: text('Lines to leave out, such as 2,40-42.', 4000).optional(),

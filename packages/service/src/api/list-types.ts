@@ -21,6 +21,7 @@ export interface ListRequest extends Optional<{
   encoding: string
   decimalMark: '.' | ','
   keepsInvoiceOpen: boolean
+  repeatsRows: boolean
 }> {
   readonly name: string
 }

@@ -238,15 +238,16 @@ function repeatsOutsidePayment(history: History, list: Comparison): readonly Con
 }
 
 /**
- * Returns when the user first gave this payment list its name with `--batch`, which declares its rows to be new debts.
- * `undefined` if the list has no name, or if that declaration does not cover this file, because it uses `--continue` or
+ * Returns when the user first gave this payment list its name with `--batch`. With `--repeat-rows`, that declares its
+ * rows to be new debts. `undefined` without that option, or if that declaration does not cover this file, because it uses `--continue` or
  * has more rows than the last version.
  */
-function namedMs(
-  file: ListedFile,
-  { batch, payments, batches, last }: Comparison,
-): number | undefined {
-  if (batch === '' || file.continued !== undefined || file.rows.length > (last?.rows ?? Infinity))
+function namedMs(file: ListedFile, { payments, batches, last }: Comparison): number | undefined {
+  if (
+    !file.repeatsRows ||
+    file.continued !== undefined ||
+    file.rows.length > (last?.rows ?? Infinity)
+  )
     return undefined
   return Math.min(...[payments[0], batches[0]].map((first) => first?.timeMs ?? Infinity))
 }

@@ -17,7 +17,7 @@ import { isLegacyPayment, LEGACY_LIST, legacyContentOf } from './legacy/keys.ts'
 import { legacyPaymentsOfList, legacyTermsOf } from './legacy/matching.ts'
 import { hintsOf } from './list-index.ts'
 import type { ListedFile, ListName } from './listed-file.ts'
-import { paymentsSince } from './recent-payments.ts'
+import { paymentsSince, type RecentParts } from './recent-payments.ts'
 
 /**
  * Of the finished payment lists that an uploaded file resembles, only this many are read in full. Of the others, only
@@ -37,8 +37,7 @@ export interface EarlierList extends ListName {
   readonly batches: readonly BatchRecord[]
 }
 
-export interface HistoryParts {
-  readonly store: OperationStore
+export interface HistoryParts extends RecentParts {
   readonly operations: Operations
   readonly batches: BatchStore
   readonly nowMs: number
@@ -81,7 +80,7 @@ export class History {
       { ...request, reference: invoice },
     ])
     const { singles } = await paymentsSince(
-      store.lists,
+      parts,
       { account: file.account, timeMs: nowMs - RECENT_MS },
       named,
     )

@@ -7,10 +7,9 @@ import { groupBy } from '@bcos-ts/common/internal'
 import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import type { OperationStore } from '../operations/operation-store.ts'
 import type { Batch } from './batch.ts'
 import { traitsOf } from './entries.ts'
-import { paymentsSince } from './recent-payments.ts'
+import { paymentsSince, type RecentParts } from './recent-payments.ts'
 import { balanceOf, unitsIn } from './totals.ts'
 
 /** The advice at the end of the error message when paying a payment list has stopped early. */
@@ -22,12 +21,12 @@ export const PAY_AGAIN = 'Pay the same file again; no row is paid twice'
  * low. `others` are the account's other running lists, which need part of that balance.
  */
 export async function inspect(
-  scope: Scope & { readonly store: OperationStore },
+  scope: Scope & RecentParts,
   batch: Batch,
   others: readonly Batch[],
 ): Promise<void> {
   const { account, timeMs, totals } = batch.record
-  const recent = await paymentsSince(scope.store.lists, { account, timeMs }, batch.rows)
+  const recent = await paymentsSince(scope, { account, timeMs }, batch.rows)
   if (recent.hasLegacyRows)
     fail(
       'SERVICE_REFUSED',

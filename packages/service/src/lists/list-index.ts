@@ -83,8 +83,8 @@ export class ListIndex {
   }
 
   /**
-   * Yields the payments since `timeMs` that no stored batch has ordered: single payments, and rows of payment lists
-   * that were stored without a batch. A single payment must have one of the `amounts`.
+   * Yields the payments since `timeMs` that no stored batch has ordered: single payments, transfers to other
+   * groups, and rows of payment lists that were stored without a batch. A single payment or a transfer must have one of the `amounts`.
    */
   async *unbatchedSince(
     timeMs: number,
@@ -98,7 +98,8 @@ export class ListIndex {
         ? !text.includes('"batchId":')
         : amounts.has(/"amount":"([\d.]+)"/.exec(text)?.[1] ?? '')
       const record: OperationRecord | undefined = mayMatter ? JSON.parse(text) : undefined
-      if (record?.kind === 'pay' && mayTakeEffect(record)) yield record
+      const isPayment = record?.kind === 'pay' || record?.kind === 'transfer'
+      if (isPayment && mayTakeEffect(record)) yield record
     }
   }
 

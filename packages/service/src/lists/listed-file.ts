@@ -40,6 +40,8 @@ export interface ListedFile {
   readonly own: ListName
   /** The name of the payment list as the user has typed it, before normalisation. */
   readonly title: string | undefined
+  /** Whether the user has declared with `--repeat-rows` that this named list pays rows of earlier lists again. */
+  readonly repeatsRows: boolean
   /**
    * The value of `--continue`: the id of the payment list of which this file is a new version. Six more digits can
    * follow, by which the user confirms that rows which repeat other payments are new debts.
@@ -88,6 +90,7 @@ export async function listedFileOf(
     account,
     own: { id: listIdOf(batch || [name, contentDigest], account), batch },
     title: request.batch,
+    repeatsRows: request.repeatsRows === true,
     continued: request.continue,
     copies: countsOf(rows, (row) =>
       isStableSerial(row.serial) ? row.serial : `${row.debt} ${row.cellsDigest}`,

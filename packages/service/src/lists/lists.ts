@@ -231,6 +231,8 @@ export class Lists {
     const account = foldedName(upload.account ?? MAIN)
     const request = { ...upload, account: account === MAIN ? undefined : account }
     if (upload.batch?.trim() === '') fail('SERVICE_INVALID_REQUEST', 'batch: the name is empty')
+    if (upload.repeatsRows === true && upload.batch === undefined)
+      fail('SERVICE_INVALID_REQUEST', 'repeatsRows: it needs the name of the new list in batch')
     const reading = await this.#reader.read(request)
     if (reading.refusals.length > 0) return refusedCheck(reading)
     return this.#accounts.run(account, 1, async () => {

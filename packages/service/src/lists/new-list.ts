@@ -72,8 +72,8 @@ export async function rejectionOfNew(
 }
 
 /**
- * Finds rows that equal a payment which is not part of this payment list. By naming the list with `--batch`, the user
- * declares its rows to be new debts, so a named file is compared only with recent payments that name no list: single
+ * Finds rows that equal a payment which is not part of this payment list. With `--repeat-rows`, the user declares that
+ * the rows of earlier lists are owed again, so such a file is compared only with recent payments that name no list: single
  * payments, and legacy payments.
  *
  * Example: `shop,10,INV-1` was paid yesterday as a single payment, and the file has the row `shop,10,INV-1`.
@@ -83,7 +83,7 @@ function repeatsEarlierPayment(history: History, own: Comparison): readonly Conf
     isLegacyPayment(entry) && history.nowMs - entry.timeMs < RECENT_MS
   const counted = history
     .outside(own)
-    .filter((entry) => own.batch === '' || isSingle(entry) || isRecentLegacy(entry))
+    .filter((entry) => !history.file.repeatsRows || isSingle(entry) || isRecentLegacy(entry))
   return repeatedPayments(own.open, counted, history, { misread: unpaired(history, own) })
 }
 

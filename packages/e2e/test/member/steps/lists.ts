@@ -80,6 +80,9 @@ export const LISTS: Moves = {
     async take(world) {
       const [rent = skip()] = (await lastList(world)).rows
       const list = { name: `list-${world.model.unique()}`, rows: new Map([rent, newRow(world)]) }
+      const renamed = await world.home.run(`${commandOf(list)} --batch ${list.name}`)
+      if (renamed.code !== 2)
+        throw new Violation('once', 'a new name alone pays a row again', renamed.text)
       await choose(world, list, 'batch')
       rent[0].timesListed = (rent[0].timesListed ?? 0) + 1
     },

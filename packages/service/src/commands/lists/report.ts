@@ -98,7 +98,7 @@ function paidBeforeLines(paid: readonly ListRow[]): readonly string[] {
         )
   return [
     ...lines,
-    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --batch and a new name.',
+    'These rows are not paid again. If some are new debts, put only those into another file, and pay it with --repeat-rows and a new name in --batch.',
   ]
 }
 
