@@ -48,7 +48,7 @@ const setRule = (rule: ApprovalRule, key: string) =>
 const WAITING = { state: 'awaitingApproval', outcome: 'unknown' }
 
 beforeAll(async () => {
-  members = await startMembers(['bank', 'shop', 'other'])
+  members = await startMembers(['bank', 'shop', 'other', 'split'])
   ;[maker, shop] = [members.open('bank', { actor: actor('maker'), parts }), members.open('shop')]
   await write(shop, 'openAccount', { name: 'main' })
   await write(maker, 'openAccount', { name: 'petty' })
@@ -76,6 +76,16 @@ describe('an approval rule', () => {
       'succeeded',
     ])
     await expectBalance(shop, 'usd', '250.00')
+  })
+
+  it('takes the limit of a payment as that of the day, if the rule names none', async () => {
+    const own = members.open('split', { actor: actor('maker'), parts })
+    await write(own, 'createAsset', { name: 'chf', decimals: 0, isPublic: true })
+    await write(own, 'issue', { asset: 'chf', amount: '1000' })
+    const rule = { group, people: RULE.people, limits: [{ asset: 'chf', amount: '100' }] }
+    await own.call('setApprovalRule', rule, { key: 'rule', knownActors })
+    expect((await pay(own, '60', 'chf')).state).toBe('succeeded')
+    expect(await pay(own, '60', 'chf')).toMatchObject(WAITING)
   })
 
   it('counts only payments with an effect towards the day, also when the journal is lost', async () => {

@@ -53,7 +53,7 @@ let resets = 0
 const setLimit = (amount: string) =>
   client.call(
     'setApprovalRule',
-    { group, people: ['ann', 'bo'], limits: [{ asset: 'usd', amount }] },
+    { group, people: ['ann', 'bo'], limits: [{ asset: 'usd', amount, perDay: '100000' }] },
     { key: `rule-${++resets}`, knownActors, isReset: true },
   )
 const review = async (code?: string): Promise<GuardsReview> =>

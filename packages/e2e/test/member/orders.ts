@@ -35,7 +35,7 @@ function requestOf({ payment, rule, invoice }: Order): readonly [route: string, 
   }
   if (rule === undefined) return ['confirmations', { receivable: invoice?.number }]
   const people = rule.people.map(listedName)
-  const limits = [{ asset: 'cny', amount: String(rule.limit) }]
+  const limits = [{ asset: 'cny', amount: String(rule.limit), perDay: String(10 ** 12) }]
   const exemptAccounts = rule.exempt?.map((party) => party.split('/')[1])
   return ['approval-rule', { people, limits, exemptAccounts }]
 }

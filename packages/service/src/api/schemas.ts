@@ -185,7 +185,11 @@ export const ApprovalRule: z.ZodType<Api.ApprovalRule> = named(
           z.strictObject({
             asset,
             amount,
-            perDay: amount.describe('The sum of such payments on one day, in UTC.').optional(),
+            perDay: amount
+              .describe(
+                'The sum of such payments on one day, in UTC. A new rule without it gets the value of amount.',
+              )
+              .optional(),
           }),
         ),
       )

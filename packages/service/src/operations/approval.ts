@@ -154,14 +154,14 @@ export async function storedRuleOf(
       `exemptAccounts: ${MAIN} receives the money of the member, so it cannot be exempt`,
     )
   const limits = await Promise.all(
-    rule.limits.map(async ({ asset: text, amount, perDay }) => {
+    rule.limits.map(async ({ asset: text, amount, perDay = amount }) => {
       const asset = await names.pinnedAsset(text)
       const usual = (given: string): string => amountText(unitsOf(given, asset), asset)
       return {
         id: asset.id,
         asset: asset.name,
         amount: usual(amount),
-        perDay: perDay && usual(perDay),
+        perDay: usual(perDay),
       }
     }),
   )

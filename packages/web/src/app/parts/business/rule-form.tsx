@@ -36,7 +36,7 @@ function limitsIn(
   const typed = assets.flatMap((asset) => {
     const [each = '', day = ''] = ['each', 'day'].map((one) => text(`${one} ${asset.name}`).trim())
     if (each === '' && day === '') return []
-    const perDay = day === '' ? undefined : amountIn(words, day, asset)
+    const perDay = amountIn(words, day || each, asset)
     return [{ asset: asset.name, amount: amountIn(words, each || day, asset), perDay }]
   })
   return [...typed, ...rule.limits.filter((one) => assets.every(({ name }) => name !== one.asset))]
