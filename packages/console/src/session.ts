@@ -78,6 +78,7 @@ export interface SessionInit {
  */
 export type BeforeFirstWrite = (signer: {
   readonly address: string
+  readonly file: string | undefined
   readonly groupId: number
   readonly endpoint: string
 }) => Promise<{ readonly owner?: string } | void>
@@ -343,7 +344,12 @@ export class Session {
   async #prepare(account: SigningAccount, groupId: number): Promise<void> {
     const { beforeFirstWrite, connection } = this.#init
     const { address } = account
-    const found = await beforeFirstWrite?.({ address, groupId, endpoint: connection.endpoint })
+    const found = await beforeFirstWrite?.({
+      address,
+      file: this.#account?.file,
+      groupId,
+      endpoint: connection.endpoint,
+    })
     if (found?.owner === undefined) return
     const client = this.#client.group(groupId)
     try {

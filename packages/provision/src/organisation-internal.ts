@@ -6,7 +6,7 @@
 export * from './organisation.ts'
 export { closePorts, isEveryAddress } from './alliance/close-ports.ts'
 export { knownGroups, resolveGroup } from './alliance/known-groups.ts'
-export { organisationAtUrl } from './alliance/own-accounts.ts'
+export { organisationAt, organisationAtUrl } from './alliance/own-accounts.ts'
 export { votingAgent } from './alliance/inbox/voting-agent.ts'
 export { serviceInitOf } from './alliance/service-host.ts'
 export { connectAgent } from './alliance/connect-agent.ts'

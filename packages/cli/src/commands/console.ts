@@ -1,18 +1,20 @@
 import { globSync } from 'node:fs'
-import { join } from 'node:path'
-import { isBcosError } from '@bcos-ts/common'
+import { join, resolve } from 'node:path'
+import { bareHex, isBcosError } from '@bcos-ts/common/internal'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console/internal'
 import { ownKeysHere, ownKeysOf } from '@bcos-ts/provision/internal/keys'
 import {
   connectAgent,
   knownGroups,
   nodeFolderOf,
+  organisationAt,
   registerOwnAccount,
   resolveGroup,
   urlOfNode,
   votingAgent,
 } from '@bcos-ts/provision/internal/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay/internal'
+import { presentLabel } from '@bcos-ts/sdk/internal'
 import { ACCOUNT_FOLDER_DEFAULT, isTty, type Terminal, UsageError } from '@bcos-ts/shell/internal'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
@@ -23,7 +25,12 @@ interface Flags extends Omit<ConsoleOptions, 'group'> {
   readonly group: string | number
   /** The organisation that the command line names, or beside which it runs. */
   readonly memberFolder?: string
+  readonly spendReserved?: boolean
 }
+
+type Signer = Parameters<NonNullable<ConsoleOptions['beforeFirstWrite']>>[0]
+
+const LINK_KEY_FILE = /[/\\]service[/\\]transfers(?:\.group[\d-]+)?\.pem$/
 
 export function addConsole({ program, terminal, clock, action }: CommandContext): void {
   program
@@ -68,16 +75,18 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('-c, --command <commands>', 'run these commands and exit (repeatable)', append)
     .option('--keep-going', 'with -c or a script: continue after an error')
     .option('-y, --yes', 'do not ask for confirmation')
+    .option('--spend-reserved', 'sign with the account transfers, which holds reserved money')
     .option('--json', 'print one line of JSON per command')
     .action(
       action(async (folder: string | undefined, options: Flags, self: Command) => {
         assertOneTarget(folder, options)
         const { memberFolder } = options
+        const member = memberFolder ?? folder
         const isChosen = self.getOptionValueSource('group') !== 'default'
         return runConsole(terminal, clock, {
           ...options,
           group: isChosen ? groupOf(options.group) : await defaultGroup(terminal, options),
-          organisationKeys: await organisationKeysOf(memberFolder ?? folder, options, self),
+          organisationKeys: await organisationKeysOf(member, options, self),
           ...(folder !== undefined && (await nodeAt(folder))),
           ownerKeys: ownerKeysOf(folder, options),
           includedContracts: [CONTRACT_FOLDER],
@@ -86,11 +95,43 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
             organisations: () => organisationsOf(memberFolder),
             resolveGroup: (name) => resolveGroup(memberFolder, name, 'group'),
           }),
-          votingAgent: votingAgent(memberFolder ?? folder),
-          beforeFirstWrite: (signer) =>
-            registerOwnAccount(signer, (line) => terminal.say(line), memberFolder ?? folder),
+          votingAgent: votingAgent(member),
+          beforeFirstWrite: (signer) => prepareSigner(terminal, signer, member, options),
         })
       }),
+    )
+}
+
+async function prepareSigner(
+  terminal: Terminal,
+  signer: Signer,
+  folder: string | undefined,
+  { spendReserved }: Flags,
+) {
+  if (spendReserved !== true) await refuseLinkAccount(signer, folder)
+  return registerOwnAccount(signer, (line) => terminal.say(line), folder)
+}
+
+/**
+ * Throws `CLI_USAGE` for the account with which an issuer carries transfers between groups, because only the service
+ * knows how much of its balance belongs to their payers. The successor of a replaced key is known only by its label.
+ */
+async function refuseLinkAccount(
+  { address, file = '', endpoint }: Signer,
+  given: string | undefined,
+): Promise<void> {
+  const account = `0x${bareHex(address)}`
+  const folder = given ?? organisationAt(endpoint)
+  const members = folder === undefined ? [] : await organisationsOf(folder)
+  const hasLabel = members.some(
+    ({ isSelf, accounts }) =>
+      isSelf &&
+      accounts.some((one) => one.address === account && presentLabel(one) === 'transfers'),
+  )
+  if (hasLabel || LINK_KEY_FILE.test(resolve(file)))
+    throw new UsageError(
+      account,
+      'nothing was sent, because this is the account transfers, which holds the money of open transfers between groups. Pay from it with "bcos-ts pay --account transfers", choose another account with loadAccount, or start the console with --spend-reserved',
     )
 }
 
