@@ -8,6 +8,7 @@ export async function deployCounter(page: Page, label: string): Promise<void> {
   await page.getByRole('button', { name: 'Compile' }).click()
   const deploy = page.getByRole('region', { name: 'Deploy Counter' })
   await deploy.getByLabel('initial').fill(label)
+  await deploy.getByLabel('Publish the name and the ABI').check()
   await deploy.getByRole('button', { name: 'Sign and deploy' }).click()
   const dialog = page.getByRole('dialog', { name: 'New key' })
   await dialog.getByLabel('Name of the key').fill('ann')

@@ -18,7 +18,7 @@ export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
   const t = useText()
   const chain = useChain()
   const action = useAction()
-  const [isPublished, setPublished] = useState(true)
+  const [isPublished, setPublished] = useState(false)
   const { name, abi, code, needsLibraries, source, timeUnit } = compiled
   const inputs = abi.find(isConstructor)?.inputs ?? []
   const isDeployable = code.length > 0 && !needsLibraries
