@@ -108,7 +108,7 @@ describe.skipIf(reason !== undefined)(
       )
       const child = spawn(
         process.execPath,
-        [COMMAND, 'web', 'alliance', '--users', 'users', '-p', '0'],
+        [COMMAND, 'web', 'alliance', '--users', 'users', '--open-node', '-p', '0'],
         { cwd: regulator.folder, stdio: ['ignore', 'pipe', 'inherit'] },
       )
       web = child

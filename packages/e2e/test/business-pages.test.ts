@@ -110,7 +110,7 @@ describe.skipIf(reason !== undefined)(`business in a browser${note}`, () => {
       await setWebPassword(file, { name, role, password: PASSWORD })
     const command = spawn(
       process.execPath,
-      [COMMAND, 'web', 'alliance', '-p', '0', '--users', file],
+      [COMMAND, 'web', 'alliance', '-p', '0', '--users', file, '--open-node'],
       {
         cwd: join(alliance.folder, member),
         stdio: ['ignore', 'pipe', 'inherit'],

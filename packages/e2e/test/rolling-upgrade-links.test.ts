@@ -93,7 +93,7 @@ async function upgrade(member: Member): Promise<void> {
   await member.machine.script('stop_all.sh')
   await run('sh', [member.pathOf('start_all.sh')], { env: { ...process.env, BCOS_TS: COMMAND } })
   member.machine.program = COMMAND
-  if (hasConsole) await member.startConsole(...CONSOLE)
+  if (hasConsole) await member.startConsole(...CONSOLE, '--open-node')
 }
 
 it.skipIf(!hasEarlierRelease || process.platform !== 'linux')(

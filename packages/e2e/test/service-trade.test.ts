@@ -104,7 +104,7 @@ describe('the services of an alliance', () => {
     const { machine } = bank
     for (const name of ['ann', 'bo']) await bank.addUser(name)
     await bank.killConsole()
-    await bank.startConsole('--users', 'users')
+    await bank.startConsole('--users', 'users', '--open-node')
     await bank.administer('/api/v1/groups/trade/approval-rule', {
       people: ['ann', 'bo'],
       limits: [],

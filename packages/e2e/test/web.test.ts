@@ -2,7 +2,7 @@
 /** The command of the web console, built, with a chain in this process. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -58,6 +58,27 @@ it('gives users roles, and removes them', async () => {
   expect((await add('--role', 'boss')).exitCode).toBe(2)
   const remove = () => bcosTs(['web', '--users', users, '--remove-user', 'bob'])
   expect([(await remove()).exitCode, (await remove()).exitCode]).toEqual([0, 2])
+})
+
+it('gives users no console beside a node that serves everybody', async () => {
+  const output = join(folder, 'nodes')
+  await bcosTs(['build-chain', '-l', '127.0.0.1:1', '-o', output])
+  const node = join(output, '127.0.0.1/node0')
+  // The wrong port ends the command after the check, so that no server starts.
+  const start = async (...args: readonly string[]) =>
+    (await bcosTs(['web', ...args, '--users', users, '-p', 'x'])).err
+  expect(await start(node)).toMatch(/around their roles.*anonymous_methods=none.*--open-node/)
+  expect(await start('--url', 'http://127.0.0.1:1')).toMatch(/around their roles.*--token-file/)
+  expect(await start(node, '--open-node')).toContain('not a whole number')
+  const config = join(node, 'config.ini')
+  writeFileSync(
+    config,
+    readFileSync(config, 'utf8').replace('[rpc]', '[rpc]\nanonymous_methods=none'),
+  )
+  expect(await start(node)).toContain('not a whole number')
+  expect(await start(node, '--host', '0.0.0.0')).toMatch(/read passwords.*--plain-http/)
+  for (const word of ['--plain-http', '--trusted-proxy=127.0.0.1'])
+    expect(await start(node, '--host', '0.0.0.0', word)).toContain('not a whole number')
 })
 
 it('prints an API token alone, and removes it', async () => {

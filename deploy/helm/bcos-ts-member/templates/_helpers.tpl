@@ -47,6 +47,7 @@ jwt_{{ snakecase $key }}={{ kindIs "float64" $value | ternary (int64 $value) $va
 {{- define "member.webOptions" -}}
 --host={{ .Values.listenAddress }}
 --port={{ .Values.ports.web }}
+--plain-http
 {{- range .Values.web.hosts }}
 --allow-host={{ . }}
 {{- end }}

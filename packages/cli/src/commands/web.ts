@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
-import { readNodeFiles } from '@bcos-ts/node'
+import { readNodeFiles, readNodeFolder } from '@bcos-ts/node/internal'
 import {
   type ConsoleSettings,
   dropConsole,
@@ -20,7 +20,7 @@ import {
   urlOfNode,
 } from '@bcos-ts/provision/internal/organisation'
 import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/internal/process-options'
-import { isAddressRange } from '@bcos-ts/secure-link/internal'
+import { isAddressRange, isLoopback } from '@bcos-ts/secure-link/internal'
 import {
   localTokenOf,
   memberPath,
@@ -62,6 +62,8 @@ interface WebOptions extends ConsoleSettings {
   readonly url?: string
   readonly new?: boolean
   readonly keep?: boolean
+  readonly openNode?: boolean
+  readonly plainHttp?: boolean
   /** The file of settings, with which `web/start.sh` starts a kept console. */
   readonly kept?: string
   readonly addUser?: string
@@ -113,6 +115,14 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     .option(
       '--oidc <file>',
       "JSON file that describes the company's OpenID Connect provider, for logins",
+    )
+    .option(
+      '--open-node',
+      'start with users although the node serves clients without a login, whom no role limits',
+    )
+    .option(
+      '--plain-http',
+      'listen on a network without a web server in front, so that logins cross it unencrypted',
     )
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
@@ -192,9 +202,11 @@ async function changeKept(
     return terminal.print('The web console no longer runs with the organisation.')
   }
   portOf('--port', options.port)
-  keepRelease(folder, (text) => terminal.print(text))
   const earlier = managedConsoleOf(folder)
-  await keepConsole(folder, { ...options, ...earlier, ...given })
+  const settings = { ...options, ...earlier, ...given }
+  assertLoginsHold(folder, settings)
+  keepRelease(folder, (text) => terminal.print(text))
+  await keepConsole(folder, settings)
   if (earlier !== undefined)
     terminal.print(
       'Earlier options stay unless you have changed them. To remove one, use --no-keep first.',
@@ -217,6 +229,8 @@ async function runWeb(
     )
   if ((options.addUser ?? options.removeUser ?? options.role) !== undefined)
     return changeUser(terminal, options)
+  await assertHasUsers(options.users)
+  assertLoginsHold(folder, options)
   return serve({ terminal, clock }, folder, options)
 }
 
@@ -226,9 +240,7 @@ async function serve(
   options: WebOptions,
 ): Promise<void> {
   const { users } = options
-  if (users !== undefined && !(await hasWebUsers(users))) {
-    throw new UsageError('--users', `${users} has no users; add one with --add-user`)
-  }
+  await assertHasUsers(users)
   setFlagsFromString(`${HEAP_GROWTH} ${STAY_YOUNG} ${YOUNG_ALONE}`)
   const others = options.otherUrl.map((url) => addressOf('--other-url', url))
   const { title, release, ...target } = targetOf(folder, options, clock)
@@ -257,6 +269,52 @@ async function serve(
   await stopSignal()
   await web.stop()
   release?.()
+}
+
+async function assertHasUsers(file: string | undefined): Promise<void> {
+  if (file !== undefined && !(await hasWebUsers(file)))
+    throw new UsageError('--users', `${file} has no users; add one with --add-user`)
+}
+
+/**
+ * Throws `CLI_USAGE` if others could read the logins of the console, or its users could go around their roles. A kept
+ * console is checked only by `--keep`, because nobody watches its later starts, on which back ends rely.
+ */
+function assertLoginsHold(folder: string | undefined, options: WebOptions): void {
+  const { host, trustedProxy = [], plainHttp, users, oidc, openNode } = options
+  const isLocal = host === 'localhost' || isLoopback(host)
+  if (!isLocal && trustedProxy.length === 0 && plainHttp !== true)
+    throw new UsageError(
+      '--host',
+      'everybody on the network could read passwords and tokens. Put a web server with HTTPS in front, and name it with --trusted-proxy. Otherwise add --plain-http',
+    )
+  if ((users ?? oidc) === undefined || openNode === true) return
+  const remedy = remedyForOpenNode(folder, options)
+  if (remedy !== undefined)
+    throw new UsageError(
+      users === undefined ? '--oidc' : '--users',
+      `the node serves clients without a login, so users could go around their roles at its JSON-RPC port. ${remedy}. If no user can reach that port, add --open-node`,
+    )
+}
+
+/** Returns how to make the node ask for a login, or `undefined` if its operator has set the rights of clients without one. */
+function remedyForOpenNode(
+  folder: string | undefined,
+  { url, tokenFile, new: isNew }: WebOptions,
+): string | undefined {
+  if (url !== undefined) {
+    const { username, searchParams } = new URL(addressOf('--url', url))
+    const hasLogin = tokenFile !== undefined || username !== '' || searchParams.has('token')
+    return hasLogin ? undefined : 'Let it require a token, and name one with --token-file'
+  }
+  const place = folder ?? (isNew === true ? FOLDER_DEFAULT : '.')
+  const member = organisationOf(place)
+  const file = member === undefined ? join(place, 'config.ini') : filesOf(member).config
+  if (!existsSync(file)) return 'Create the organisation without users first'
+  if (readNodeFolder(file).config.rpc.access !== undefined) return undefined
+  return member === undefined
+    ? `Set anonymous_methods=none in [rpc] of ${file}, and restart the node`
+    : `Run "bcos-ts close-ports ${member}", and restart the node`
 }
 
 /** Two consoles with one data folder would overwrite each other's webhooks, and send each message twice. */

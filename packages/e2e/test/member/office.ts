@@ -62,7 +62,7 @@ export class Office {
     this.#cookies.clear()
     return startServer(
       join(disk, 'web'),
-      `web ${folder} --users ${this.usersFile} -p ${webPort} ${flags}`,
+      `web ${folder} --users ${this.usersFile} --open-node -p ${webPort} ${flags}`,
     )
   }
 
