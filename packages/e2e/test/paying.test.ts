@@ -13,6 +13,7 @@ import {
   createViewingKey,
   HIDDEN_ASSET_ADDRESS,
   type HiddenAssetContract,
+  HiddenWallet,
   issueHiddenAsset,
   publicViewingKey,
   replaceHiddenAuditor,
@@ -130,6 +131,10 @@ it('every interface stops until its payer accepts an auditor to which the old on
   const other = to0x(publicViewingKey(createViewingKey()))
   expect(await byConsole(`acceptHiddenAuditor cny ${other};`, 1)).toContain(`and not ${other}`)
   expect(await byBrowser()).toEqual({ notice, isStopped: true })
+  const account = await keys.account('main', suite)
+  const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
+  const wallet = new HiddenWallet({ contract, asset, viewingKey: await keys.firstViewingKey() })
+  await expect(wallet.pay(receiver, 1n)).rejects.toThrow(`${key}, to which the auditor`)
   await expectBalance(shop, asset, '3')
 
   expect(await byCommand(key)).toContain(notice)
@@ -138,5 +143,20 @@ it('every interface stops until its payer accepts an auditor to which the old on
   await byConsole(`acceptHiddenAuditor cny ${key};`)
   const { terms } = await write(bank, 'pay', { to: 'shop', amount: '1', asset })
   expect(terms).toMatchObject({ auditor: key, notice })
-  await expectBalance(shop, asset, '8')
+  wallet.acceptAuditor(publicViewingKey(next))
+  await wallet.pay(receiver, 1n)
+  await expectBalance(shop, asset, '9')
+})
+
+it('the console spends from the account transfers only with --spend-reserved', async () => {
+  await write(bank, 'openAccount', { name: 'transfers' })
+  const account = ['--account', `${folder}/keys/service/transfers.pem`]
+  const words = ['console', '--url', members.nodeUrl, '--state', join(folder, 'state'), ...account]
+  const send = (exitCode: number, ...more: string[]) =>
+    printed(
+      (terminal) => main([...words, ...more, '-c', 'createHiddenAsset own'], terminal),
+      exitCode,
+    )
+  expect(await send(2)).toMatch(/holds the money of open transfers.*--spend-reserved/)
+  await send(0, '--spend-reserved')
 })

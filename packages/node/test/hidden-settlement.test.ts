@@ -70,8 +70,15 @@ let world: HiddenChain
 let [odd, rowSale, vault] = ['', '', '']
 let sold: Receipt
 
+/** The auditor of `asset` that its owners have accepted, after a vote has replaced the first one. */
+let accepted: Uint8Array | undefined
 const wallet = (owner: KeyPair, name = asset, viewingKey = keys.get(owner)!) =>
-  new HiddenWallet({ contract: world.client(owner), asset: name, viewingKey })
+  new HiddenWallet({
+    contract: world.client(owner),
+    asset: name,
+    viewingKey,
+    auditor: name === asset ? accepted : undefined,
+  })
 const send = (by: KeyPair, to: string, signature: string, ...values: readonly AbiValue[]) =>
   world.send(by, to, callOf(signature, ...values))
 const hook = (to: string, data: Uint8Array = new Uint8Array()) =>
@@ -462,6 +469,7 @@ describe('a viewing key', () => {
     await expect(replaceHiddenAuditor(creator, asset, change)).rejects.toThrow('two of three')
     await allowHiddenAuditor(creator, asset, publicViewingKey(third))
     await replaceHiddenAuditor(creator, asset, change)
+    accepted = publicViewingKey(third)
     const recovering = wallet(BOB, asset, next)
     await recovering.requestRecovery()
     await expect(answerFor(bob, next, third)).rejects.toThrow('a lost key of the auditor')

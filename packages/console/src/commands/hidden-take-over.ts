@@ -2,7 +2,7 @@
  * The command with which a successor gets the hidden money of a retired account.
  * @module
  */
-import { equalBytes } from '@bcos-ts/common'
+import { equalBytes, fromHex } from '@bcos-ts/common'
 import { publicViewingKey } from '@bcos-ts/privacy'
 import { takeOverHidden } from '@bcos-ts/privacy/internal'
 import { accountOfSuccessor } from '@bcos-ts/sdk'
@@ -17,7 +17,7 @@ import { assertSuccessor } from './successors.ts'
 async function takeOver(session: Session, args: Arguments): Promise<Output> {
   const [asset, retired] = [args.get('asset'), args.get('account')]
   await assertSuccessor(session, retired)
-  await acceptedAuditor(session, asset)
+  const auditor = await acceptedAuditor(session, asset)
   const signer = await session.signer()
   const [own, inherited] = [
     await contract(session, signer),
@@ -32,7 +32,11 @@ async function takeOver(session: Session, args: Arguments): Promise<Output> {
     )
   const { moved, locked } = await takeOverHidden(
     asset,
-    { contract: inherited, viewingKey: oldKey },
+    {
+      contract: inherited,
+      viewingKey: oldKey,
+      auditor: auditor === undefined ? undefined : fromHex(auditor),
+    },
     { contract: own, viewingKey: newKey },
   )
   const rest = `${locked} in open offers; repeat the command when they have expired`

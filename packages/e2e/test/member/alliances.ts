@@ -60,12 +60,13 @@ export async function admit(
   machine: Machine,
   { name, invitation }: { readonly name: string; readonly invitation: string },
   approvers: readonly Machine[],
-): Promise<void> {
+): Promise<string> {
   const joining = machine.begin(
     `alliance join ${invitation} ${machine.place} ${backupsOf(machine)}`,
   )
   if (!(await approveJoin(joining, name, approvers)) || !(await machine.finish(joining)).isDone)
     throw new Violation('access', 'an invited member cannot join', joining.text)
+  return joining.text
 }
 
 /** Only these members ever need their backups. */

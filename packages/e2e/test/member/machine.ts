@@ -98,6 +98,14 @@ export class Machine {
     return this.must(line, tries - 1)
   }
 
+  /** Runs a command that moves money to a new key. If it has left money under a new auditor, accepts that one and repeats it. */
+  async rescue(line: string, earlierOutput?: string): Promise<string> {
+    const said = earlierOutput ?? (await this.must(line))
+    const consents = new Set(said.match(/asset accept-auditor \S+ 0x\w+ -g \d+/g))
+    for (const consent of consents) await this.must(consent)
+    return consents.size === 0 ? said : this.must(line)
+  }
+
   async json<T>(line: string): Promise<T> {
     return jsonIn(await this.must(`${line} --json`))
   }

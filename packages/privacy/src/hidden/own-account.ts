@@ -18,7 +18,7 @@ import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidde
 import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
 import { readOffer } from '../settlement/read-offers.ts'
 import { findSettlementAccount } from '../settlement/settlement-account.ts'
-import { assertLinked } from '../settlement/supervision.ts'
+import { assertAlwaysLinked, assertLinked } from '../settlement/supervision.ts'
 import { balanceAfter, opens, readBalance, readCredit } from './amounts.ts'
 import { readAmount } from './audit.ts'
 import {
@@ -49,7 +49,7 @@ export interface HiddenWalletInit<TResult = unknown> {
   readonly viewingKey: Uint8Array
   /**
    * The public key of the auditor that you trust. The wallet then reveals no amount to another one, unless this key has agreed
-   * to it. It throws `PRIVACY_REFUSED` instead, and can still withdraw. By default it uses the auditor that the asset has.
+   * to it. It throws `PRIVACY_REFUSED` instead, and can still withdraw. By default it trusts the first auditor of the asset.
    */
   readonly auditor?: Uint8Array | undefined
   /** Makes all proofs of the wallet, on the calling thread. Without it, Node.js proves many payments on worker threads. */
@@ -95,8 +95,11 @@ export class OwnAccount<TResult = unknown> {
   /** The present key of the auditor, if this wallet may reveal amounts to it. */
   async auditor(): Promise<Uint8Array> {
     const present = await readAuditor(this.contract, this.asset)
-    const trusted = this.trustedAuditor ?? present
-    if (!equalBytes(trusted, present))
+    const trusted = this.trustedAuditor
+    if (trusted === undefined) {
+      await assertAlwaysLinked(this.contract, this.asset, present)
+      this.trustedAuditor ??= present
+    } else if (!equalBytes(trusted, present))
       await assertLinked(this.contract, this.asset, { trusted, present })
     return present
   }

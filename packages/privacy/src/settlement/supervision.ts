@@ -94,7 +94,21 @@ export async function assertLinked(
     if (equalBytes(oldKey, trusted)) return
     key = oldKey
   }
-  refuse(
+  refuseAuditor(asset, present)
+}
+
+/** Throws `PRIVACY_REFUSED` if the auditor of the asset was ever replaced without the agreement of its old key. */
+export async function assertAlwaysLinked(
+  contract: HiddenAssetReader,
+  asset: string,
+  present: Uint8Array,
+): Promise<void> {
+  const changes = await readKeyChanges(contract, { asset, owner: ZERO_ADDRESS })
+  if (changes?.some(({ link }) => link.length === 0) === true) refuseAuditor(asset, present)
+}
+
+function refuseAuditor(asset: string, present: Uint8Array): never {
+  return refuse(
     `the auditor of ${asset} is ${to0x(present)}, to which the auditor of this wallet has not agreed; check that key and pass it to acceptAuditor, or withdraw`,
   )
 }

@@ -7,7 +7,7 @@ import type { HiddenWalletInit } from '../hidden/own-account.ts'
 import { HiddenWallet } from '../hidden/wallet.ts'
 import { releaseHiddenOffer } from './offers.ts'
 
-type Side<TResult> = Pick<HiddenWalletInit<TResult>, 'contract' | 'viewingKey'>
+type Side<TResult> = Pick<HiddenWalletInit<TResult>, 'contract' | 'viewingKey' | 'auditor'>
 
 /** The contract of `retired` sends in its name. It can be repeated. `locked` stays behind in open offers. */
 export async function takeOverHidden<TResult>(

@@ -61,7 +61,7 @@ export async function auditorOf({ group, names }: Scope, money: Money): Promise<
 
 /** Throws `SERVICE_REFUSED` if a payment would show its amount to an auditor that the member has not accepted. */
 export function assertAuditorIsAccepted(
-  { group }: Scope,
+  { group }: Pick<Scope, 'group'>,
   { asset, auditor, notice }: Pick<Terms, 'asset' | 'auditor' | 'notice'>,
 ): void {
   if (notice === undefined || group.keys.acceptedAuditors.has(notice)) return

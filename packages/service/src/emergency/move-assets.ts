@@ -3,14 +3,15 @@
  * granted.
  * @module
  */
-import { isBcosError, messageOf, until } from '@bcos-ts/common/internal'
-import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals } from '@bcos-ts/privacy'
-import { takeOverHidden } from '@bcos-ts/privacy/internal'
+import { fromHex, isBcosError, messageOf, until } from '@bcos-ts/common/internal'
+import { HIDDEN_ASSET_ADDRESS, hiddenAssetDecimals, HiddenWallet } from '@bcos-ts/privacy'
+import { checkAuditor, takeOverHidden } from '@bcos-ts/privacy/internal'
 import { acceptOwner, accountOfSuccessor, type SigningAccount, tokenDetails } from '@bcos-ts/sdk'
 import { endAllowances, type Move, takeOverTokens } from '@bcos-ts/sdk/internal'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { hiddenAssetsOf } from '../business/asset-claims.ts'
 import type { Group } from '../business/group.ts'
+import { assertAuditorIsAccepted } from '../business/money.ts'
 import { isAddress } from '../business/parties.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
 import { successionOf } from '../business/successors.ts'
@@ -132,6 +133,11 @@ async function textOf(group: Group, { token, tokenId, amount, spender }: Move): 
   return moneyText(amountText(amount, await tokenDetails(group.client, token)), name)
 }
 
+async function holdsMoney(wallet: HiddenWallet): Promise<boolean> {
+  const { available, pending, locked = 0n } = await wallet.balance()
+  return available + pending + locked > 0n
+}
+
 async function moveHidden(
   emergency: Emergency,
   group: Group,
@@ -148,9 +154,15 @@ async function moveHidden(
     try {
       const oldKey = await viewingKeyOfRetired(emergency, group, asset, inherited)
       if (oldKey === undefined) continue
+      const old = side(inherited, oldKey)
+      // The move is a payment, and shows the whole balance to the auditor. The money is safe meanwhile, because a
+      // retired key cannot spend it.
+      const { auditor, notice } = await checkAuditor(group.hidden, asset)
+      if (notice !== undefined && (await holdsMoney(new HiddenWallet({ ...old, asset }))))
+        assertAuditorIsAccepted({ group }, { asset: `hidden:${asset}`, auditor, notice })
       const { moved, locked } = await takeOverHidden(
         asset,
-        side(inherited, oldKey),
+        { ...old, auditor: auditor === undefined ? undefined : fromHex(auditor) },
         side(successor, await group.open(asset, successor)),
       )
       const decimals = await hiddenAssetDecimals(group.hidden, asset)

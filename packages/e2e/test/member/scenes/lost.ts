@@ -167,7 +167,14 @@ export const GUIDE = {
     expect(await errorOf(home, 'pay rival 25 cny')).toContain(`--accept-auditor ${key}`)
     await new Typed(heading, 3).at(home)
     owned.cny -= 25
-    await home.must('account replace main')
+    const stopped = await home.run('account replace main')
+    expect([stopped.code, stopped.text]).toEqual([
+      3,
+      expect.stringContaining(`asset accept-auditor hidden:gold ${key}`),
+    ])
+    await home.must(`asset accept-auditor hidden:gold ${key}`)
+    const [retired] = /(?<=gold of )0x\w{40}/.exec(stopped.text) ?? []
+    expect(await outputOf(home, `account replace ${retired}`)).toContain('have moved')
     await expectBusiness(`--accept-auditor ${key}`)
     await expectStatement(home, '', owned.cny)
     await expectStatement(authority, `--account ${await mainAddressOf(home)}`, owned.cny)
@@ -188,14 +195,13 @@ export const GUIDE = {
     const move = new Typed(heading, 2)
     expect(await errorOf(home, move.lines[0]!)).toContain('home.answer is no file of')
     bring(join(authority.disk, 'home.answer'), home, 'home.answer')
-    await move.at(home)
+    await home.rescue(move.lines[0]!)
     await move.at(home)
     // The regulator has lost a key in the scene before, so its statement begins with the last account.
     const listed = await new Typed(heading, 3).at(authority, { more: `--account ${address}` })
     expect(listed).toContain(`-${payments}.00`)
     await new Typed(heading, 4).at(home)
-    const [key] = /0x\w{66}/.exec(await errorOf(home, 'pay rival 1 cny')) ?? []
-    await expectBusiness(`--accept-auditor ${key}`)
+    await expectBusiness()
   },
 
   async typeSecondSite(): Promise<void> {

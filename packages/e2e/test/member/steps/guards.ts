@@ -270,7 +270,7 @@ export const GUARDS: Moves = {
       await office.open()
       handOutSecrets(world)
       await given.abuse()
-      await spare.must(`recover ${home.recoveryFile} --take-over ${PASSPHRASE}`)
+      await spare.rescue(`recover ${home.recoveryFile} --take-over ${PASSPHRASE}`)
       handOutSecrets(world)
       await resetRule(world)
     },

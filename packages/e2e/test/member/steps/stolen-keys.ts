@@ -76,7 +76,7 @@ async function abuseRootKey(world: World): Promise<void> {
 
 async function startAnew(world: World): Promise<void> {
   const { home, model, office } = world
-  await recoverHiddenMoney(world, await home.must('account replace --all'))
+  await recoverHiddenMoney(world, await home.rescue('account replace --all'))
   await home.must('operations start-anew')
   await office.addUsers()
   model.rule = undefined
@@ -106,7 +106,7 @@ export const STOLEN_KEYS: Moves = {
       if (world.model.money.length === 0) skip()
       await copyKey(world, party)
       const old = await addressOf(world, party)
-      await world.home.must(`account replace ${party.split('/')[1] ?? 'main'}`)
+      await world.home.rescue(`account replace ${party.split('/')[1] ?? 'main'}`)
       if (!(await within(6, async () => (await addressOf(world, party)) !== old)))
         world.report('truth', 'the list of parties shows a retired account', party)
     },
@@ -133,7 +133,9 @@ export const STOLEN_KEYS: Moves = {
         ? `${invitation} --former-recovery-file ${home.recoveryFile}`
         : invitation
       const approvers = [...world.otherBanks, ...(hasFile ? [] : [world.machine('authority')])]
-      await admit(spare, { name: 'home', invitation: line }, approvers)
+      const said = await admit(spare, { name: 'home', invitation: line }, approvers)
+      if (hasFile)
+        await spare.rescue(`recover ${home.recoveryFile} --take-over ${PASSPHRASE}`, said)
       office.machine = spare
       if (!hasFile) await startAnew(world)
       await office.open()

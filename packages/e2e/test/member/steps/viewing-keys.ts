@@ -88,7 +88,7 @@ export const VIEWING_KEYS: Moves = {
         })
       const replacing = rival.begin('account replace main')
       while (!replacing.hasEnded) await pay()
-      await rival.finish(replacing)
+      await rival.rescue('account replace main', (await rival.finish(replacing)).text)
       await pay()
     },
   }),
@@ -106,7 +106,7 @@ export const VIEWING_KEYS: Moves = {
       const [{ home, model }, authority] = [world, world.machine('authority')]
       await holdHiddenMoney(world, issuer)
       if (isIssuerReplaced)
-        await (issuer === 'home' ? home : world.rival).must('account replace main')
+        await (issuer === 'home' ? home : world.rival).rescue('account replace main')
       const keyFile = join(authority.folder, 'keys/viewing.pem')
       rmSync(keyFile)
       const said = await inConsole(authority, `newViewingKey ${keyFile}`)
