@@ -3,9 +3,8 @@ import { dirname, join, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
-import { readNodeFiles, readNodeFolder } from '@bcos-ts/node/internal'
+import { readNodeFiles } from '@bcos-ts/node'
 import {
-  type ConsoleSettings,
   dropConsole,
   keepConsole,
   managedConsoleOf,
@@ -20,7 +19,7 @@ import {
   urlOfNode,
 } from '@bcos-ts/provision/internal/organisation'
 import { STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/internal/process-options'
-import { isAddressRange, isLoopback } from '@bcos-ts/secure-link/internal'
+import { isAddressRange } from '@bcos-ts/secure-link/internal'
 import {
   localTokenOf,
   memberPath,
@@ -34,7 +33,6 @@ import {
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import {
   addWebToken,
-  hasWebUsers,
   listWebUsers,
   removeWebToken,
   removeWebUser,
@@ -54,16 +52,13 @@ import type { CommandContext } from './context.ts'
 import { append, CA_FILE, ENCODING, helpList, portOf, TOKEN_FILE } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
 import { printLogger } from './print-logger.ts'
+import { addressOf, assertHasUsers, assertLoginsHold, type LoginOptions } from './web-logins.ts'
 
 /** The console and its service have little live data, so frequent collections are cheap. */
 const HEAP_GROWTH = '--heap-growing-percent=40'
 
-interface WebOptions extends ConsoleSettings {
-  readonly url?: string
-  readonly new?: boolean
+interface WebOptions extends LoginOptions {
   readonly keep?: boolean
-  readonly openNode?: boolean
-  readonly plainHttp?: boolean
   /** The file of settings, with which `web/start.sh` starts a kept console. */
   readonly kept?: string
   readonly addUser?: string
@@ -271,52 +266,6 @@ async function serve(
   release?.()
 }
 
-async function assertHasUsers(file: string | undefined): Promise<void> {
-  if (file !== undefined && !(await hasWebUsers(file)))
-    throw new UsageError('--users', `${file} has no users; add one with --add-user`)
-}
-
-/**
- * Throws `CLI_USAGE` if others could read the logins of the console, or its users could go around their roles. A kept
- * console is checked only by `--keep`, because nobody watches its later starts, on which back ends rely.
- */
-function assertLoginsHold(folder: string | undefined, options: WebOptions): void {
-  const { host, trustedProxy = [], plainHttp, users, oidc, openNode } = options
-  const isLocal = host === 'localhost' || isLoopback(host)
-  if (!isLocal && trustedProxy.length === 0 && plainHttp !== true)
-    throw new UsageError(
-      '--host',
-      'everybody on the network could read passwords and tokens. Put a web server with HTTPS in front, and name it with --trusted-proxy. Otherwise add --plain-http',
-    )
-  if ((users ?? oidc) === undefined || openNode === true) return
-  const remedy = remedyForOpenNode(folder, options)
-  if (remedy !== undefined)
-    throw new UsageError(
-      users === undefined ? '--oidc' : '--users',
-      `the node serves clients without a login, so users could go around their roles at its JSON-RPC port. ${remedy}. If no user can reach that port, add --open-node`,
-    )
-}
-
-/** Returns how to make the node ask for a login, or `undefined` if its operator has set the rights of clients without one. */
-function remedyForOpenNode(
-  folder: string | undefined,
-  { url, tokenFile, new: isNew }: WebOptions,
-): string | undefined {
-  if (url !== undefined) {
-    const { username, searchParams } = new URL(addressOf('--url', url))
-    const hasLogin = tokenFile !== undefined || username !== '' || searchParams.has('token')
-    return hasLogin ? undefined : 'Let it require a token, and name one with --token-file'
-  }
-  const place = folder ?? (isNew === true ? FOLDER_DEFAULT : '.')
-  const member = organisationOf(place)
-  const file = member === undefined ? join(place, 'config.ini') : filesOf(member).config
-  if (!existsSync(file)) return 'Create the organisation without users first'
-  if (readNodeFolder(file).config.rpc.access !== undefined) return undefined
-  return member === undefined
-    ? `Set anonymous_methods=none in [rpc] of ${file}, and restart the node`
-    : `Run "bcos-ts close-ports ${member}", and restart the node`
-}
-
 /** Two consoles with one data folder would overwrite each other's webhooks, and send each message twice. */
 async function assertNotKept(folder: string, dataFolder: string): Promise<void> {
   const member = organisationOf(folder)
@@ -425,11 +374,6 @@ function targetOf(
     return { title: shownUrl(url), nodeUrl: addressOf('--url', url) }
   }
   return isNew ? newOrganisation(folder ?? FOLDER_DEFAULT, clock) : nodeIn(folder ?? '.', clock)
-}
-
-function addressOf(option: string, url: string): string {
-  if (/^https?:\/\//.test(url) && URL.canParse(url)) return url
-  throw new UsageError(option, `${shownUrl(url)} is not an address such as http://127.0.0.1:8545`)
 }
 
 function proxyOf(text: string): string {
