@@ -515,7 +515,8 @@ export class Settlement {
   }
 
   #walletOn(contract: HiddenAssetContract, by: Owner, viewingKey = this.#keys[by]): HiddenWallet {
-    return new HiddenWallet({ contract, asset: 'backed', viewingKey, proofs })
+    const auditor = publicViewingKey(this.#keys.auditor)
+    return new HiddenWallet({ contract, asset: 'backed', viewingKey, auditor, proofs })
   }
 
   #bonds(sender: Sender, effects: Effects = {}): HiddenWallet {
