@@ -5,7 +5,6 @@ import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import {
-  type ConsoleSettings,
   dropConsole,
   keepConsole,
   managedConsoleOf,
@@ -34,7 +33,6 @@ import {
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import {
   addWebToken,
-  hasWebUsers,
   listWebUsers,
   removeWebToken,
   removeWebUser,
@@ -54,13 +52,12 @@ import type { CommandContext } from './context.ts'
 import { append, CA_FILE, ENCODING, helpList, portOf, TOKEN_FILE } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
 import { printLogger } from './print-logger.ts'
+import { addressOf, assertHasUsers, assertLoginsHold, type LoginOptions } from './web-logins.ts'
 
 /** The console and its service have little live data, so frequent collections are cheap. */
 const HEAP_GROWTH = '--heap-growing-percent=40'
 
-interface WebOptions extends ConsoleSettings {
-  readonly url?: string
-  readonly new?: boolean
+interface WebOptions extends LoginOptions {
   readonly keep?: boolean
   /** The file of settings, with which `web/start.sh` starts a kept console. */
   readonly kept?: string
@@ -113,6 +110,14 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     .option(
       '--oidc <file>',
       "JSON file that describes the company's OpenID Connect provider, for logins",
+    )
+    .option(
+      '--open-node',
+      'start with users although the node serves clients without a login, whom no role limits',
+    )
+    .option(
+      '--plain-http',
+      'listen on a network without a web server in front, so that logins cross it unencrypted',
     )
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
@@ -192,9 +197,11 @@ async function changeKept(
     return terminal.print('The web console no longer runs with the organisation.')
   }
   portOf('--port', options.port)
-  keepRelease(folder, (text) => terminal.print(text))
   const earlier = managedConsoleOf(folder)
-  await keepConsole(folder, { ...options, ...earlier, ...given })
+  const settings = { ...options, ...earlier, ...given }
+  assertLoginsHold(folder, settings)
+  keepRelease(folder, (text) => terminal.print(text))
+  await keepConsole(folder, settings)
   if (earlier !== undefined)
     terminal.print(
       'Earlier options stay unless you have changed them. To remove one, use --no-keep first.',
@@ -217,6 +224,8 @@ async function runWeb(
     )
   if ((options.addUser ?? options.removeUser ?? options.role) !== undefined)
     return changeUser(terminal, options)
+  await assertHasUsers(options.users)
+  assertLoginsHold(folder, options)
   return serve({ terminal, clock }, folder, options)
 }
 
@@ -226,9 +235,7 @@ async function serve(
   options: WebOptions,
 ): Promise<void> {
   const { users } = options
-  if (users !== undefined && !(await hasWebUsers(users))) {
-    throw new UsageError('--users', `${users} has no users; add one with --add-user`)
-  }
+  await assertHasUsers(users)
   setFlagsFromString(`${HEAP_GROWTH} ${STAY_YOUNG} ${YOUNG_ALONE}`)
   const others = options.otherUrl.map((url) => addressOf('--other-url', url))
   const { title, release, ...target } = targetOf(folder, options, clock)
@@ -367,11 +374,6 @@ function targetOf(
     return { title: shownUrl(url), nodeUrl: addressOf('--url', url) }
   }
   return isNew ? newOrganisation(folder ?? FOLDER_DEFAULT, clock) : nodeIn(folder ?? '.', clock)
-}
-
-function addressOf(option: string, url: string): string {
-  if (/^https?:\/\//.test(url) && URL.canParse(url)) return url
-  throw new UsageError(option, `${shownUrl(url)} is not an address such as http://127.0.0.1:8545`)
 }
 
 function proxyOf(text: string): string {

@@ -171,7 +171,9 @@ export const BANKS = {
     })
     expect(await consoleError(rival, `takeOverAssets ${old.address0x}`)).toContain(fresh.address)
 
-    await consoleOutput(bank, `loadAccount ${fresh.address0x}; takeOverAssets ${old.address0x}`)
+    const takeOver = `loadAccount ${fresh.address0x}; takeOverAssets ${old.address0x}`
+    expect(await consoleError(bank, takeOver)).toContain('you have not agreed')
+    await consoleOutput(bank, `${takeOver} ${token.address0x}`)
     expect(await token.call('balanceOf', fresh.address)).toEqual([1000n])
     await expectMoves(old, fresh)
     // The role of a minter follows too.
