@@ -49,11 +49,11 @@ const GUIDE = {
   },
   SDK_INCONCLUSIVE_EVIDENCE: {
     cause:
-      'The trusted sealers have signed the block. But no later block confirms it, or a refused CREATE may have undone the writes that its events report.',
+      'The trusted sealers have signed the block. But the transaction has failed, no later block confirms it, or a refused CREATE may have undone the writes that its events report.',
     evidence:
-      'Thrown by `verifyEvidence`; `details.doubt` is `notFinal` or `undone`. `bcos-ts evidence verify` prints NOT FINAL or MAY BE UNDONE and ends with status 3.',
+      'Thrown by `verifyEvidence`; `details.doubt` is `failed`, `notFinal` or `undone`. `bcos-ts evidence verify` prints PROVEN FAILURE and ends with status 4, or NOT FINAL or MAY BE UNDONE and ends with status 3.',
     remedy:
-      'If it is not final, export it again when the group has a later block, or verify it with the hash of its own block. If it is undone, do not believe its events: ask a member that you trust for the state of the contract.',
+      'If it has failed, credit nothing. If it is not final, export it again when the group has a later block, or verify it with the hash of its own block. If it is undone, do not believe its events: ask a member that you trust for the state of the contract.',
   },
   SDK_NO_EVIDENCE: {
     cause:

@@ -141,7 +141,7 @@ export class UntrustedEvidenceError extends SdkError<
 }
 
 /** Why evidence of the trusted group is no proof: no later block confirms it, or its events may belong to undone writes. */
-export type EvidenceDoubt = 'notFinal' | 'undone'
+export type EvidenceDoubt = 'notFinal' | 'undone' | 'failed'
 
 /** The trusted sealers have signed the block of the evidence, but that does not show that the transaction took effect. */
 export class InconclusiveEvidenceError extends SdkError<

@@ -17,6 +17,7 @@ import {
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { expect, it } from 'vitest'
 import { inspectEvidence } from '../src/evidence/verify.ts'
+import { verifyInclusion } from '../src/evidence/verify.ts'
 import {
   Client,
   Consensus,
@@ -83,9 +84,10 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
   })
   urls.set(client.transport, `http://127.0.0.1:${servers[0]?.port}`)
   const account = generateAccount(suite)
+  let users = 0
   const send = async (via = client): Promise<string> =>
-    (await new DagTransfer({ client: via, account }).userAdd('a\n\u001b[2J', 5)).receipt
-      .transactionHash
+    (await new DagTransfer({ client: via, account }).userAdd(`a\n\u001b[2J${users++ || ''}`, 5))
+      .receipt.transactionHash
   const block = async (number: number) => ({ blockHash: await client.getBlockHashByNumber(number) })
   /** The first node has neither an index nor notes in memory afterwards, as after a restore. */
   const loseIndex = async (): Promise<void> => {
@@ -407,7 +409,7 @@ it('shows no payment for a value that has not moved, a failure, or a refusal', a
   const { client, account, send, block } = await start(1)
   const linesOf = async (hash: string) =>
     Object.fromEntries(
-      describeEvidence(verifyEvidence(await createEvidence(client, hash), await block(0))),
+      describeEvidence(verifyInclusion(await createEvidence(client, hash), await block(0))),
     )
   const withValue = {
     ...account,
@@ -421,12 +423,18 @@ it('shows no payment for a value that has not moved, a failure, or a refusal', a
     value: expect.stringMatching(/^0;/),
     result: expect.stringMatching(/^failed.*paid nothing/),
   })
-  const hash = (await new SystemConfig({ client, account }).setValueByKey('unknown', '1')).receipt
-    .transactionHash
+  const hash = await new SystemConfig({ client, account }).setValueByKey('unknown', '1').then(
+    () => expect.unreachable(),
+    async () => (await client.getBlockByNumber(await client.getBlockNumber())).transactions[0]!,
+  )
   expect(await linesOf(hash)).toMatchObject({
     result: expect.stringMatching(/^refused/),
     '  NOT DONE': 'the sender has only asked for this',
   })
+  for (const one of [failed.transactionHash, hash]) {
+    const [evidence, genesis] = [await createEvidence(client, one), await block(0)]
+    expect(() => verifyEvidence(evidence, genesis)).toThrow(doubt('failed'))
+  }
   expect((await linesOf(await send()))['value']).toBe('0')
 })
 

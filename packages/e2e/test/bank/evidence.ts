@@ -115,7 +115,7 @@ function verdictOf(evidence: Evidence, anchor: EvidenceAnchor): EvidenceSummary 
     return verifyEvidence(JSON.stringify(evidence), anchor).summary
   } catch (error) {
     if (!isBcosError(error)) throw error
-    return error.message
+    return error.details['doubt'] === 'failed' ? evidence.summary : error.message
   }
 }
 

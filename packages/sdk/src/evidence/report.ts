@@ -12,10 +12,10 @@ import {
   type EvidenceContents,
   inspectEvidence,
   type ProvenEvidence,
-  verifyEvidence,
+  verifyInclusion,
 } from './verify.ts'
 
-const DOUBTS = { notFinal: 'NOT FINAL', undone: 'MAY BE UNDONE' } as const
+const DOUBTS = { notFinal: 'NOT FINAL', undone: 'MAY BE UNDONE', failed: 'PROVEN FAILURE' } as const
 const NOTES = '\n* Not proven: names and ABIs are what the maker of the file says.'
 const NO_ANCHOR =
   '\nNOT PROVEN: anybody can make such a file with own sealers. Ask a member that you trust for the hash of one of\nthese blocks (--genesis, --block), for the genesis file, or for the sealers (--sealers):'
@@ -38,11 +38,11 @@ export function verifyReport(
     return { verdict: 'noAnchor', lines: [...claims, NO_ANCHOR, ...numbers] }
   }
   try {
-    const proven = verifyEvidence(text, anchor)
+    const proven = verifyInclusion(text, anchor)
     const isSuccess = proven.summary.outcome === 'success'
     const title = isSuccess
       ? 'PROVEN\n'
-      : 'PROVEN FAILURE: the transaction is in a block, but was not carried out\n'
+      : `${DOUBTS.failed}: the transaction is in a block, but was not carried out\n`
     const lines = [title, ...factLines(proven), ...trustLines(proven, sealersName), NOTES]
     return { verdict: isSuccess ? 'proven' : 'provenFailure', lines }
   } catch (error) {
@@ -58,7 +58,7 @@ export function usableAnchors(evidence: Evidence): EvidenceContents['anchors'] {
     try {
       return (
         number >= evidence.summary.blockNumber ||
-        verifyEvidence(evidence, { blockHash: hash }).isFinal
+        verifyInclusion(evidence, { blockHash: hash }).isFinal
       )
     } catch (error) {
       if (!isBcosError(error)) throw error

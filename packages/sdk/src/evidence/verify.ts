@@ -121,11 +121,21 @@ export function inspectEvidence(evidence: unknown): EvidenceContents {
 }
 
 /**
- * Verifies evidence or its JSON text. It returns only for a transaction that is final, in the group of the anchor, and not
- * known to be undone. That can be a failed one: read `summary.outcome`. Throws `SDK_INVALID_EVIDENCE` for changed evidence,
+ * Verifies evidence or its JSON text. It returns only for a transaction that is final, in the group of the anchor, successful,
+ * and not known to be undone. Throws `SDK_INVALID_EVIDENCE` for changed evidence,
  * `SDK_UNTRUSTED_EVIDENCE` when nothing leads from the anchor to its block, and `SDK_INCONCLUSIVE_EVIDENCE`.
  */
 export function verifyEvidence(evidence: unknown, anchor: EvidenceAnchor): ProvenEvidence {
+  const proven = verifyInclusion(evidence, anchor)
+  if (proven.summary.outcome === 'success') return proven
+  throw new InconclusiveEvidenceError(
+    'failed',
+    'the transaction is in a block, but was not carried out',
+  )
+}
+
+/** As {@link verifyEvidence}, but it also returns for a transaction that has failed or was refused. */
+export function verifyInclusion(evidence: unknown, anchor: EvidenceAnchor): ProvenEvidence {
   const all = checked(evidence)
   const { contents, genesis } = all
   const { summary } = contents
