@@ -27,6 +27,11 @@ it('connects two chains, writes the settings, and explains messages', async () =
   expect(connected.out).toMatch(/bank: light client 0x\w{40} trusts block \d+ of shop, 0x\w{64}/)
   // As some editors save it.
   writeFileSync(file, `\uFEFF${readFileSync(file, 'utf8')}`)
+  const unlimited = await bcosTs(['relay', 'token', 'shop', 'points', '--accept', '9'])
+  expect(unlimited).toMatchObject({
+    exitCode: 2,
+    err: expect.stringContaining('--daily-limit none'),
+  })
   const why = await bcosTs(['relay', 'why', 'bank/0/0', '--file', file])
   expect(why).toMatchObject({ exitCode: 0, out: expect.stringContaining('It was not sent') })
 

@@ -30,8 +30,8 @@ export interface TokenTerms {
   readonly name: string
   readonly supply: bigint
   readonly isIssuer: boolean
-  /** The most units that may arrive from the partner in one day. */
-  readonly dailyLimit?: bigint | undefined
+  /** The most units that may arrive from the partner in one day. Without it, the present limit stays. */
+  readonly dailyLimit?: bigint | 'none' | undefined
 }
 
 export interface Balance {
@@ -113,8 +113,9 @@ async function setLimit(
   address: string,
   { dailyLimit }: TokenTerms,
 ): Promise<void> {
-  if (dailyLimit !== undefined)
-    await (await tokenAt(here, address)).send('setLimit', dailyLimit, DAY_MS)
+  if (dailyLimit === undefined) return
+  const limit = dailyLimit === 'none' ? [0n, 0] : [dailyLimit, DAY_MS]
+  await (await tokenAt(here, address)).send('setLimit', ...limit)
 }
 
 async function connectContracts(

@@ -94,7 +94,7 @@ export function addPartnerCommands(context: RelayContext): void {
     .option('--accept <supply>', 'the partner issues so many units')
     .option(
       '--daily-limit <units>',
-      'the most that arrives from the partner in a day; more returns',
+      'the most that arrives from the partner in a day, or none (needed); more returns',
     )
     .action(
       action((name: string, token: string, flags: TokenFlags) =>
@@ -227,11 +227,16 @@ async function share(
   const supply = issue ?? accept
   if (supply === undefined)
     throw new UsageError(token, 'add either --issue SUPPLY or --accept SUPPLY')
+  if (dailyLimit === undefined)
+    throw new UsageError(
+      token,
+      `add --daily-limit UNITS, or --daily-limit none to accept any amount, even one that ${name} has made up`,
+    )
   const terms = {
     name: token,
     supply: unitsOf('the supply', supply),
     isIssuer: issue !== undefined,
-    dailyLimit: dailyLimit === undefined ? undefined : unitsOf('--daily-limit', dailyLimit),
+    dailyLimit: dailyLimit === 'none' ? ('none' as const) : unitsOf('--daily-limit', dailyLimit),
   }
   const waiting = waitOptionsOf(context, flags)
   if (!(await withPartner(name, flags, (partner) => shareToken(partner, terms, waiting))))
