@@ -220,6 +220,8 @@ export class Service {
     const context = await this.#contextOf(number)
     if (this.#inherited.isUnchecked && (isKind(name) || NEEDS_INHERITED_STATE.has(name)))
       await this.#inherited.check(context.group)
+    if (Object.keys(this.#settings.content.approvalRules).length > 0)
+      await context.operations.findLinkedGroups()
     const isRuleChange = isAboutRule(context, call)
     // Refuse writes while the access policy (users and approval rules) may be an old copy. A change of the approval rule is
     // exempt, because the folder's owner may have to correct the rule before confirming the policy.

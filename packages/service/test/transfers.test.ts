@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { commands, type MemberContext } from '../src/internal.ts'
+import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { statementFile } from '../src/statements/files.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { write } from './support.ts'
@@ -190,4 +190,34 @@ it('stops a list at a transfer that it repeats, unless the issuer has returned i
   await write(all.of.mill, 'openAccount', { name: 'main', asset })
   expect(await stopAfter('45', 'BILL-1')).toEqual(['delivered', 'paidElsewhere'])
   expect(await stopAfter('46', 'BILL-2')).toEqual(['returned', undefined])
+})
+
+it('stops a list at a transfer into its group that it repeats', async () => {
+  const asset = await all.linkedAsset(50)
+  await write(all.of.bank, 'issue', { asset, amount: '100' })
+  await all.inSecond('bank', 'issue', { asset, amount: '100' })
+  const order = { to: 'mill', toGroup, asset, amount: '47', reference: 'BILL-3' }
+  await write(all.of.bank, 'transfer', order)
+  const stopOf = async (reference: string) => {
+    const content = btoa(`to,amount,reference\nmill,47,${reference}`)
+    const list = { group: toGroup, name: 'b.csv', asset, content }
+    return (await all.of.bank.call('checkList', list)).stop?.reason
+  }
+  expect([await stopOf('BILL-3'), await stopOf('BILL-4')]).toEqual(['paidElsewhere', undefined])
+})
+
+it('holds the rule of an issuer in a linked group that has none', async () => {
+  const asset = await all.linkedAsset(50)
+  const knownActors = ['ann', 'bo'].map((name) => ({ name, credential: name, isPerson: true }))
+  const [ann, bo] = knownActors.map((one) => new ServiceClient(all.of.bank.gateway, one))
+  const rule = { people: ['ann', 'bo'], limits: [] }
+  await ann!.call('setApprovalRule', { group: toGroup, ...rule }, { key: 'rule', knownActors })
+  const issue = () => write(ann!, 'issue', { asset, amount: '40', to: 'shop' })
+  expect((await issue()).state).toBe('awaitingApproval')
+
+  const own = { group, ...rule, limits: [{ asset, amount: '40' }] }
+  const { id, state } = await ann!.call('setApprovalRule', own, { key: 'own', knownActors })
+  expect(state).toBe('awaitingApproval')
+  await bo!.call('approveOperation', { group, id }, { key: 'approve' })
+  expect((await issue()).state).toBe('succeeded')
 })

@@ -7,8 +7,9 @@ import { KeyedQueue, messageOf, sleep } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
 import { fail, problemOf, ServiceError } from '../errors.ts'
-import { type Actor, SERVICE_ACTOR } from '../host.ts'
+import { type Actor, LINK_ACCOUNT, SERVICE_ACTOR } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
+import { groupsWithLinkAccount } from '../transfers/links.ts'
 import { allowanceFor, isListed } from './approval.ts'
 import {
   approvalOf,
@@ -60,6 +61,7 @@ export class Operations {
   readonly #runner: Runner
   readonly #slices = new Slices()
   readonly #ruleChanges = new KeyedQueue()
+  #linkedGroups: readonly number[] = []
 
   /** Resumes the operations that were unfinished when the service last stopped. */
   constructor(parts: OperationsParts) {
@@ -76,9 +78,22 @@ export class Operations {
     this.#runner.stop()
   }
 
+  /**
+   * The approval rule of the group. An issuer's linked group without a rule has the people of another linked group's rule,
+   * because money that one person makes here would be delivered there without an approval.
+   */
   get rule(): StoredRule | undefined {
     const { settings, scope } = this.#parts
-    return settings.ruleOf(scope.group.number)
+    const linked = this.#linkedGroups.map((number) => settings.ruleOf(number)).find(Boolean)
+    return settings.ruleOf(scope.group.number) ?? (linked && { ...linked, limits: [] })
+  }
+
+  /** Finds the groups that share their approval rule with this one. Call this before a request that depends on the rule. */
+  async findLinkedGroups(): Promise<void> {
+    const { group } = this.#parts.scope
+    if (this.rule !== undefined || !group.keys.accountNames().includes(LINK_ACCOUNT)) return
+    const linked = groupsWithLinkAccount(await group.parties.self())
+    if (linked.includes(group.number)) this.#linkedGroups = linked
   }
 
   /** Validates a request without starting it. Throws `SERVICE_KEY_REUSED`, or the error of an invalid request. */

@@ -68,10 +68,16 @@ export function linkAccountsOf(group: Group, members: readonly NamedMember[]): r
   return members.flatMap(({ accounts }) =>
     accounts
       .filter((one) => one.group === group.number)
-      .filter((one) => foldedName(one.label ?? one.removedLabel?.label ?? '') === LINK_ACCOUNT)
+      .filter(hasLinkLabel)
       .map(({ address }) => address),
   )
 }
+
+export const groupsWithLinkAccount = ({ accounts }: NamedMember): readonly number[] =>
+  accounts.filter(hasLinkLabel).flatMap(({ group }) => group ?? [])
+
+const hasLinkLabel = ({ label, removedLabel }: NamedMember['accounts'][number]): boolean =>
+  foldedName(label ?? removedLabel?.label ?? '') === LINK_ACCOUNT
 
 const readTerms = (group: Group, address: string) =>
   group.hidden.at(address).read({ signature: 'terms()', values: [], outputs: TERMS })
