@@ -19,7 +19,7 @@ import { createAccountFile } from '@bcos-ts/shell/internal'
 import { addWebToken, removeWebToken, removeWebUser, setWebPassword } from '@bcos-ts/web/internal'
 const folder = process.argv[1]
 const steps = [
-  () => addWebToken(folder + '/web', { name: 'erp' }),
+  () => addWebToken(folder + '/web', { name: 'erp', role: 'application' }),
   () => addWebToken(folder + '/web', { name: 'erp', role: 'auditor' }),
   () => removeWebToken(folder + '/web', 'erp'),
   () => setWebPassword(folder + '/users', { name: 'ann', password: 'a long password' }),

@@ -33,7 +33,7 @@ afterAll(async () => {
 })
 
 it('says why a member is not ready, and fails only with --production', async () => {
-  await bank.do('web', 'alliance', '--add-token', 'erp')
+  await bank.do('web', 'alliance', '--add-token', 'erp', '--role', 'application')
   const { exitCode, out } = await bank.run('doctor', 'alliance')
   expect(exitCode).toBe(0)
   expect(out).toMatch(/^bcos-ts \d[^]*bcos-ts web alliance --keep/)

@@ -64,13 +64,13 @@ async function openChannel(ends: readonly [Member, Member]): Promise<void> {
   const invitations = await Promise.all([link(0, ''), link(1, '')])
   await Promise.all([link(0, invitations[1]), link(1, invitations[0])])
   await Promise.all([
-    type(ends[0], 'relay token shop points --issue 9000'),
-    type(ends[1], 'relay token bank-a points --accept 9000'),
+    type(ends[0], 'relay token shop points --issue 9000 --daily-limit 9000'),
+    type(ends[1], 'relay token bank-a points --accept 9000 --daily-limit 9000'),
   ])
 }
 
 async function requireSecondPerson(member: Member): Promise<void> {
-  member.token = (await type(member, 'web alliance --add-token erp')).trim()
+  member.token = (await type(member, 'web alliance --add-token erp --role application')).trim()
   for (const name of ['ann', 'bo']) await member.addUser(name)
   await member.startConsole(...CONSOLE)
   const rule = { people: ['ann', 'bo', 'token:erp'], limits: [{ asset: 'cny', amount: '50' }] }

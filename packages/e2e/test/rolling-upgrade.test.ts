@@ -39,7 +39,9 @@ class Member {
   }
 
   async openConsole(webhook: string): Promise<void> {
-    this.#token = (await this.machine.do('web', 'alliance', '--add-token', 'erp')).trim()
+    this.#token = (
+      await this.machine.do('web', 'alliance', '--add-token', 'erp', '--role', 'application')
+    ).trim()
     let output = ''
     this.#child = spawn(process.execPath, [
       this.machine.program,

@@ -84,7 +84,9 @@ it('gives users no console beside a node that serves everybody', async () => {
 it('prints an API token alone, and removes it', async () => {
   const web = (...args: readonly string[]) =>
     bcosTs(['web', '--data', join(folder, 'data'), ...args])
-  expect((await web('--add-token', 'erp')).out).toMatch(/^bcos_[0-9a-f]{64}\n$/)
+  expect((await web('--add-token', 'erp', '--role', 'application')).out).toMatch(
+    /^bcos_[0-9a-f]{64}\n$/,
+  )
   expect((await web('--add-token', 'erp', '--role', 'administrator')).exitCode).toBe(2)
   const remove = async () => (await web('--remove-token', 'erp')).exitCode
   expect([await remove(), await remove()]).toEqual([0, 2])

@@ -416,7 +416,8 @@ describe('the users and tokens of a web console beside the folder', () => {
 
   it('lose a token that a thief has added, in a take-over from an earlier backup', async () => {
     member.remove(kept)
-    const add = (name: string) => addWebToken(join(folder, '../console'), { name })
+    const add = (name: string) =>
+      addWebToken(join(folder, '../console'), { name, role: 'application' })
     await add('erp')
     const { number } = await member.backUp()
     await add('thief')

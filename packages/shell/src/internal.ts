@@ -33,6 +33,7 @@ export {
   pathFromMember,
   readLoginPlaces,
   revisionOfUsers,
+  GIVEN_SALT,
   TOKEN_FILE,
   USER_LINE,
 } from './member-logins.ts'

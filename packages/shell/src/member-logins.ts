@@ -17,6 +17,9 @@ export const LOGIN_NAMES = {
   alerts: 'alerts.json',
 } as const
 
+/** The start of the salt of a password that one user has set for another. */
+export const GIVEN_SALT = '6769766e'
+
 /** A line of a file of users: name, role, cost, salt and hash. An administrator has no role there. */
 export const USER_LINE: RegExp = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
 /** The last line of that file can count the changes that commands and consoles have made. Earlier releases take it for a comment. */

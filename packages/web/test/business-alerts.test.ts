@@ -52,6 +52,7 @@ it('signs the chosen kinds from now on, without waiting for the next look', asyn
   await test.restart({ alertPeriodMs: HOUR_MS })
   expect(await add('all', { kinds: ['receipt', 'payment', 'offer', 'document'] })).toEqual({})
   await add('income', { kinds: ['payment'], language: 'zh' })
+  expect((await add('unsigned', { kinds: ['payment'], secret: '' })).reason).toContain('need a key')
   expect(await add('wrong', { kinds: ['payment'], group: 9 })).toHaveProperty('reason')
   const { id } = (await pay('4731.57')).body
   await payBack('1234.5')

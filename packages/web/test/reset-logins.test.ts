@@ -28,7 +28,7 @@ it('renews each secret that a user has set, and of 0.3.0 each that the rule does
   writeFileSync(userFile, former('listed', '1') + former('changed', '2'))
   noteLoginPlaces(folder, { userFile, dataFolder })
   await setWebPassword(userFile, { name: 'ann', password })
-  await addWebToken(dataFolder, { name: 'books' })
+  await addWebToken(dataFolder, { name: 'books', role: 'application' })
   for (const name of ['puppet', 'bystander']) await users.set({ name, password, role: 'clerk' })
   const oldToken = await tokens.add('erp', 'clerk', 'user')
   const before = (await staffOf(folder))!

@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => test.stop())
 
 it('serves a token at once and without a file of users, only below /api/v1, and stores its hash', async () => {
-  const token = await addWebToken(test.dataFolder, { name: 'erp' })
+  const token = await addWebToken(test.dataFolder, { name: 'erp', role: 'application' })
   expect(await test.ask(bearer(token), 'payments', PAYMENT)).toMatchObject({
     status: 200,
     body: { state: 'succeeded', requestedBy: 'token:erp' },
@@ -53,7 +53,12 @@ it('makes a token anew with its role, and none for an administrator', async () =
   const change = (request: object) => test.ask(test.link, '/api/tokens', request)
   const first = (await change({ change: 'add', name: 'books', role: 'auditor' })).body.token
   expect(await status(bearer(first), 'balances')).toBe(200)
-  for (const wrong of [{ name: 'books' }, { name: '../x' }, { name: 'x', role: 'administrator' }])
+  for (const wrong of [
+    { name: 'books' },
+    { name: 'no-role' },
+    { name: '../x', role: 'clerk' },
+    { name: 'x', role: 'administrator' },
+  ])
     expect((await change({ change: 'add', ...wrong })).status).toBe(400)
   const second = (await change({ change: 'renew', name: 'books' })).body.token
   expect(await status(bearer(first), 'balances')).toBe(401)
@@ -64,7 +69,7 @@ it('makes a token anew with its role, and none for an administrator', async () =
 })
 
 it('refuses every wrong token, and still serves a right one from that address', async () => {
-  const token = await addWebToken(test.dataFolder, { name: 'erp' })
+  const token = await addWebToken(test.dataFolder, { name: 'erp', role: 'application' })
   for (let count = 0; count < 30; count++)
     expect(await test.ask(bearer('wrong'), 'balances')).toEqual({
       status: 401,
@@ -76,7 +81,7 @@ it('refuses every wrong token, and still serves a right one from that address', 
 
 it('refuses other host names and the pages of other origins, in the form of the API', async () => {
   const back = {
-    ...bearer(await addWebToken(test.dataFolder, { name: 'erp' })),
+    ...bearer(await addWebToken(test.dataFolder, { name: 'erp', role: 'application' })),
     host: 'bank.example',
   }
   expect(await test.ask(back, 'balances')).toEqual({
@@ -131,9 +136,27 @@ it('gives each role its routes of the service', async () => {
   }
 })
 
+it('names a user in a rule only after that user has replaced a given password', async () => {
+  const admin = await enter('administrator')
+  await test.ask(admin, '/api/users', { change: 'add', name: 'given', role: 'clerk', password })
+  const rule = { people: ['administrator', 'given'], limits: [] }
+  const choose = async (newPassword: string) =>
+    test.ask(await enter('given'), '/api/password', { password, newPassword })
+  await choose(password)
+  expect((await test.ask(admin, 'approval-rule', rule)).body).toMatchObject(
+    problem('SERVICE_REFUSED', 'given must first log in and choose a new password'),
+  )
+  await choose('my own words')
+  expect(await status(admin, 'approval-rule', rule)).toBe(200)
+  const { body } = await test.ask(admin, 'approval-rule', { people: [], limits: [] })
+  const login = JSON.stringify({ name: 'given', password: 'my own words' })
+  const given = { cookie: cookieOf(await send(test.web.port, '/api/login', { body: login })) }
+  expect(await status(given, `operations/${body.approvalId}/approval`, {})).toBe(200)
+})
+
 it('lets no administrator be the second person, whatever login it makes', async () => {
   const admin = await enter('administrator')
-  const erp = bearer(await addWebToken(test.dataFolder, { name: 'erp' }))
+  const erp = bearer(await addWebToken(test.dataFolder, { name: 'erp', role: 'application' }))
   const people = ['administrator', 'clerk', 'application', 'token:erp']
   const rule = { people, limits: [{ asset: 'usd', amount: '100' }] }
   expect(await status(admin, 'approval-rule', rule)).toBe(200)
@@ -158,7 +181,7 @@ it('lets no administrator be the second person, whatever login it makes', async 
     await enter('new'),
     await enter('application'),
     bearer((await change('tokens', { change: 'renew', name: 'erp' })).body.token),
-    bearer((await change('tokens', { change: 'add', name: 'clerk' })).body.token),
+    bearer((await change('tokens', { change: 'add', name: 'clerk', role: 'clerk' })).body.token),
     test.link,
   ]
   for (const other of others) {

@@ -122,7 +122,7 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option(
       '--role <role>',
-      `with --add-user: ${WEB_ROLES.join(', ')} (needed for each new user but the first, who is an administrator); with --add-token: application (default), clerk, auditor`,
+      `with --add-user: ${WEB_ROLES.join(', ')} (needed for each new user but the first, who is an administrator); with --add-token: application, clerk, auditor (needed for each new token)`,
     )
     .option('--remove-user <name>', 'remove a user from the file, and exit')
     .option('--add-token <name>', 'print a new API token for a back end, and exit')

@@ -48,7 +48,7 @@ export class Office {
   async addUser(name: Name): Promise<void> {
     const [{ machine }, { role, password }] = [this, this.#model.login(name)]
     if (name === 'erp') {
-      const said = await machine.must(`web ${machine.folder} --add-token erp`)
+      const said = await machine.must(`web ${machine.folder} --add-token erp --role application`)
       this.token = said.split('\n')[0]!
       return
     }

@@ -254,7 +254,9 @@ export async function startMembers(
   await alliance.createGroup('trade', '--business', ...writers)
   await Promise.all(
     members.map(async (member) => {
-      member.token = (await member.machine.do('web', 'alliance', '--add-token', 'erp')).trim()
+      member.token = (
+        await member.machine.do('web', 'alliance', '--add-token', 'erp', '--role', 'application')
+      ).trim()
       await member.startConsole()
       await until('the group runs', async () => (await member.ask('operations')).status === 200)
     }),

@@ -3,6 +3,7 @@
  * @module
  */
 import { parseAmount } from '@bcos-ts/sdk/internal'
+import { GIVEN_SALT } from '@bcos-ts/shell/internal'
 import type { ApprovalRule, Kind, Terms } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
@@ -146,6 +147,12 @@ export async function storedRuleOf(
     fail(
       'SERVICE_INVALID_REQUEST',
       'people: a rule needs two users, because only they can change it again',
+    )
+  const shared = people.find((one) => one.isPerson && one.credential.startsWith(GIVEN_SALT))
+  if (shared !== undefined)
+    fail(
+      'SERVICE_REFUSED',
+      `another user has set the password of ${shared.name}, and could approve in that name. ${shared.name} must first log in and choose a new password`,
     )
   const exemptAccounts = (rule.exemptAccounts ?? []).map((name) => group.accountNamed(name))
   if (exemptAccounts.includes(MAIN))

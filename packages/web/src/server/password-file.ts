@@ -13,6 +13,7 @@ import {
   toHex,
 } from '@bcos-ts/common/internal'
 import {
+  GIVEN_SALT,
   readText,
   revisionOfUsers,
   systemCodeOf,
@@ -122,24 +123,32 @@ function writeEntries(
   return replacePrivateFile(file, entries.map(lineOf).join('') + end)
 }
 
-/** Approval rules know a person by the salt. It stays when the person changes the password, and when a command repeats it. */
+/**
+ * Approval rules know a person by the salt. It stays when the person changes the password, and when a command repeats it.
+ * A password that another user has set has a salt that no rule accepts, until its person chooses a different one.
+ */
 async function secretOf(
   password: string,
   before: Entry | undefined,
   { by, source = 'user' }: UserChange,
   random: RandomSource,
 ): Promise<Pick<Entry, 'cost' | 'salt' | 'hash'>> {
+  const isOwn = by !== undefined && by === before?.salt
   if (before !== undefined) {
     const { cost, salt } = before
     const hash = toHex(await hashOf(password, salt, cost))
-    if (by === undefined ? hash === before.hash : by === salt) return { cost, salt, hash }
+    const isSame = hash === before.hash
+    if (isOwn ? isSame || !salt.startsWith(GIVEN_SALT) : isSame && by === undefined)
+      return { cost, salt, hash }
   }
-  const salt = SALT_STARTS[source] + toHex(random.bytes(RANDOM_SALT_BYTES))
+  const start = source === 'user' && !isOwn ? GIVEN_SALT : SALT_STARTS[source]
+  const salt = start + toHex(random.bytes(RANDOM_SALT_BYTES))
   return { cost: COST, salt, hash: toHex(await hashOf(password, salt, COST)) }
 }
 
 /** `credential` is that of a user with a password. */
 export function sourceOfPassword(credential: string): SecretSource | undefined {
+  if (credential.startsWith(GIVEN_SALT)) return 'user'
   return (['owner', 'user'] as const).find((source) => credential.startsWith(SALT_STARTS[source]))
 }
 

@@ -37,7 +37,7 @@ interface Entry {
 
 /**
  * Makes an API token for the console with this `dataFolder`, and returns it. It replaces a token of the same name.
- * `role` is `application`, `clerk` or `auditor`. Without it, a name keeps its role, and a new one is an application.
+ * `role` is `application`, `clerk` or `auditor`. A new name needs it, and a known one keeps its role without it.
  * Throws `CLI_USAGE` for an invalid name or role.
  */
 export function addWebToken(
@@ -90,9 +90,13 @@ export class Tokens {
   async add(name: string, chosenRole: string | undefined, source: SecretSource): Promise<string> {
     assertName(name)
     const earlier = await this.#named(name)
-    const wanted = chosenRole?.toLowerCase() ?? earlier[0]?.role ?? 'application'
+    const wanted = chosenRole?.toLowerCase() ?? earlier[0]?.role
     const role = ROLES.find((one) => one === wanted)
-    if (role === undefined) throw new UsageError('role', `a token has one of ${ROLES.join(', ')}`)
+    if (role === undefined)
+      throw new UsageError(
+        'role',
+        'a token needs one: application or clerk, which pay, or auditor, which only reads',
+      )
     const token = `bcos_${toHex(this.#random.bytes(TOKEN_BYTES))}`
     await makePrivateFolder(this.#folder)
     await replacePrivateFile(

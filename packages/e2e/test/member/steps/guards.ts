@@ -43,7 +43,9 @@ function payment({ model }: World, by: Order['by'], base: number): Order {
 
 async function grantToken(world: World): Promise<Grant> {
   const { home, office } = world
-  const [token = ''] = (await home.must(`web ${home.folder} --add-token contractor`)).split('\n')
+  const [token = ''] = (
+    await home.must(`web ${home.folder} --add-token contractor --role application`)
+  ).split('\n')
   return {
     revoke: () => home.must(`web ${home.folder} --remove-token contractor`),
     async abuse() {

@@ -123,7 +123,7 @@ export const STOLEN_KEYS: Moves = {
       if (model.money.length === 0) skip()
       const hasFile = choice.hasFile || !world.hasTrustee
       await copyKey(world, 'home')
-      const planted = await home.must(`web ${home.folder} --add-token thief`)
+      const planted = await home.must(`web ${home.folder} --add-token thief --role application`)
       await awaitBackup()
       if (choice.isAbused) await abuseRootKey(world)
       await home.stop()

@@ -82,7 +82,10 @@ function settingsOf(input: Input): AlertSettings {
   const format = FORMATS.find((one) => one === input.text('format'))
   if (format === undefined) throw new UsageError('format', `choose one of ${FORMATS.join(', ')}`)
   const language = input.text('language') === 'zh' ? 'zh' : 'en'
-  return { name, ...receiverOf(input), format, language, ...choicesOf(input) }
+  const settings = { name, ...receiverOf(input), format, language, ...choicesOf(input) } as const
+  if (settings.business !== undefined && format === 'json' && settings.secret === '')
+    throw new UsageError('secret', 'messages about money need a key for signatures')
+  return settings
 }
 
 function choicesOf(input: Input): Pick<AlertSettings, 'kinds' | 'event' | 'business'> {
