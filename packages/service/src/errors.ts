@@ -1,11 +1,18 @@
 import { BcosError, hasReason, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { Operation, Problem } from './api/types.ts'
 import { type ServiceErrorCode, serviceErrorGuide } from './error-guide.ts'
+import {
+  explain,
+  type Explanation,
+  type Reason,
+  REFUSALS,
+  type ValuesOf,
+} from './refusals/reasons.ts'
 
 /**
  * An error of the service. In its details, `operation` is the operation concerned, and `operations` are all operations
  * of the same request, both as JSON. If a payment was refused because of an invoice, `receivable` is that invoice's
- * number on the chain, and `invoice` has the reason as JSON.
+ * number on the chain, and `invoice` has the facts as JSON. `refusal` has the reason and its values as JSON.
  */
 export class ServiceError extends BcosError<
   ServiceErrorCode,
@@ -14,6 +21,7 @@ export class ServiceError extends BcosError<
     readonly operations: string | null
     readonly receivable: number | null
     readonly invoice: string | null
+    readonly refusal: string | null
   }
 > {
   override readonly name = 'ServiceError'
@@ -21,17 +29,18 @@ export class ServiceError extends BcosError<
   constructor(
     code: ServiceErrorCode,
     message: string,
-    subject?: Operation | Pick<Problem, 'receivable' | 'invoice'>,
+    subject?: Operation | Pick<Problem, 'receivable' | 'invoice' | 'reason' | 'values'>,
     batch?: readonly Operation[],
   ) {
     const isOperation = subject !== undefined && 'id' in subject
-    const { receivable, invoice } = (isOperation ? subject.problem : subject) ?? {}
+    const { receivable, invoice, reason, values } = (isOperation ? subject.problem : subject) ?? {}
     super(code, message, {
       details: {
         operation: isOperation ? JSON.stringify(subject) : null,
         operations: batch === undefined ? null : JSON.stringify(batch),
         receivable: receivable ?? null,
         invoice: invoice === undefined ? null : JSON.stringify(invoice),
+        refusal: reason === undefined ? null : JSON.stringify({ reason, values }),
       },
     })
   }
@@ -56,6 +65,22 @@ export function fail(code: ServiceErrorCode, message: string): never {
   throw new ServiceError(code, message)
 }
 
+/** The error of a reason. */
+export function refusal<TReason extends Reason>(
+  reason: TReason,
+  ...values: ValuesOf<TReason>
+): ServiceError {
+  const explanation: Explanation = explain(reason, ...values)
+  return new ServiceError(REFUSALS[reason][0], explanation.message, explanation)
+}
+
+export function refuse<TReason extends Reason>(
+  reason: TReason,
+  ...values: ValuesOf<TReason>
+): never {
+  throw refusal(reason, ...values)
+}
+
 /**
  * Maps those error codes of other packages that mean an invalid request or a contract's refusal to the service's codes.
  * All other codes of other packages become `SERVICE_UNAVAILABLE`.
@@ -78,11 +103,12 @@ export function problemOf(error: unknown): Problem {
   const code = isOwnCode(given)
     ? given
     : (FOREIGN.find(([pattern]) => pattern.test(given))?.[1] ?? 'SERVICE_UNAVAILABLE')
-  const { receivable, invoice } = isBcosError(error) ? error.details : {}
+  const { receivable, invoice, refusal: reason } = isBcosError(error) ? error.details : {}
   return {
     code,
     message: messageOf(error),
     remedy: serviceErrorGuide[code].remedy,
+    ...(typeof reason === 'string' && JSON.parse(reason)),
     ...(typeof receivable === 'number' && { receivable }),
     ...(typeof invoice === 'string' && { invoice: JSON.parse(invoice) }),
   }

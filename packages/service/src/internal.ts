@@ -28,3 +28,10 @@ export type { DecimalMark } from './business/typed-amount.ts'
 export { Operations } from './operations/operations.ts'
 export { restoreJournal } from './operations/restore-journal.ts'
 export { encryptJournal } from './store/encrypt-journal.ts'
+export type {
+  Explanation,
+  InvoiceReason,
+  ListReason,
+  PaymentReason,
+  Reason,
+} from './refusals/reasons.ts'

@@ -1,13 +1,13 @@
 import type { ServiceErrorCode } from '../error-guide.ts'
+import type { Explanation } from '../refusals/reasons.ts'
 import type { InvoiceStop } from './invoice-types.ts'
 import type { Optional } from './optional.ts'
 
 export type { Optional }
 
 /** Why a request or an operation has not succeeded. */
-export interface Problem {
+export interface Problem extends Explanation {
   readonly code: ServiceErrorCode
-  readonly message: string
   readonly remedy: string
   /** If a payment was refused because of an invoice: the number of that invoice's receivable on the chain. */
   readonly receivable?: number | undefined

@@ -135,6 +135,14 @@ export const PROBLEM: {
   code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
   message: z.string(),
   remedy: z.string(),
+  reason: z
+    .string()
+    .describe('The cause for programs, such as lowBalance. Later releases add reasons.')
+    .optional(),
+  values: z
+    .record(z.string(), z.string())
+    .describe('The names and numbers in the message.')
+    .optional(),
   receivable: z.int32().describe('The invoice that a refused payment names.').optional(),
   invoice: InvoiceStop.optional(),
 }

@@ -2,9 +2,8 @@
  * The service of the member, below `/api/v1`.
  * @module
  */
-import { BcosError } from '@bcos-ts/common'
 import type { Api, Page, Problem } from '@bcos-ts/service/internal'
-import type { Refusal } from '../state/causes.ts'
+import { type Refusal, RefusalError } from '../state/causes.ts'
 import { memberOf } from './server.ts'
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
@@ -42,14 +41,15 @@ export const refusalIn = (body: Partial<Problem>): Refusal => ({
   message: body.message ?? memberOf(body, 'reason'),
   code: body.code,
   invoice: body.invoice,
+  ...(body.message !== undefined && { reason: body.reason, values: body.values }),
 })
 
 /** Throws an error with the cause of a refusal. */
 export async function fetchService(url: string, request?: RequestInit): Promise<Response> {
   const response = await fetch(url, request)
   if (response.ok) return response
-  const { message, code = '' } = refusalIn(await response.json().catch(() => ({})))
-  throw new BcosError(code, message || `status ${response.status}`, { details: {} })
+  const refusal = refusalIn(await response.json().catch(() => ({})))
+  throw new RefusalError({ ...refusal, message: refusal.message || `status ${response.status}` })
 }
 
 export async function readService<TPath extends keyof Reads>(

@@ -2,26 +2,40 @@
  * The service words its causes in English, for the users of its commands. The pages recognise them by their words.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common/internal'
-import type { InvoiceStop } from '@bcos-ts/service/internal'
+import { BcosError, isBcosError, messageOf } from '@bcos-ts/common/internal'
+import type { Explanation, InvoiceStop } from '@bcos-ts/service/internal'
 import { type Language, translatorOf } from './translator.ts'
 
 /** Why something was not done. Only an answer of the service has a code. */
-export interface Refusal {
-  readonly message: string
+export interface Refusal extends Explanation {
   readonly code?: string | undefined
   readonly invoice?: InvoiceStop | undefined
 }
+
+/** The text of each reason in both languages. The values of a refusal fill its `{names}`. */
+export type CauseTexts<TReason extends string> = Readonly<
+  Record<TReason, readonly [en: string, zh: string]>
+>
 
 /** Each pattern has its text in both languages. The named groups of the pattern fill that text. */
 export type Causes = readonly (readonly [pattern: RegExp, en: string, zh: string])[]
 
 type Values = Readonly<Record<string, string>>
 
-export const refusalOf = (error: unknown): Refusal => ({
-  message: messageOf(error),
-  code: isBcosError(error) ? error.code : undefined,
-})
+/** An answer of the service that refuses a request. */
+export class RefusalError extends BcosError {
+  readonly refusal: Refusal
+
+  constructor(refusal: Refusal) {
+    super(refusal.code ?? '', refusal.message, { details: {} })
+    this.refusal = refusal
+  }
+}
+
+export const refusalOf = (error: unknown): Refusal =>
+  error instanceof RefusalError
+    ? error.refusal
+    : { message: messageOf(error), code: isBcosError(error) ? error.code : undefined }
 
 /** `undefined` if no pattern fits. */
 export function translatedCause(

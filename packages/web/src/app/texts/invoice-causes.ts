@@ -2,7 +2,12 @@
  * What the service says about invoices and offers, in the words of the pages. `invoices.ts` words the stops that have facts.
  * @module
  */
-import type { Causes } from '../state/causes.ts'
+import type { InvoiceReason } from '@bcos-ts/service/internal'
+import type { Causes, CauseTexts } from '../state/causes.ts'
+
+export const INVOICE_TEXTS: CauseTexts<InvoiceReason> = {
+  confirmedAlready: ['This invoice is confirmed already.', '这张发票已经确认。'],
+}
 
 export const INVOICE_CAUSES: Causes = [
   [

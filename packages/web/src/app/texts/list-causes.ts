@@ -2,7 +2,12 @@
  * What the service says about the file of a list and its batch, in the words of the pages.
  * @module
  */
-import type { Causes } from '../state/causes.ts'
+import type { ListReason } from '@bcos-ts/service/internal'
+import type { Causes, CauseTexts } from '../state/causes.ts'
+
+export const LIST_TEXTS: CauseTexts<ListReason> = {
+  emptyBatchName: ['The name of the list is empty.', '清单名称为空。'],
+}
 
 export const LIST_CAUSES: Causes = [
   [

@@ -2,7 +2,12 @@
  * What the service says about payments, approvals, transfers and statements, in the words of the pages.
  * @module
  */
-import type { Causes } from '../state/causes.ts'
+import type { PaymentReason } from '@bcos-ts/service/internal'
+import type { Causes, CauseTexts } from '../state/causes.ts'
+
+export const PAYMENT_TEXTS: CauseTexts<PaymentReason> = {
+  lowBalance: ['The account has only {money}.', '账户余额只有 {money}。'],
+}
 
 export const PAYMENT_CAUSES: Causes = [
   [

@@ -5,8 +5,9 @@
 import type { InvoiceStop } from '@bcos-ts/service/internal'
 import { isPositive } from '../../state/amounts.ts'
 import { type Refusal, translatedCause } from '../../state/causes.ts'
-import type { Language, TextValues } from '../../state/translator.ts'
+import { type Language, type TextValues, translatorOf } from '../../state/translator.ts'
 import type { en as business } from '../../texts/business.ts'
+import { CAUSE_TEXTS } from '../../texts/causes.ts'
 import { INVOICE_CAUSES } from '../../texts/invoice-causes.ts'
 import { en } from '../../texts/invoices.ts'
 import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
@@ -46,8 +47,12 @@ function stopText({ b, money, exactParty, list, language }: StopWords, stop: Inv
 }
 
 /** `undefined` for a cause that the pages do not know. */
-export function causeText(words: StopWords, { message, invoice }: Refusal): string | undefined {
-  return invoice !== undefined && `stop_${invoice.reason}` in en
-    ? stopText(words, invoice)
-    : translatedCause(message, CAUSES, words.language)
+export function causeText(words: StopWords, refusal: Refusal): string | undefined {
+  const { message, invoice, reason, values } = refusal
+  if (invoice !== undefined && `stop_${invoice.reason}` in en) return stopText(words, invoice)
+  const { language } = words
+  const texts = Object.entries(CAUSE_TEXTS).find(([one]) => one === reason)?.[1]
+  return texts === undefined
+    ? translatedCause(message, CAUSES, language)
+    : translatorOf({ en: texts[0], zh: texts[1] }, language)(language, values)
 }
