@@ -245,7 +245,7 @@ const TEXTS = {
   lostDelivery:
     'it is stopped, because {otherGroup} has lost the delivery of the transfer {transfer}',
   lostDeliveryRemedy:
-    'The payer has paid in {group}. Pay the receiver in {otherGroup} from the account transfers. Then run "bcos-ts asset link" again, with --corrected.',
+    'The payer has paid in {group}. Run "bcos-ts transfers end {transfer} -g {group}" with --deliver or --return. Then run "bcos-ts asset link" again, with --corrected.',
   spareSealerCheck: 'loss of a sealer',
   noSpareSealer: 'these groups pause whenever one sealer is down or restarts: {groups}',
   noSpareSealerRemedy:

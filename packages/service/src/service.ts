@@ -32,7 +32,6 @@ import { makePrivateFolder, stampOf } from './store/files.ts'
 import { below, type Journal } from './store/journal.ts'
 import { Settings } from './store/settings.ts'
 import { Clearing } from './transfers/clearing.ts'
-import { returnKey } from './transfers/payouts.ts'
 import { getTransfer } from './transfers/status.ts'
 
 const RESUME_MS = 2000
@@ -234,22 +233,17 @@ export class Service {
         )
       : handle(name, context, call))
     if (isRuleChange) await this.#watch.noteChange()
-    if (recordOf(answer)['kind'] === 'linkAsset') this.#clearing.wake()
+    if (['linkAsset', 'endTransfer'].includes(String(recordOf(answer)['kind'])))
+      this.#clearing.wake()
     return answer
   }
 
-  /**
-   * Prepares a request by which the issuer's people end a transfer between groups by hand. The request gets the same
-   * idempotency key as the service's automatic refund of that transfer, so that only one of the two can take effect.
-   */
+  /** Prepares a request by which the issuer's people end a transfer between groups by hand. All such requests share a key. */
   async #asEnding(group: number, call: ServiceCall): Promise<ServiceCall> {
     const transfer = String(call.input['transfer']).toLowerCase()
-    const key = returnKey(transfer)
-    const { store, operations } = await this.#contextOf(group)
     const { deliveredBy } = call.input
     const delivery = typeof deliveredBy === 'string' ? deliveredBy.toLowerCase() : undefined
-    if (!mayTakeEffect(store.get(operations.idOf(key))))
-      await this.#clearing.handOver(group, transfer, delivery)
+    const key = await this.#clearing.handOver(group, transfer, delivery)
     return { ...call, key, input: { ...call.input, transfer } }
   }
 

@@ -1,9 +1,12 @@
 // @module-tag system
 import { Buffer } from 'node:buffer'
+import { fromHex, to0x } from '@bcos-ts/common'
 import { until } from '@bcos-ts/common/internal/testing'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { Connection } from '../src/business/connection.ts'
 import { commands, type MemberContext, ServiceClient } from '../src/internal.ts'
 import { statementFile } from '../src/statements/files.ts'
+import { reportCall } from '../src/transfers/links.ts'
 import { GROUP as group, SECOND_GROUP as toGroup } from './members.ts'
 import { write } from './support.ts'
 import { TwoGroups } from './transfer-support.ts'
@@ -204,6 +207,58 @@ it('stops a list at a transfer into its group that it repeats', async () => {
     return (await all.of.bank.call('checkList', list)).stop?.reason
   }
   expect([await stopOf('BILL-3'), await stopOf('BILL-4')]).toEqual(['paidElsewhere', undefined])
+})
+
+describe('a delivery that the other group has lost', () => {
+  /** The link reports a delivery that neither the other group nor the journal has. `resend` offers its bytes again. */
+  async function loseDelivery(isPublic: boolean) {
+    const asset = await all.linkedAsset(100, { isPublic })
+    await all.startBank({ holds: [2] })
+    const id = await all.order(asset, 10)
+    await until('the issuer has signed', () => all.link.held.length > 0)
+    const raw = fromHex(all.link.held[0]!)
+    await all.stopBank()
+    const { items } = await all.of.shop.call('listLinks', { group })
+    const connection = new Connection(all.members.initOf('bank'), 'http')
+    const ledger = await connection.group(1)
+    const { address } = items.find((one) => one.asset === asset)!
+    const payer = (await ledger.client.getTransactionReceipt(id))!.from
+    const report = { id, payer, state: 'delivered' } as const
+    await ledger
+      .contract(await ledger.present('transfers'), address)
+      .write(reportCall([{ ...report, payment: to0x(ledger.suite.hash(raw)) }]))
+    await connection.close()
+    await all.startBank({ losesJournal: true })
+    const resend = () =>
+      all.members.client
+        .group(2)
+        .resend(raw)
+        .catch(() => {})
+    return { asset, id, resend }
+  }
+
+  it.each([
+    ['delivered', true, [990, 10]],
+    ['returned', false, [1000, 0]],
+  ] as const)('is %s once, whatever is typed afterwards', async (state, isPublic, balances) => {
+    const { asset, id, resend } = await loseDelivery(isPublic)
+    const end = (delivers: boolean) =>
+      all.run('bank', (context) =>
+        commands.endTransfer(context, id, undefined, delivers || undefined),
+      )
+    const delivers = state === 'delivered'
+    const done = { exitCode: 0, text: expect.stringContaining(`has ${state} 10`) }
+    expect(await end(delivers)).toMatchObject(done)
+    await all.startBank({ losesJournal: true })
+    expect((await end(!delivers)).exitCode).not.toBe(0)
+    expect(await end(delivers)).toMatchObject(done)
+    await resend()
+    expect(await all.balances(asset)).toEqual(balances)
+    expect((await all.show('shop', id)).state).toBe(state)
+    const { items } = await all.of.shop.call('listMessages', { group })
+    expect(items.some(({ transfer }) => transfer?.id === id && transfer.state === state)).toBe(true)
+    await all.linkBoth(asset)
+  })
 })
 
 it('holds the rule of an issuer in a linked group that has none', async () => {

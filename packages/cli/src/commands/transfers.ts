@@ -23,6 +23,7 @@ interface LinkFlags extends MemberFlags {
 interface TransferFlags extends MemberFlags {
   readonly all?: boolean
   readonly return?: boolean
+  readonly deliver?: true
   readonly deliveredBy?: string
 }
 
@@ -89,19 +90,20 @@ export function addTransfers({ program, action, ...parts }: CommandContext): voi
     .description('as its issuer, decide on a transfer that the service cannot end')
     .argument('<id>', 'the hash of its order')
     .option('--return', 'the receiver has got nothing, so the payer gets the money back')
+    .option('--deliver', 'the other group has lost the delivery, so the receiver gets it again')
     .option('--delivered-by <hash>', 'the receiver has got it with this transaction')
     .action(
       action((id: string, flags: TransferFlags) => {
         if (
-          (flags.return === true) === (flags.deliveredBy !== undefined) ||
+          [flags.return, flags.deliver, flags.deliveredBy].filter(Boolean).length !== 1 ||
           flags.deliveredBy === ''
         )
           throw new UsageError(
             'transfers end',
-            'give either --return, or --delivered-by with a hash',
+            'give one of --return, --deliver, or --delivered-by with a hash',
           )
         return withMemberContext(parts, flags, (all, member) =>
-          all.endTransfer(member, id, flags.deliveredBy),
+          all.endTransfer(member, id, flags.deliveredBy, flags.deliver),
         )
       }),
     )

@@ -132,10 +132,14 @@ export const TRANSFER_BODIES: {
   ),
   endTransfer: named(
     'TransferEnding',
-    'The decision of an issuer whose service cannot tell whether it has delivered a transfer.',
+    'The decision of an issuer whose service cannot tell whether it has delivered a transfer, or whose delivery was lost.',
     z.strictObject({
       transfer: hash('Its id.'),
       deliveredBy: hash('The delivery. Without it, the money is returned.').optional(),
+      deliversAgain: z
+        .boolean()
+        .describe('Repeats a lost delivery instead of the return.')
+        .optional(),
     }),
   ),
 }

@@ -108,5 +108,8 @@ export interface TransferRequests {
     keepsInvoiceOpen: boolean
     allowsOverpayment: boolean
   }>
-  readonly endTransfer: { readonly transfer: string } & Optional<{ deliveredBy: string }>
+  readonly endTransfer: { readonly transfer: string } & Optional<{
+    deliveredBy: string
+    deliversAgain: boolean
+  }>
 }

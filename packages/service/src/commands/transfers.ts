@@ -244,17 +244,25 @@ export async function printTransfers(
 
 /**
  * The issuer's command that ends a stuck transfer between groups by hand. With `deliveredBy`, it reports that this
- * transaction has paid the receiver. Otherwise it refunds the payer.
+ * transaction has paid the receiver. With `deliversAgain`, it repeats a lost delivery. Otherwise it refunds the payer.
  */
 export function endTransfer(
   context: MemberContext,
   typed: string,
   deliveredBy: string | undefined,
+  deliversAgain?: true,
 ): Promise<number> {
   const transfer = idOf('id', typed)
-  const request = { transfer, deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy) }
+  const request = {
+    transfer,
+    deliveredBy: deliveredBy && idOf('--delivered-by', deliveredBy),
+    deliversAgain,
+  }
   return perform(context, ['endTransfer', request], async (step) => {
-    const { text } = await step('endTransfer', request, { isRetry: true })
-    return `${text}: done.`
+    const { text, terms } = await step('endTransfer', request, { isRetry: true })
+    if (terms.transfer?.role !== undefined) return `${text}: done.`
+    const end = await awaitEnd(context, transfer)
+    const isAsChosen = end.state === (deliversAgain ? 'delivered' : 'returned')
+    return { ...conclusionOf(end), ...(isAsChosen && { exitCode: EXIT_OK }) }
   })
 }

@@ -20,7 +20,7 @@ import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { partyName } from '../text.ts'
-import { type CurrentLink, linkAt, openLinksOf, reportCall } from './links.ts'
+import { type CurrentLink, linkAt, openLinksOf, reportCall, reportOf } from './links.ts'
 import { returnTermsOf } from './payouts.ts'
 import { findPart } from './status.ts'
 
@@ -246,15 +246,28 @@ async function checkEnding(request: Requests['endTransfer'], scope: ActionScope)
   const order = await findPart(scope, request.transfer.toLowerCase())
   const terms = await returnTermsOf(scope, order, 'decided')
   const payment = request.deliveredBy?.toLowerCase()
-  return { ...terms, transfer: { ...terms.transfer, payment } }
+  const isLost = (await reportOf(scope.group, order.link, order.part.id)).state !== 'waiting'
+  const { deliversAgain = false } = request
+  if (isLost ? payment !== undefined : deliversAgain)
+    fail(
+      'SERVICE_REFUSED',
+      'a lost delivery takes --deliver or --return, and any other transfer --return or --delivered-by',
+    )
+  if (!isLost) return { ...terms, transfer: { ...terms.transfer, payment } }
+  // The decision on a lost delivery has no role, because it pays nothing itself.
+  const { account, amount, asset, transfer } = terms
+  const reason = deliversAgain ? undefined : transfer.reason
+  return { account, amount, asset, transfer: { ...transfer, role: undefined, reason } }
 }
 
 async function planEnding(step: Step): Promise<Plan> {
   const { group, terms, account } = step
-  const { id = '', link: address = '', payment } = terms.transfer ?? {}
-  if (payment === undefined) return planPayment(step)
+  const { id = '', link: address = '', payment, role } = terms.transfer ?? {}
+  if (role === 'return' && payment === undefined) return planPayment(step)
   const link = (await linkAt(step, address)) ?? fail('SERVICE_NOT_FOUND', 'the link is unknown')
-  const call = reportCall([{ id, payer: terms.to ?? '', state: 'delivered', payment }])
+  const call = reportCall(
+    payment === undefined ? [] : [{ id, payer: terms.to ?? '', state: 'delivered', payment }],
+  )
   const signer = await actingFor(group, account, link.account, 'the link has another account')
   const viewingKey = link.asset.isHidden ? await group.open(link.asset.id, account) : undefined
   return { ...group.unsigned(address, call), signer, viewingKey }
@@ -285,7 +298,7 @@ export const TRANSFERS: Actions<'linkAsset' | 'transfer' | 'endTransfer'> = {
     plan: planEnding,
     text: ({ amount, asset, transfer }) =>
       transfer?.payment === undefined
-        ? `Return ${moneyText(amount, asset)} of the transfer ${transfer?.id}, which ${transfer?.party} has not got`
+        ? `${transfer?.reason === undefined ? 'Deliver' : 'Return'} ${moneyText(amount, asset)} of the transfer ${transfer?.id}, which ${transfer?.party} has not got`
         : `Report that ${transfer.party} has got ${moneyText(amount, asset)} of the transfer ${transfer.id} by ${transfer.payment}`,
   },
 }

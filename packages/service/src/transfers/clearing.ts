@@ -14,10 +14,11 @@ import { Cache } from '../cache.ts'
 import { fail } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
-import type { OperationRecord } from '../operations/record.ts'
+import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { type LostHalf, lostHalfText, lostHalvesOf } from './comparison.ts'
 import { type ClearingParts, LinkClearing } from './link-clearing.ts'
-import { type Link, linksOf, stateOf } from './links.ts'
+import { type Link, linksOf, reportOf, stateOf } from './links.ts'
+import { decisionKey, returnKey } from './payouts.ts'
 import { findPart } from './status.ts'
 import { type ScannedLinks, type Spender, Stock } from './stock.ts'
 
@@ -96,12 +97,14 @@ export class Clearing {
   }
 
   /**
-   * Polls more often for a while. Call this when this member may have linked an asset to another group, because the
-   * node's index shows the new link contract only a moment later.
+   * Polls more often for a while. Call this when this member may have linked an asset or decided on a transfer, because the
+   * node's index shows that only a moment later.
    */
   wake(): void {
     this.#awakeUntilMs = this.#connection.clock.nowMs() + IDLE_MS
     for (const schedule of [this.#survey, ...this.#groups.values()]) schedule.dueMs = 0
+    for (const { links } of this.#groups.values())
+      for (const { inspection } of links.values()) inspection.dueMs = 0
   }
 
   get #isAwake(): boolean {
@@ -185,17 +188,36 @@ export class Clearing {
   }
 
   /**
-   * Prepares a transfer between groups to be ended by hand by the issuer's people. Throws `SERVICE_REFUSED` if the
-   * service can end it itself, or if the transaction `deliveredBy` cannot be the payment to its receiver.
+   * Prepares a transfer between groups to be ended by hand by the issuer's people, and returns the idempotency key of their
+   * request. That is the key of the service's own refund, so that only one of the two takes effect, or for a lost delivery the
+   * key of the one decision on it. Throws `SERVICE_REFUSED` if the service can end it itself, or if the transaction `deliveredBy` cannot be the payment to its receiver.
    */
-  async handOver(group: number, transfer: string, deliveredBy: string | undefined): Promise<void> {
-    const { link, part } = await findPart(await this.#parts.contextOf(group), transfer)
+  async handOver(
+    group: number,
+    transfer: string,
+    deliveredBy: string | undefined,
+  ): Promise<string> {
+    const here = await this.#parts.contextOf(group)
+    const begun = [decisionKey(transfer), returnKey(transfer)].find((key) =>
+      mayTakeEffect(here.store.get(here.operations.idOf(key))),
+    )
+    if (begun !== undefined) return begun
+    const { link, part } = await findPart(here, transfer)
     if (!link.asset.issuer.isOwn || part.role !== 'order')
       fail('SERVICE_REFUSED', 'only its issuer ends a transfer, in the group of its payer')
     const watched = this.#watch(group)
     this.wake()
     await this.#readGroup(group, watched)
-    await watched.links.get(link.address)?.clearing.handOver(transfer, deliveredBy)
+    const { clearing } = watched.links.get(link.address) ?? {}
+    const { state } = await reportOf(here.group, link, transfer)
+    if (state === 'waiting') {
+      await clearing?.handOver(transfer, deliveredBy)
+      return returnKey(transfer)
+    }
+    // By making a later link, the issuer has declared the transfers of this one corrected.
+    const isLatest = clearing && latestOf(linksIn(watched)).includes(clearing.link)
+    if (isLatest && (await clearing.canEndAgain(transfer))) return decisionKey(transfer)
+    return fail('SERVICE_REFUSED', 'the transfer has ended')
   }
 
   #poll(): void {

@@ -9,8 +9,9 @@ import { everyItem } from '@bcos-ts/sdk'
 import type { Group } from '../business/group.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
-import { type Link, reportOf, TRANSFER_ENDED } from './links.ts'
-import { deliveryKey, returnKey } from './payouts.ts'
+import type { OperationRecord } from '../operations/record.ts'
+import { correctionOf, type Link, reportOf, TRANSFER_ENDED } from './links.ts'
+import { decisionKey, deliveryKey, returnKey } from './payouts.ts'
 
 /**
  * A transfer between groups that is only half on the chains. The other group lacks the transaction `hash`: the payer's
@@ -50,7 +51,10 @@ async function hasBlock(group: Group, [number, hash]: Block): Promise<boolean> {
   return (await group.client.getBlockHashByNumber(number)) === hash
 }
 
-function succeeded({ store, operations }: GroupContext, key: string) {
+export function succeeded(
+  { store, operations }: GroupContext,
+  key: string,
+): OperationRecord | undefined {
   const record = store.get(operations.idOf(key))
   return record?.state === 'succeeded' ? record : undefined
 }
@@ -76,7 +80,7 @@ async function* namedOrders(here: GroupContext, link: Link, blocks: Blocks) {
 /**
  * For each transfer that the issuer has reported as delivered in these blocks, yields the payout transaction, which the
  * other group must have. Transfers whose payout or refund the journal has as succeeded are skipped, because the scanner
- * already checks those against the chain.
+ * already checks those against the chain, unless they replace a lost delivery.
  */
 async function* namedDeliveries(
   here: GroupContext,
@@ -87,11 +91,23 @@ async function* namedDeliveries(
   const filter = { ...blocks, contract: link.address, event: TRANSFER_ENDED, limit: 1000 }
   for await (const { topics } of everyItem(here.group.client.index.events, filter)) {
     const [, transfer = ''] = topics
-    if (succeeded(there, deliveryKey(here.group.number, transfer))) continue
-    if (succeeded(here, returnKey(transfer))?.kind === 'pay') continue
+    const hasEnded =
+      succeeded(there, deliveryKey(here.group.number, transfer)) !== undefined ||
+      succeeded(here, returnKey(transfer))?.kind === 'pay'
+    if (transfer === correctionOf(transfer)) continue
+    if (hasEnded && !succeeded(here, decisionKey(transfer))) continue
     const { state, payment: hash } = await reportOf(here.group, link, transfer)
     if (state === 'delivered') yield { transfer, lost: 'delivery', hash } as const
   }
+}
+
+/** Leaves out the lost deliveries whose transfer the issuer has reported again. */
+async function uncorrected(group: Group, link: Link, all: readonly LostHalf[]) {
+  const left: LostHalf[] = []
+  for (const one of all)
+    if (one.lost === 'order' || (await reportOf(group, link, one.transfer)).payment === one.hash)
+      left.push(one)
+  return left
 }
 
 /**
@@ -112,8 +128,9 @@ export async function lostHalvesOf(
   const last = isValid ? stored : undefined
   const fromBlock = last === undefined ? link.creation.blockNumber : last.here[0] + 1
   const toBlock = await here.operations.scanner.scan()
-  const named = [...(last?.lost ?? [])]
-  if (fromBlock > toBlock && named.length === 0) return []
+  const earlier = last?.lost ?? []
+  if (fromBlock > toBlock && earlier.length === 0) return []
+  const named = await uncorrected(here.group, link, earlier)
   if (fromBlock <= toBlock) {
     for await (const one of namedOrders(here, link, { fromBlock, toBlock })) named.push(one)
     for await (const one of namedDeliveries(here, there, link, { fromBlock, toBlock }))
@@ -144,6 +161,6 @@ export function lostHalfText({ transfer, lost }: LostHalf, link: Link, group: st
   const correction =
     lost === 'order'
       ? `Its receiver has the money in ${group}, so do not send it again: let its payer pay the account ${LINK_ACCOUNT} in ${other}, without --to-group`
-      : `Its payer has paid in ${group}, so pay its receiver in ${other} from the account ${LINK_ACCOUNT}`
+      : `Its payer has paid in ${group}, so run "bcos-ts transfers end ${transfer} -g ${group}" with --deliver or --return`
   return `the link of ${asset.name} is stopped, because ${other} has lost the ${lost} of the transfer ${transfer}. "bcos-ts transfers --all -g ${group} --json" has its details. ${correction}. When all such transfers are corrected, run "bcos-ts asset link" again with --corrected (isCorrected in the API)`
 }

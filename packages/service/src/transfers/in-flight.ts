@@ -9,10 +9,25 @@ import type { Scope } from '../business/action.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import type { KnownAsset } from '../business/names.ts'
 import { memberOf } from '../business/parties.ts'
-import { assetIdIn, type PaymentReader } from '../business/payment-reader.ts'
+import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
 import { unlessOutage } from '../errors.ts'
-import { type Link, linkAccountsOf, linksOf, TRANSFER_ENDED } from './links.ts'
-import { findPart, orderOf, readPart, shownTransfer, type TransferScope } from './status.ts'
+import {
+  correctionOf,
+  type Link,
+  linkAccountsOf,
+  linksOf,
+  TRANSFER_ENDED,
+  linkAt,
+  readReport,
+} from './links.ts'
+import {
+  findPart,
+  indexedPaymentsOf,
+  orderOf,
+  readPart,
+  shownTransfer,
+  type TransferScope,
+} from './status.ts'
 import { transferText } from './texts.ts'
 
 interface Holder extends Scope {
@@ -93,7 +108,7 @@ export async function* transferNews(
     const [, id = '', payer = ''] = event.topics
     if (!own.includes(`0x${payer.slice(-40)}`)) continue
     const load = async (): Promise<Message | undefined> => {
-      const order = await findPart(scope, id).catch(unlessOutage)
+      const order = await reportedOrder(scope, event.contract, id).catch(unlessOutage)
       if (order?.link.address !== event.contract || order.payment.from?.isOwn !== true)
         return undefined
       const transfer = await shownTransfer(scope, order, { awaitsNode: true })
@@ -106,4 +121,14 @@ export async function* transferNews(
     }
     yield { block: event.blockNumber, index: event.transactionIndex, load }
   }
+}
+
+/** Finds the order of a report. A second report has another id, so the order of a return is read from that payment. */
+async function reportedOrder(scope: TransferScope, contract: string, id: string) {
+  const link = id === correctionOf(id) ? await linkAt(scope, contract) : undefined
+  if (link === undefined) return findPart(scope, id)
+  const { payment } = await readReport(scope.group, link, id)
+  const [indexed] = (await indexedPaymentsOf(scope, payment)) ?? []
+  const refund = await readPart(scope, new PaymentReader(scope), indexed)
+  return refund?.part.role === 'return' ? findPart(scope, refund.part.id) : undefined
 }

@@ -18,11 +18,26 @@ import { dayCountOf } from '../operations/approval.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
 import { hasForeignEnding } from '../operations/step.ts'
 import { below, padded } from '../store/journal.ts'
-import type { LostHalf } from './comparison.ts'
+import { type LostHalf, succeeded } from './comparison.ts'
 import { type NextStep, nextStep } from './decision.ts'
-import { type Link, type LinkState, type Report, reportCall, reportOf, stateOf } from './links.ts'
+import {
+  correctionOf,
+  type Link,
+  type LinkState,
+  readReport,
+  type Report,
+  reportCall,
+  stateOf,
+} from './links.ts'
 import { sealedNoteOf } from './notes.ts'
-import { deliveryKey, deliveryOf, isUnpayable, returnKey, returnTermsOf } from './payouts.ts'
+import {
+  decisionKey,
+  deliveryKey,
+  deliveryOf,
+  isUnpayable,
+  returnKey,
+  returnTermsOf,
+} from './payouts.ts'
 import { checkReport, indexedPaymentsOf, OVERDUE_MS, type PartPayment } from './status.ts'
 
 /** The most transfers between groups that one call of `advance` works on. Those that pause after a failure do not count. */
@@ -67,6 +82,8 @@ interface OpenOrder {
    * which the service started.
    */
   readonly timeMs: number
+  /** Set if the other group has lost the first delivery, and the issuer's people have decided how the transfer ends again. */
+  readonly isLost?: true | undefined
   /** The amount of the transfer in smallest units. It is set once the payer's payment has been read. */
   units?: bigint
   /** Set once this process has checked that the link contract has no report yet that this transfer was delivered or refunded. */
@@ -75,6 +92,8 @@ interface OpenOrder {
   backoff?: Backoff
   dueMs?: number
 }
+
+const reportIdOf = ({ id, isLost }: OpenOrder): string => (isLost ? correctionOf(id) : id)
 
 /** The state that all transfers share during one call of `advance`. */
 interface Round {
@@ -175,11 +194,15 @@ export class LinkClearing {
 
   /**
    * Looks for transfers of which the other group has lost a transaction, and closes the link between the groups if
-   * there are any. Resolves with those transfers.
+   * there are any. Reopens those on which the issuer's people have decided. Resolves with all of them.
    */
   async compare(): Promise<readonly LostHalf[]> {
     const lost = await this.#parts.lostHalvesOf(this.#here, this.link)
     if (lost.length > 0 && this.isOpen) await this.#close()
+    for (const { transfer } of lost)
+      if (!this.#open.has(transfer) && succeeded(this.#here, decisionKey(transfer)))
+        for (const one of (await indexedPaymentsOf(this.#here, transfer)) ?? [])
+          this.#add(one, true)
     return lost
   }
 
@@ -188,7 +211,7 @@ export class LinkClearing {
    * transfers to carry out.
    */
   async scan(toBlock: number): Promise<void> {
-    const { group, store, journal } = this.#here
+    const { group, store } = this.#here
     const { account: to, asset, creation } = this.link
     const fromBlock = Math.max(creation.blockNumber, Number(store.counter(this.#cursor)) + 1)
     if (fromBlock > toBlock) return
@@ -199,15 +222,17 @@ export class LinkClearing {
     do {
       const page = await group.client.index.transfers({ ...filter, cursor })
       if (page.indexedBlock < toBlock) fail('SERVICE_UNAVAILABLE', 'the index is being built again')
-      for (const one of page.items.filter(mayBeOrder)) {
-        const { transactionHash: id, blockNumber: block, from: payer, time: timeMs } = one
-        const key = `${this.#prefix}${padded(block)}${id}`
-        void journal.write([[key, JSON.stringify({ id, block, payer, timeMs })]])
-        this.#open.set(id, { id, key, block, payer, timeMs })
-      }
+      for (const one of page.items.filter(mayBeOrder)) this.#add(one)
       cursor = page.next ?? undefined
     } while (cursor !== undefined)
     store.setCounter(this.#cursor, toBlock)
+  }
+
+  #add(order: IndexedTransfer, isLost?: true): void {
+    const { transactionHash: id, blockNumber: block, from: payer, time: timeMs } = order
+    const key = `${this.#prefix}${padded(block)}${id}`
+    void this.#here.journal.write([[key, JSON.stringify({ id, block, payer, timeMs, isLost })]])
+    this.#open.set(id, { id, key, block, payer, timeMs, isLost })
   }
 
   /**
@@ -225,6 +250,12 @@ export class LinkClearing {
     await this.#report(round.ended).catch((error: unknown) => {
       for (const [order] of round.ended) this.#pause(order, `its report fails: ${messageOf(error)}`)
     })
+  }
+
+  /** Whether the other group has lost the delivery of this transfer, and the service can end the transfer again. */
+  async canEndAgain(id: string): Promise<boolean> {
+    const lost = await this.compare()
+    return this.#knowsKeys() && lost.some((one) => one.transfer === id && one.lost === 'delivery')
   }
 
   /**
@@ -361,7 +392,7 @@ export class LinkClearing {
    */
   async #isUnreported(order: OpenOrder): Promise<boolean> {
     if (order.isUnreported === true) return true
-    const { state } = await reportOf(this.#here.group, this.link, order.id)
+    const { state } = await readReport(this.#here.group, this.link, reportIdOf(order))
     if (state === 'waiting') order.isUnreported = true
     else this.#drop(order)
     return state === 'waiting'
@@ -385,7 +416,8 @@ export class LinkClearing {
     if (found === undefined) return this.#drop(order)
     if (next.is === 'askPeople')
       return this.#pause(order, `${next.why}. People decide it with "bcos-ts transfers end"`)
-    if (next.is === 'deliver') return this.#deliver(found, round)
+    if (next.is === 'deliver')
+      return order.isLost ? this.#deliverAgain(found, round) : this.#deliver(found, round)
     if (next.is === 'return') return this.#return(found, next.reason, round)
     if (next.is === 'repeatEnding') return this.#repeatEnding(order, found)
     const id = this.#deliveryId(round, order.id)
@@ -421,11 +453,33 @@ export class LinkClearing {
   }
 
   async #deliver(order: PartPayment, { there, state }: Round): Promise<void> {
-    const { terms, back } = await deliveryOf(this.#here, there, order, state)
+    const delivery = await deliveryOf(this.#here, there, order, state)
+    const { back } = delivery
     const lost = [
       ...(await this.#parts.lostHalvesOf(this.#here, this.link)),
       ...(back === undefined ? [] : await this.#parts.lostHalvesOf(there, back)),
     ]
+    return this.#orderDelivery(order, there, delivery, lost.length > 0 ? 'closed' : undefined)
+  }
+
+  /**
+   * Repeats a lost delivery with its first nonce, although the link is closed. To return the transfer, it cancels that nonce
+   * instead, so that a copy of the lost transaction cannot pay the receiver too.
+   */
+  async #deliverAgain(order: PartPayment, { there }: Round): Promise<void> {
+    const decision = succeeded(this.#here, decisionKey(order.part.id))
+    assert(decision !== undefined, 'a transfer is reopened only after a decision')
+    const state = { isOpen: true, limit: BigInt(order.payment.smallestUnits ?? 0) }
+    const delivery = await deliveryOf(this.#here, there, order, state)
+    return this.#orderDelivery(order, there, delivery, decision.terms.transfer?.reason)
+  }
+
+  async #orderDelivery(
+    order: PartPayment,
+    there: GroupContext,
+    { terms, back }: Awaited<ReturnType<typeof deliveryOf>>,
+    stop: ReturnReason | undefined,
+  ): Promise<void> {
     // Before paying the receiver, remember the block with the payer's payment. If a restored chain later lacks that block,
     // the service notices and stops, as it does when the chain has lost one of its own operations.
     this.#here.operations.scanner.seenBlocks.note(await receiptOf(this.#here.group, order.part.id))
@@ -436,8 +490,7 @@ export class LinkClearing {
     const isAbove =
       counted !== undefined &&
       there.store.counter(counted.counter) + BigInt(counted.units) > (back?.limit ?? 0n)
-    const reason =
-      lost.length > 0 ? 'closed' : (terms.transfer.reason ?? (isAbove ? 'limit' : undefined))
+    const reason = stop ?? terms.transfer.reason ?? (isAbove ? 'limit' : undefined)
     assert(
       reason !== undefined || counted !== undefined,
       'a paid delivery counts towards the daily limit of its link',
@@ -478,7 +531,9 @@ export class LinkClearing {
   async #report(ended: Round['ended']): Promise<void> {
     const { group } = this.#here
     const { address, account } = this.link
-    const call = reportCall(ended.map(([{ id, payer }, report]) => ({ ...report, id, payer })))
+    const call = reportCall(
+      ended.map(([order, report]) => ({ ...report, id: reportIdOf(order), payer: order.payer })),
+    )
     const own = await group.inTurn(LINK_ACCOUNT, () => group.writer(LINK_ACCOUNT))
     const signer = await actingFor(group, own, account, 'the link has another account')
     await group.contract(signer, address).write(call)

@@ -150,7 +150,21 @@ export async function openLinksOf(scope: Scope, asset: KnownAsset): Promise<Curr
   return open
 }
 
+/**
+ * The id under which an issuer reports a transfer again after the other group has lost its delivery, because the link contract
+ * keeps the first report. No transaction has a hash of this form.
+ */
+export const correctionOf = (transfer: string): string => `0x${'0'.repeat(24)}${transfer.slice(26)}`
+
+/** Returns the issuer's last report on a transfer. */
 export async function reportOf(group: Group, link: Link, transfer: string): Promise<Report> {
+  const first = await readReport(group, link, transfer)
+  if (first.state !== 'delivered') return first
+  const second = await readReport(group, link, correctionOf(transfer))
+  return second.state === 'waiting' ? first : second
+}
+
+export async function readReport(group: Group, link: Link, transfer: string): Promise<Report> {
   const [state, , payment] = await group.hidden.at(link.address).read({
     signature: 'reports(bytes32)',
     values: [fromHex(transfer)],

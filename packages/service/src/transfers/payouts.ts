@@ -23,6 +23,8 @@ type PayoutTerms = Terms & { readonly transfer: TransferTerms }
 export const deliveryKey = (group: number, transfer: string): string =>
   `delivery ${group} ${transfer}`
 export const returnKey = (transfer: string): string => `return ${transfer}`
+/** The key of the decision to deliver a lost delivery again, or to return the transfer. */
+export const decisionKey = (transfer: string): string => `decision ${transfer}`
 
 const amountOf = ({ payment }: PartPayment): string =>
   payment.amount ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads its amount')

@@ -77,6 +77,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   do_createPublicAsset: '创建公开资产 {name}，{decimals} 位小数',
   do_createReceivable: '凭“{name}”登记对 {debtor} 的应收账款',
   do_deliver: '将 {party} 的 {money} 付给 {to}',
+  do_deliverAgain: '重新交付转账 {transfer} 的 {money}（{party} 未收到）',
   do_deploy: '部署合约 {name}',
   do_endTransfer: '确认 {party} 已通过 {payment} 收到转账 {transfer} 的 {money}',
   do_linkAsset: '将 {asset} 与群组 {group} 关联，每日最多 {limit}',

@@ -82,6 +82,7 @@ export const en = {
   do_createPublicAsset: 'Create the public asset {name} with {decimals} decimals',
   do_createReceivable: 'Invoice {debtor} with “{name}”',
   do_deliver: 'Deliver {money} of {party} to {to}',
+  do_deliverAgain: 'Deliver {money} of the transfer {transfer}, which {party} has not got',
   do_deploy: 'Deploy the contract {name}',
   do_endTransfer: 'Report that {party} has got {money} of the transfer {transfer} by {payment}',
   do_linkAsset: 'Link {asset} with the group {group}, for up to {limit} a day',

@@ -229,7 +229,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '收款方已在 {group} 中收到这笔钱，请勿再次转账。请让付款方在 {otherGroup} 中直接向账户 transfers 付款（不加 --to-group），然后加上 --corrected 重新运行 bcos-ts asset link。',
   lostDelivery: '关联已停止：{otherGroup} 丢失了转账 {transfer} 付给收款方的那笔付款',
   lostDeliveryRemedy:
-    '付款方已在 {group} 中付款。请在 {otherGroup} 中从账户 transfers 向收款方付款，然后加上 --corrected 重新运行 bcos-ts asset link。',
+    '付款方已在 {group} 中付款。请加上 --deliver 或 --return 运行 bcos-ts transfers end {transfer} -g {group}，然后加上 --corrected 重新运行 bcos-ts asset link。',
   spareSealerCheck: '共识节点容错',
   noSpareSealer: '只要有一个共识节点停机或重启，以下群组就会暂停出块：{groups}',
   noSpareSealerRemedy: '请为每个重要的群组配置四个共识节点，并备份根密钥。',

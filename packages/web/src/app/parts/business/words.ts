@@ -121,9 +121,10 @@ function transferVariantOf({
   kind,
   terms,
 }: Pick<Operation, 'kind' | 'terms'>): BusinessText | undefined {
-  const { role, payment } = terms.transfer ?? {}
+  const { role, payment, reason } = terms.transfer ?? {}
   if (kind === 'linkAsset') return /[1-9]/.test(terms.limit ?? '') ? undefined : 'do_unlinkAsset'
   if (role === 'delivery') return 'do_deliver'
+  if (kind === 'endTransfer' && !role) return reason ? 'do_return' : 'do_deliverAgain'
   return role === 'return' && payment === undefined ? 'do_return' : undefined
 }
 
