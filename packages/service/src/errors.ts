@@ -28,12 +28,15 @@ export class ServiceError extends BcosError<
 
   constructor(
     code: ServiceErrorCode,
-    message: string,
+    cause: string | Explanation,
     subject?: Operation | Pick<Problem, 'receivable' | 'invoice' | 'reason' | 'values'>,
     batch?: readonly Operation[],
   ) {
     const isOperation = subject !== undefined && 'id' in subject
-    const { receivable, invoice, reason, values } = (isOperation ? subject.problem : subject) ?? {}
+    const { receivable, invoice } = (isOperation ? subject.problem : subject) ?? {}
+    // The reason of an operation's own problem need not be that of a request about it.
+    const { message, reason, values }: Explanation =
+      typeof cause === 'string' ? { ...(!isOperation && subject), message: cause } : cause
     super(code, message, {
       details: {
         operation: isOperation ? JSON.stringify(subject) : null,
@@ -70,8 +73,7 @@ export function refusal<TReason extends Reason>(
   reason: TReason,
   ...values: ValuesOf<TReason>
 ): ServiceError {
-  const explanation: Explanation = explain(reason, ...values)
-  return new ServiceError(REFUSALS[reason][0], explanation.message, explanation)
+  return new ServiceError(REFUSALS[reason][0], explain(reason, ...values))
 }
 
 export function refuse<TReason extends Reason>(

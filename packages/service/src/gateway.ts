@@ -14,7 +14,7 @@ import type { OpenDocument } from '@bcos-ts/sdk'
 import { keepOwners, memberPath } from '@bcos-ts/shell/internal/client'
 import { sealPieces, unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { AnyCall, RunningService, ServiceCall, Vote } from './call.ts'
-import { fail } from './errors.ts'
+import { fail, refuse } from './errors.ts'
 import type { Actor, ServiceInit } from './host.ts'
 import { findService } from './local-port.ts'
 import { inPrivateFolder, makePrivateFolder, OWNER_ONLY } from './store/files.ts'
@@ -135,7 +135,7 @@ export class ServiceGateway {
   ): Promise<NonNullable<ServiceCall['upload']>> {
     const { DOCUMENT_BYTES_MAX } = await import('@bcos-ts/protocol/internal/documents')
     const assertSize = (size: number): void => {
-      if (size > DOCUMENT_BYTES_MAX) fail('SERVICE_TOO_LARGE', 'a document can have 1 GiB')
+      if (size > DOCUMENT_BYTES_MAX) refuse('documentTooLarge')
     }
     assertSize(announcedBytes)
     const uploads = memberPath(this.#init.folder, 'uploads')

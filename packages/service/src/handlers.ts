@@ -19,6 +19,7 @@ import { unlessIncomplete } from './lists/refusal.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { listMessages } from './operations/messages.ts'
+import { explain } from './refusals/reasons.ts'
 import { getStatement } from './statements/statement.ts'
 import { listLinks } from './transfers/links.ts'
 import { getTransfer, listTransfers } from './transfers/status.ts'
@@ -58,7 +59,7 @@ function before(cursor: string | undefined): number {
 export function unlessFailed(operation: Operation): Operation {
   const { outcome, state, problem } = operation
   if (outcome === 'unknown' || state === 'succeeded') return operation
-  throw new ServiceError(problem?.code ?? 'SERVICE_REFUSED', problem?.message ?? state, operation)
+  throw new ServiceError(problem?.code ?? 'SERVICE_REFUSED', problem ?? state, operation)
 }
 
 const getDocument: Handlers['getDocument'] = async ({ group }, { document }) =>
@@ -130,11 +131,7 @@ const HANDLERS: Handlers = {
     await operations.decline(id, actor)
     const operation = await operations.outcome(id, WAIT_SECONDS)
     if (operation.state !== 'succeeded') return operation
-    throw new ServiceError(
-      'SERVICE_REFUSED',
-      'it was approved and signed before the journal was restored, and has taken effect',
-      operation,
-    )
+    throw new ServiceError('SERVICE_REFUSED', explain('paidBeforeRestore'), operation)
   },
   getApprovalRule: async ({ operations }) => shownRule(operations.rule),
   listMessages: async (context, { cursor }) => {

@@ -3,7 +3,7 @@ import { Client, Documents, type OpenDocument } from '@bcos-ts/sdk'
 import { localTransport } from '@bcos-ts/sdk/internal'
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { findGroup } from './business/group-names.ts'
-import { fail } from './errors.ts'
+import { refuse } from './errors.ts'
 import type { ServiceInit } from './host.ts'
 
 /** Reads the content of a document from the node, so that it does not pass through the service. */
@@ -18,7 +18,7 @@ export async function openDocument(
     groupId,
   })
   return new Documents({ client }).open(id).catch((error: unknown) => {
-    if (isBcosError(error, 'SDK_RPC_ERROR')) fail('SERVICE_REFUSED', error.message)
+    if (isBcosError(error, 'SDK_RPC_ERROR')) refuse('unreadDocument', { message: error.message })
     throw error
   })
 }

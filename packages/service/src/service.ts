@@ -16,7 +16,7 @@ import { Names } from './business/names.ts'
 import { Cache } from './cache.ts'
 import type { AnyCall, Greeting, ServiceCall, Vote } from './call.ts'
 import { InheritedState } from './emergency/inherited-state.ts'
-import { fail } from './errors.ts'
+import { fail, refuse } from './errors.ts'
 import type { GroupContext, GroupScope } from './group-context.ts'
 import { AccessPolicyWatch } from './guards/access-policy-watch.ts'
 import { handle, unlessFailed } from './handlers.ts'
@@ -200,11 +200,7 @@ export class Service {
         'SERVICE_UNAVAILABLE',
         'no group with an approval rule runs, so no second person can approve this vote; cast it with "bcos-ts approve"',
       )
-    if (waiting.length > 0)
-      fail(
-        'SERVICE_FORBIDDEN',
-        `this vote awaits a second person, who approves it on the page Desk of ${waiting.join(' and ')}. Cast it again after that`,
-      )
+    if (waiting.length > 0) refuse('voteAwaits', { groups: waiting.join(' and ') })
     if (!vote.isRepeatable)
       await Promise.all(approved.map(([operations, id]) => operations.noteCast(id)))
   }
@@ -276,10 +272,10 @@ export class Service {
       checked = await context.operations.check(submission)
       // Only a batch begins a row, because it has compared the row with the earlier payments.
       if (isListRow(submission) && !mayTakeEffect(context.store.get(checked.id)))
-        fail(
-          'SERVICE_REFUSED',
-          'keys of this form belong to the rows of payment lists; pay the whole list, or choose another key',
-        )
+        refuse('forOperator', {
+          message:
+            'keys of this form belong to the rows of payment lists; pay the whole list, or choose another key',
+        })
       await checked.start()
     } finally {
       this.#dropUpload(context, call)

@@ -1,18 +1,20 @@
 /** A clerk reads no command, and a Chinese clerk no English, whatever the service refuses. */
 import { describe, expect, it } from 'vitest'
 import { serviceErrorGuide } from '../../service/src/error-guide.ts'
+import { PAYMENT_REFUSALS } from '../../service/src/refusals/payments.ts'
+import { explain } from '../../service/src/refusals/reasons.ts'
 import { causeText, namesCommand } from '../src/app/parts/business/cause-text.ts'
 import { listCauseText } from '../src/app/parts/lists/causes.ts'
 import { type Language, translatorOf } from '../src/app/state/translator.ts'
 import { zh as businessZh } from '../src/app/texts/business-zh.ts'
 import { en as businessEn } from '../src/app/texts/business.ts'
+import { CAUSE_TEXTS } from '../src/app/texts/causes.ts'
 import { codeText } from '../src/app/texts/code-causes.ts'
 import { INVOICE_CAUSES } from '../src/app/texts/invoice-causes.ts'
 import * as invoices from '../src/app/texts/invoices.ts'
 import { LIST_CAUSES } from '../src/app/texts/list-causes.ts'
 import { zh as listsZh } from '../src/app/texts/lists-zh.ts'
 import { en as listsEn } from '../src/app/texts/lists.ts'
-import { PAYMENT_CAUSES } from '../src/app/texts/payment-causes.ts'
 import * as statement from '../src/app/texts/statement.ts'
 import { type Refusal, serviceRefusals, stopReasons } from './service-refusals.ts'
 
@@ -77,6 +79,13 @@ describe.each(LANGUAGES)('in the language %s', (language) => {
     ).toEqual([])
   })
 
+  it('names in a text only values that its refusal has', () => {
+    const texts = new Map(Object.entries(CAUSE_TEXTS))
+    for (const [reason, [, message]] of Object.entries(PAYMENT_REFUSALS))
+      for (const name of texts.get(reason)![language === 'en' ? 0 : 1].match(/\{\w+\}/g) ?? [])
+        expect(message, reason).toContain(name)
+  })
+
   it('words each stop by an invoice from its facts', () => {
     const facts = { invoiceNumber: '17', creditor: '甲', owner: '乙', amount: '9', openAmount: '5' }
     expect(stopReasons()).toContain('overpaid')
@@ -104,8 +113,9 @@ describe.each(LANGUAGES)('in the language %s', (language) => {
       ...{ en: statement.en, zh: statement.zh }[language],
       example: '',
     }
-    const causes = [...PAYMENT_CAUSES, ...INVOICE_CAUSES, ...LIST_CAUSES].map(
-      ([, en, zh]) => ({ en, zh })[language],
+    const patterns = [...INVOICE_CAUSES, ...LIST_CAUSES].map(([, en, zh]) => [en, zh] as const)
+    const causes = [...Object.values(CAUSE_TEXTS), ...patterns].map(
+      ([en, zh]) => ({ en, zh })[language],
     )
     expect([...Object.values(texts), ...causes].filter((one) => isUnfit(one, language))).toEqual([])
   })
@@ -115,9 +125,7 @@ it('shows a right-to-left override in a refused cell as its code', () => {
   expect(shownText('the amount "\u202E100" is not a number', 'en')).toContain('\\u202e100')
 })
 
-it('takes no English clause for a part of a balance', () => {
-  const message = 'the account has only 1,250.00 cny'
-  expect(shownText(message, 'zh')).toBe('账户余额只有 1,250.00 cny。')
-  const sold = `${message}, because the invoice was sold during its repayment. Nothing was paid`
-  expect(isUnfit(shownText(sold, 'zh'), 'zh')).toBe(false)
+it('words a refusal by its reason, whatever its message says', () => {
+  const refusal = { ...explain('lowBalance', { money: '1,250.00 cny' }), message: 'reworded' }
+  expect(causeText(wordsIn('zh'), refusal)).toBe('账户余额只有 1,250.00 cny。')
 })

@@ -49,6 +49,25 @@ it('serves a token at once and without a file of users, only below /api/v1, and 
   await expect(removeWebToken(test.dataFolder, 'erp')).rejects.toThrow('no such token')
 })
 
+it('answers with the reason and the values of a refusal, also from the journal and in a batch', async () => {
+  const large = { ...PAYMENT, amount: '900000000' }
+  const refused = { reason: 'lowBalance', values: { money: expect.stringContaining('usd') } }
+  const { body } = await test.ask(test.link, 'payments', large)
+  expect(body).toMatchObject(refused)
+  expect((await test.ask(test.link, 'operations')).body.items[0].problem).toMatchObject(refused)
+  expect(
+    (await test.ask(test.link, `operations/${body.operation.id}/approval`, {})).body,
+  ).toMatchObject({ reason: 'notWaiting' })
+  const batch = (payment: object) =>
+    test.ask(test.link, 'payment-batches', { payments: [{ ...payment, key: 'row' }] })
+  expect((await batch({ ...PAYMENT, to: 'nobody' })).body).toMatchObject({
+    reason: 'noMember',
+    values: { name: 'nobody' },
+  })
+  expect((await batch(large)).body).toMatchObject(refused)
+  expect((await batch(PAYMENT)).body).not.toHaveProperty('reason')
+})
+
 it('makes a token anew with its role, and none for an administrator', async () => {
   const change = (request: object) => test.ask(test.link, '/api/tokens', request)
   const first = (await change({ change: 'add', name: 'books', role: 'auditor' })).body.token

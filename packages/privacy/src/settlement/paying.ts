@@ -19,6 +19,11 @@ export interface AuditorCheck {
   readonly auditor?: string
   /** What a payer must learn before it pays. */
   readonly notice?: string
+  /** The fields of that notice, for a page that words it in its own language. */
+  readonly noticeCause?: {
+    readonly reason: 'auditorRequired' | 'auditorReplaced'
+    readonly values: Readonly<Record<string, string>>
+  }
 }
 
 /** Call it before a payment, an offer or a swap. */
@@ -36,11 +41,13 @@ export async function checkAuditor(
     return {
       auditor,
       notice: `the group requires the auditor ${to0x(requiredInstead)}; until the asset has it, its units can only be withdrawn`,
+      noticeCause: { reason: 'auditorRequired', values: { key: to0x(requiredInstead) } },
     }
   if (replacedIn === undefined) return { auditor }
   return {
     auditor,
     notice: `in block ${replacedIn} the auditor was replaced without its old key; ${auditor} now reads every payment`,
+    noticeCause: { reason: 'auditorReplaced', values: { block: `${replacedIn}`, key: auditor } },
   }
 }
 

@@ -5,6 +5,12 @@ import type { Optional } from './optional.ts'
 
 export type { Optional }
 
+/** The reason and the values of an English text in an answer, from which a page words it in its own language. */
+export type Cause = Omit<Explanation, 'message'>
+
+/** The causes of those gaps of an answer that have one, by their text. */
+export type GapCauses = Readonly<Record<string, Cause>>
+
 /** Why a request or an operation has not succeeded. */
 export interface Problem extends Explanation {
   readonly code: ServiceErrorCode

@@ -1,6 +1,6 @@
 import { recordOf } from '@bcos-ts/common/internal'
 import type { ServiceCall } from '../call.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import { checked } from './checked.ts'
 import { ROUTES } from './routes.ts'
 import { KEY_PATTERN } from './schemas.ts'
@@ -11,11 +11,7 @@ import { KEY_PATTERN } from './schemas.ts'
  */
 export function checkedCall(call: ServiceCall): ServiceCall {
   const { name, input, key = '' } = call
-  if (!Object.hasOwn(ROUTES, name))
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      `the running service is of another release, and has no route ${name}; restart the member`,
-    )
+  if (!Object.hasOwn(ROUTES, name)) refuse('otherRelease', { route: name })
   const { parameters, body, isWrite } = ROUTES[name]
   if (isWrite && !KEY_PATTERN.test(key))
     fail('SERVICE_INVALID_REQUEST', 'an idempotency key has 1 to 255 visible ASCII characters')

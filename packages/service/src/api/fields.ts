@@ -50,12 +50,26 @@ export const assetId: z.ZodOptional<z.ZodString> = z
   .string()
   .describe('Means this asset to every member, for ever: the address of a token, or hidden:NAME.')
   .optional()
-export const AUDITED: Readonly<Record<'auditor' | 'notice', z.ZodOptional<z.ZodString>>> = {
+type Shape<T> = { readonly [TName in keyof T]-?: z.ZodOptional<z.ZodType<T[TName]>> }
+
+const CAUSE = {
+  reason: z
+    .string()
+    .describe('The cause for programs, such as lowBalance. Later releases add reasons.')
+    .optional(),
+  values: z
+    .record(z.string(), z.string())
+    .describe('The names and numbers in the message.')
+    .optional(),
+}
+export const Cause: z.ZodType<Api.Cause> = named('Cause', 'The fields of a text.', z.object(CAUSE))
+export const AUDITED: Shape<Pick<Api.Asset, 'auditor' | 'notice' | 'noticeCause'>> = {
   auditor: z
     .string()
     .describe('The public key that reads the amounts of a hidden asset.')
     .optional(),
   notice: z.string().describe('What a payer must know about that auditor.').optional(),
+  noticeCause: Cause.optional(),
 }
 export const party = (role: string): z.ZodString =>
   text(`${role}: the name of a member, MEMBER/ACCOUNT, or an address.`)
@@ -135,14 +149,7 @@ export const PROBLEM: {
   code: z.enum(Object.keys(serviceErrorGuide).filter(isCode)),
   message: z.string(),
   remedy: z.string(),
-  reason: z
-    .string()
-    .describe('The cause for programs, such as lowBalance. Later releases add reasons.')
-    .optional(),
-  values: z
-    .record(z.string(), z.string())
-    .describe('The names and numbers in the message.')
-    .optional(),
+  ...CAUSE,
   receivable: z.int32().describe('The invoice that a refused payment names.').optional(),
   invoice: InvoiceStop.optional(),
 }
@@ -164,10 +171,11 @@ export const INVOICE_CHOICES: Readonly<
   keepsInvoiceOpen: flag('Pays although the payment resembles one for an invoice of this member.'),
   allowsOverpayment: flag('Pays even if an invoice then gets more than its open amount.'),
 }
-export const GAPS: { readonly gaps: z.ZodOptional<z.ZodReadonly<z.ZodArray<z.ZodString>>> } = {
+export const GAPS: Shape<Pick<Api.Page<never>, 'gaps' | 'gapCauses'>> = {
   gaps: list(z.string())
     .describe('What the answer may lack, for example because the node is behind or cut off.')
     .optional(),
+  gapCauses: z.record(z.string(), Cause).describe('By the text of a gap.').optional(),
 }
 export const PAYMENT_KINDS = [
   'issue',

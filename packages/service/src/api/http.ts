@@ -8,7 +8,7 @@ import { type Clock, parseJsonText, recordOf } from '@bcos-ts/common/internal'
 import { readBodyBytes } from '@bcos-ts/secure-link/internal'
 import { type Exchange, readBody, sendJson } from '@bcos-ts/secure-link/internal/http'
 import type { ServiceErrorCode } from '../error-guide.ts'
-import { fail, operationOf, operationsOf, problemOf } from '../errors.ts'
+import { fail, operationOf, operationsOf, problemOf, refuse } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import type { Actor } from '../host.ts'
 import { checked } from './checked.ts'
@@ -121,10 +121,10 @@ export class HttpApi {
   ): Promise<void> {
     const gateway =
       this.#findGateway() ??
-      fail(
-        'SERVICE_NOT_FOUND',
-        'only the web console of an organisation has a service: start it with the folder of one',
-      )
+      refuse('notFoundForOperator', {
+        message:
+          'only the web console of an organisation has a service: start it with the folder of one',
+      })
     const { isWrite, isLogged, body, answer, reportsOutcome } = ROUTES[name]
     const key = isWrite && keyOf(exchange)
     if (isWrite ?? isLogged)
@@ -174,7 +174,9 @@ function findRoute({ url, request, response }: Exchange): {
     methods.push(ROUTES[name].method)
   }
   if (methods.length === 0)
-    fail('SERVICE_NOT_FOUND', `there is no such route; ${API_PATH}/openapi.json lists all`)
+    refuse('notFoundForOperator', {
+      message: `there is no such route; ${API_PATH}/openapi.json lists all`,
+    })
   response.setHeader('Allow', methods.join(', '))
   return fail('SERVICE_WRONG_METHOD', `this route takes ${methods.join(' or ')}`)
 }
@@ -212,7 +214,7 @@ async function readInput(
   const { bodyBytesMax = BODY_BYTES_MAX } = route
   const body =
     (await readBody(exchange.request, bodyBytesMax)) ??
-    fail('SERVICE_TOO_LARGE', `the body can have ${bodyBytesMax} bytes`)
+    refuse('bodyTooLarge', { bytes: bodyBytesMax })
   const json = parseJsonText(body)
   assertExactNumbers(body)
   return Object.assign({}, checked(route.body, json, 'body'), input)
@@ -224,7 +226,7 @@ async function contentOf(exchange: Exchange, { bodyBytesMax }: Route): Promise<o
   exchange.allowSlowBody?.()
   const bytes =
     (await readBodyBytes(exchange.request, bodyBytesMax)) ??
-    fail('SERVICE_TOO_LARGE', `the file can have ${bodyBytesMax / 2 ** 20} MiB`)
+    refuse('fileTooLarge', { size: bodyBytesMax / 2 ** 20 })
   return { content: Buffer.from(bytes).toString('base64') }
 }
 

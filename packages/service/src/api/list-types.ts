@@ -3,7 +3,7 @@
  * A *batch* is a stored order to pay one version of that file.
  * @module
  */
-import type { Optional, Problem } from './basic-types.ts'
+import type { Cause, Optional, Problem } from './basic-types.ts'
 import type { InvoiceStop } from './invoice-types.ts'
 
 /**
@@ -74,6 +74,7 @@ export interface ListTotal extends Optional<{
   issuer: string
   auditor: string
   notice: string
+  noticeCause: Cause
   /** The balance of the paying account. Only the result of `checkList` has it. */
   balance: string
   funding: 'enough' | 'short' | 'uncertain'

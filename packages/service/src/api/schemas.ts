@@ -12,6 +12,7 @@ import {
   block,
   BY_ACCOUNT,
   flag,
+  Cause,
   GAPS,
   INVOICE_CHOICES,
   invoiceNumber,
@@ -119,6 +120,7 @@ export const Balance: z.ZodType<Api.Balance> = named(
     amount: shownAmount.describe('What the account can pay. Absent with a problem.').optional(),
     locked: shownAmount.describe('What its open offers keep.').optional(),
     problem: z.string().optional(),
+    cause: Cause.optional(),
   }),
 )
 

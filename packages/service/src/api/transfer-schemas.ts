@@ -7,6 +7,7 @@ import {
   amount,
   asset,
   BY_ACCOUNT,
+  Cause,
   GAPS,
   hash,
   INVOICE_CHOICES,
@@ -83,6 +84,7 @@ export const Transfer: z.ZodType<Api.Transfer> = named(
       .optional(),
     reason: reason.optional(),
     problem: z.string().describe('Why it waits.').optional(),
+    cause: Cause.optional(),
     ...GAPS,
   }),
 )

@@ -3,7 +3,7 @@
  * `transfer-schemas.ts` describes and checks each value.
  * @module
  */
-import type { Optional, Party } from './basic-types.ts'
+import type { Cause, GapCauses, Optional, Party } from './basic-types.ts'
 
 /** Why an asset's issuer has refunded a transfer between groups instead of delivering it. */
 export type ReturnReason = 'closed' | 'limit' | 'receiver' | 'unreadable' | 'unpaid' | 'decided'
@@ -48,7 +48,9 @@ export interface Transfer extends Optional<{
   isVerified: boolean
   reason: ReturnReason
   problem: string
+  cause: Cause
   gaps: readonly string[]
+  gapCauses: GapCauses
 }> {
   readonly id: string
   readonly state: 'waiting' | 'delivered' | 'returned'

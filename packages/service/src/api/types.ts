@@ -2,7 +2,7 @@
  * The types of the service's requests and answers. `schemas.ts` describes and validates each value.
  * @module
  */
-import type { Optional, Party, Problem } from './basic-types.ts'
+import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
 import type { InvoiceSums } from './invoice-types.ts'
 import type {
   BatchSummary,
@@ -22,7 +22,7 @@ import type {
 
 export type * from './invoice-types.ts'
 export type * from './transfer-types.ts'
-export type { Party, Problem }
+export type { Cause, Party, Problem }
 
 /** The permission that a route requires. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
@@ -47,6 +47,7 @@ export interface Asset extends Optional<{
   supply: string
   auditor: string
   notice: string
+  noticeCause: Cause
 }> {
   readonly name: string
   readonly decimals: number
@@ -54,7 +55,12 @@ export interface Asset extends Optional<{
 }
 
 /** What one account of the member has of one asset. */
-export interface Balance extends Optional<{ amount: string; locked: string; problem: string }> {
+export interface Balance extends Optional<{
+  amount: string
+  locked: string
+  problem: string
+  cause: Cause
+}> {
   readonly account: string
   readonly asset: Asset
 }
@@ -139,6 +145,7 @@ export interface Statement {
   readonly underWay?: readonly Transfer[] | undefined
   readonly next?: string | undefined
   readonly gaps?: readonly string[] | undefined
+  readonly gapCauses?: GapCauses | undefined
 }
 
 /** The asset, account and period for which an account statement is requested. */
@@ -294,6 +301,7 @@ export type Terms = Optional<{
   issuer: string
   auditor: string
   notice: string
+  noticeCause: Cause
   name: string
   decimals: number
   isPublic: boolean
@@ -408,7 +416,11 @@ export interface Message extends Optional<{
 }
 
 /** One page of a listing. `next` is the cursor of the next page, and is absent on the last one. */
-export interface Page<T> extends Optional<{ next: string; gaps: readonly string[] }> {
+export interface Page<T> extends Optional<{
+  next: string
+  gaps: readonly string[]
+  gapCauses: GapCauses
+}> {
   readonly items: readonly T[]
 }
 

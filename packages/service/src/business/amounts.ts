@@ -1,5 +1,5 @@
 import { formatAmount, parseAmount } from '@bcos-ts/sdk/internal/text'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 
 interface Unit {
   readonly name: string
@@ -11,12 +11,8 @@ interface Unit {
 export function unitsOf(amount: string, { name, decimals, isHidden }: Unit): bigint {
   const units = parseAmount(amount, decimals)
   if (units === undefined || units !== parseAmount(amount, decimals, 'up'))
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      `amount: ${name} has ${decimals} decimals, so ${amount} cannot be paid`,
-    )
-  if (units >= 2n ** (isHidden ? 64n : 256n))
-    fail('SERVICE_INVALID_REQUEST', `amount: ${amount} is more than ${name} can count`)
+    refuse('tooManyDecimals', { asset: name, decimals, amount })
+  if (units >= 2n ** (isHidden ? 64n : 256n)) refuse('amountTooLarge', { amount, asset: name })
   return units
 }
 

@@ -2,12 +2,12 @@
  * Lists the assets of a group, and the balances that the service's accounts have in them.
  * @module
  */
-import { messageOf } from '@bcos-ts/common/internal'
 import { checkAuditor } from '@bcos-ts/privacy/internal'
 import type { SigningAccount } from '@bcos-ts/sdk'
 import { fullPage } from '@bcos-ts/sdk/internal'
-import type { Asset, Balance, Page } from '../api/types.ts'
-import { unlessOutage } from '../errors.ts'
+import type { Asset, Balance, Cause, Page } from '../api/types.ts'
+import { problemOf, unlessOutage } from '../errors.ts'
+import { explain } from '../refusals/reasons.ts'
 import type { Scope } from './action.ts'
 import { amountText } from './amounts.ts'
 import { assetIdOf, claimOfEntry, hiddenAssetsOf } from './asset-claims.ts'
@@ -37,41 +37,44 @@ export async function auditedAsset(group: Group, asset: KnownAsset): Promise<Ass
   }
 }
 
+type Lacks = { readonly gaps: string[]; readonly gapCauses: Record<string, Cause> }
+
 /** Lists the assets that members have created with the service, and those that this service's accounts hold. */
 export async function listAssets(scope: Scope): Promise<Page<Asset>> {
   const found = new Map<string, KnownAsset>()
-  const gaps: string[] = []
-  for (const [, account] of await scope.group.accounts(gaps))
-    for (const asset of await assetsOf(scope, account, gaps)) found.set(assetIdOf(asset), asset)
+  const lacks: Lacks = { gaps: [], gapCauses: {} }
+  for (const [, account] of await scope.group.accounts(lacks.gaps, lacks.gapCauses))
+    for (const asset of await assetsOf(scope, account, lacks)) found.set(assetIdOf(asset), asset)
   for (const created of await createdAssets(scope.group)) {
     const asset = await scope.names.asset(assetIdOf(created)).catch(unlessOutage)
     if (asset !== undefined) found.set(assetIdOf(asset), asset)
   }
   const items: Asset[] = []
   for (const asset of found.values()) items.push(await auditedAsset(scope.group, asset))
-  return { items, ...(gaps.length > 0 && { gaps }) }
+  return { items, ...(lacks.gaps.length > 0 && lacks) }
 }
 
 export async function listBalances(scope: Scope, only: string | undefined): Promise<Page<Balance>> {
   const named = only === undefined ? undefined : [await scope.names.asset(only)]
   const items: Balance[] = []
-  const gaps: string[] = []
-  for (const [name, account] of await scope.group.accounts(gaps)) {
-    for (const asset of named ?? (await assetsOf(scope, account, gaps))) {
-      const amounts = await amountsOf(scope.group, account, asset).catch(
-        (error: unknown) => unlessOutage(error) ?? { problem: messageOf(error) },
-      )
+  const lacks: Lacks = { gaps: [], gapCauses: {} }
+  for (const [name, account] of await scope.group.accounts(lacks.gaps, lacks.gapCauses)) {
+    for (const asset of named ?? (await assetsOf(scope, account, lacks))) {
+      const amounts = await amountsOf(scope.group, account, asset).catch((error: unknown) => {
+        const { message, reason, values } = unlessOutage(error) ?? problemOf(error)
+        return { problem: message, ...(reason && { cause: { reason, values } }) }
+      })
       if ('amount' in amounts && Number(amounts.amount) > 0) scope.names.pinReceived(asset)
       items.push({ account: name, asset: shownAsset(asset), ...amounts })
     }
   }
-  return { items, ...(gaps.length > 0 && { gaps }) }
+  return { items, ...(lacks.gaps.length > 0 && lacks) }
 }
 
 async function assetsOf(
   { group, names }: Scope,
   { address }: SigningAccount,
-  gaps: string[],
+  { gaps, gapCauses }: Lacks,
 ): Promise<readonly KnownAsset[]> {
   const { items, next } = await fullPage(group.client.index.balances, {
     holder: `0x${address}`,
@@ -86,7 +89,11 @@ async function assetsOf(
       assets.push(await names.hiddenAsset(name).catch(unlessOutage))
   for (const { token, standard } of items)
     if (standard === 'erc20') assets.push(await names.token(token).catch(unlessOutage))
-  if (assets.includes(undefined)) gaps.push('an asset does not answer as ERC-20 requires')
+  if (assets.includes(undefined)) {
+    const { message, ...cause } = explain('brokenToken')
+    gaps.push(message)
+    gapCauses[message] = cause
+  }
   return assets.filter((one) => one !== undefined)
 }
 

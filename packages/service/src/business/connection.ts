@@ -13,7 +13,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { Client } from '@bcos-ts/sdk'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import { Cache } from '../cache.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
 import { Keys } from '../store/keys.ts'
 import { findGroup } from './group-names.ts'
@@ -82,10 +82,7 @@ export class Connection {
     const found = (await find()) ?? (this.refresh(), await find())
     if (found !== undefined) return this.group(found.number)
     const names = (await this.hostedGroups()).map(({ name }) => name).join(', ')
-    return fail(
-      'SERVICE_NOT_FOUND',
-      `this member has no group "${text}"; it has ${names || 'none'}`,
-    )
+    return refuse('noSuchGroup', { name: text, names: names || 'none' })
   }
 
   group(groupId: number): Promise<Group> {

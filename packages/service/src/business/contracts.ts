@@ -15,7 +15,7 @@ import {
   readArtifact,
 } from '@bcos-ts/sdk/internal'
 import type { ContractCall, Result } from '../api/types.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import type { Actions, Payload, Plan, Scope } from './action.ts'
 import type { Group } from './group.ts'
 
@@ -29,7 +29,11 @@ const asJson = (value: unknown): unknown =>
 
 async function abiAt({ client }: Group, address: string): Promise<readonly AbiItem[]> {
   const { abi, proxy } = await client.index.address({ address })
-  return proxy?.abi ?? abi ?? fail('SERVICE_NOT_FOUND', `no ABI is published for ${address}`)
+  return (
+    proxy?.abi ??
+    abi ??
+    refuse('notFoundForOperator', { message: `no ABI is published for ${address}` })
+  )
 }
 
 async function encodeCall(group: Group, address: string, name: string, payload: Payload) {

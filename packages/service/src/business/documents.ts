@@ -13,7 +13,7 @@ import {
 import { uploadDocument } from '@bcos-ts/sdk/internal'
 import { openPieces } from '@bcos-ts/shell/internal/secrets'
 import type { Document, Page } from '../api/types.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { refuse, unlessRefused } from '../errors.ts'
 import type { Actions } from './action.ts'
 import type { Group } from './group.ts'
 import { memberOf, rootOf } from './parties.ts'
@@ -39,7 +39,7 @@ export async function findDocument(
   const found = /^0x[0-9a-f]{64}$/i.test(text)
     ? await documents.get(text).catch(unlessRefused)
     : undefined
-  return found ?? fail('SERVICE_NOT_FOUND', `the group has no document ${text}`)
+  return found ?? refuse('noSuchDocument', { document: text })
 }
 
 export async function shownDocument(
@@ -146,18 +146,12 @@ export const DOCUMENTS: Actions<'sendDocument'> = {
     check: async ({ name, to }, { group }) => {
       const members = await Promise.all(to.split(/[,，]/).map((one) => group.parties.member(one)))
       const self = members.find(({ isSelf }) => isSelf)
-      if (self !== undefined)
-        fail(
-          'SERVICE_INVALID_REQUEST',
-          `to: ${self.name} is the sender, and keeps the document anyway`,
-        )
+      if (self !== undefined) refuse('sentToSelf', { name: self.name })
       return { name, to: [...new Set(members.map((one) => one.name))].join(',') }
     },
     plan: async ({ group, terms: { name = '', to = '' }, payload: { upload = '' }, account }) => {
       const members = await Promise.all(to.split(',').map((one) => group.parties.member(one)))
-      const content = await openPieces(upload).catch(() =>
-        fail('SERVICE_REFUSED', 'the uploaded content is gone'),
-      )
+      const content = await openPieces(upload).catch(() => refuse('uploadGone'))
       const contract = async () => group.contract(account, DOCUMENTS_ADDRESS)
       const { id, call } = await uploadDocument(
         group.client,

@@ -5,7 +5,7 @@
 import { isBcosError, recordOf, type Timers } from '@bcos-ts/common/internal'
 import { heightSoon, whyOutdated } from '@bcos-ts/sdk/internal'
 import { Cache } from '../cache.ts'
-import { fail } from '../errors.ts'
+import { fail, problemOf, ServiceError } from '../errors.ts'
 import type { Group } from './group.ts'
 
 const VALID_MS = 1000
@@ -31,11 +31,16 @@ export class Freshness {
     const answer = recordOf(
       await read().catch((error: unknown) => {
         if (isBcosError(error, 'SERVICE_NOT_FOUND'))
-          fail('SERVICE_NOT_FOUND', `${error.message}; ${warning}`)
+          throw new ServiceError(
+            'SERVICE_NOT_FOUND',
+            `${error.message}; ${warning}`,
+            problemOf(error),
+          )
         throw error
       }),
     )
-    return { ...answer, gaps: [answer['gaps'] ?? [], warning].flat() }
+    const gapCauses = { ...recordOf(answer['gapCauses']), [warning]: { reason: 'outdated' } }
+    return { ...answer, gaps: [answer['gaps'] ?? [], warning].flat(), gapCauses }
   }
 
   /** Throws `SERVICE_UNAVAILABLE` while the node is behind or cut off. */

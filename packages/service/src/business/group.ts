@@ -21,8 +21,9 @@ import {
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
+import type { Cause } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { refuse, unlessRefused } from '../errors.ts'
 import type { HostedGroup, NamedMember, ServiceInit } from '../host.ts'
 import { type Keys, MAIN } from '../store/keys.ts'
 import {
@@ -172,10 +173,7 @@ export class Group {
     if (text === MAIN) return MAIN
     const names = [...new Set([MAIN, ...this.accountNames()])]
     const found = names.find((name) => foldedName(name) === foldedName(text))
-    return (
-      found ??
-      fail('SERVICE_NOT_FOUND', `the service has no account "${text}"; it has ${names.join(', ')}`)
-    )
+    return found ?? refuse('noOwnAccount', { name: text, names: names.join(', ') })
   }
 
   /**
@@ -184,6 +182,7 @@ export class Group {
    */
   async accounts(
     gaps: string[] = [],
+    causes: Record<string, Cause> = {},
   ): Promise<readonly (readonly [name: string, account: SigningAccount])[]> {
     const names = this.accountNames()
     const found: (readonly [string, SigningAccount])[] = []
@@ -193,6 +192,7 @@ export class Group {
       } catch (error) {
         if (!isBcosError(error, 'SERVICE_REFUSED')) throw error
         gaps.push(error.message)
+        causes[error.message] = { reason: 'unusableKey' }
       }
     }
     const [address] = names.includes(MAIN) ? [] : ((await this.consoleAccount()) ?? [])
@@ -228,8 +228,7 @@ export class Group {
       const taker = await this.#register(name)
       if (taker === undefined) return
       await this.#createStandIn(name, taker)
-      if ((await this.#register(name)) !== undefined)
-        fail('SERVICE_NOT_READY', `another member has registered the new key of ${name} first`)
+      if ((await this.#register(name)) !== undefined) refuse('keyTaken', { account: name })
     })
     return this.present(name)
   }
@@ -288,7 +287,9 @@ export class Group {
     const taken = `${taker} has registered the address of the account ${name} first in this group`
     this.#accounts.forget(name)
     if ((await this.present(name)).address !== address)
-      fail('SERVICE_REFUSED', `${taken}; name another successor with "bcos-ts account replace"`)
+      refuse('unusableKey', {
+        message: `${taken}; name another successor with "bcos-ts account replace"`,
+      })
     // The agent may have created the substitute key a moment ago. If no other member has registered the current key's
     // address, keep that key.
     if ((await this.parties.takerOf(`0x${address}`)) === undefined) return
@@ -349,10 +350,9 @@ export class Group {
     if (found === undefined) return undefined
     return (
       this.keys.viewingKeys().get(toHex(found.viewingKey)) ??
-      fail(
-        'SERVICE_REFUSED',
-        `the account has another viewing key in ${asset}; copy its file into ${this.#around.init.folder}/keys`,
-      )
+      refuse('unusableKey', {
+        message: `the account has another viewing key in ${asset}; copy its file into ${this.#around.init.folder}/keys`,
+      })
     )
   }
 
@@ -400,7 +400,7 @@ export class Group {
         whyNotCallable: (call: NativeCall) => sender.whyNotCallable(call),
         write: async (call: NativeCall) => {
           if (call.value !== undefined)
-            fail('SERVICE_REFUSED', 'only the console deposits the coin')
+            refuse('forOperator', { message: 'only the console deposits the coin' })
           // A deposit of tokens into a hidden asset first calls `approve` on the token. That call is safe to repeat, so it
           // is sent at once.
           if (call.signature.startsWith('approve(')) await sender.write(call)
@@ -429,10 +429,9 @@ export class Group {
       if (first !== undefined && address === `0x${first.address}`) return first
       return (
         (address === undefined ? undefined : await this.keys.accountAt(address, this.suite)) ??
-        fail(
-          'SERVICE_REFUSED',
-          `${first ? `the account ${name} is retired` : `the HSM lacks the key of the account ${name}`}; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${this.#filesOf(name)[0]}.pem`,
-        )
+        refuse('unusableKey', {
+          message: `${first ? `the account ${name} is retired` : `the HSM lacks the key of the account ${name}`}; name a successor with "bcos-ts account replace", or save the key of the present one as keys/service/${this.#filesOf(name)[0]}.pem`,
+        })
       )
     })
   }

@@ -10,8 +10,9 @@ import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidd
 import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Terms } from '../api/types.ts'
-import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import { refuse, ServiceError, unlessOutage, unlessRefused } from '../errors.ts'
 import { assertStillPayable } from '../invoices/check.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 import { REASONS } from '../transfers/texts.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
@@ -36,9 +37,7 @@ export async function moneyOf(
 ): Promise<{ readonly asset: KnownAsset; readonly units: bigint }> {
   const asset = await names.pinnedAsset(money.asset ?? '')
   const units = unitsOf(money.amount ?? '', asset)
-  return units > 0n
-    ? { asset, units }
-    : fail('SERVICE_INVALID_REQUEST', 'amount: it must be above 0')
+  return units > 0n ? { asset, units } : refuse('zeroAmount')
 }
 
 /**
@@ -65,10 +64,7 @@ export function assertAuditorIsAccepted(
   { asset, auditor, notice }: Pick<Terms, 'asset' | 'auditor' | 'notice'>,
 ): void {
   if (notice === undefined || group.keys.acceptedAuditors.has(notice)) return
-  fail(
-    'SERVICE_REFUSED',
-    `nothing was paid in ${asset}, because ${notice}. Ask its auditor whether this is its key, and then run: bcos-ts asset accept-auditor ${asset} ${auditor} -g ${group.number}`,
-  )
+  refuse('doubtfulAuditor', { asset, notice, auditor, group: group.number })
 }
 
 /**
@@ -102,10 +98,7 @@ export async function assertTokens(
 }
 
 function refuseAmount(balance: bigint, asset: KnownAsset): never {
-  return fail(
-    'SERVICE_REFUSED',
-    `the account has only ${moneyText(amountText(balance, asset), asset.name)}`,
-  )
+  return refuse('lowBalance', { money: moneyText(amountText(balance, asset), asset.name) })
 }
 
 /**
@@ -114,7 +107,8 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
  */
 export async function assertStillDue(step: Step): Promise<void> {
   const { role, reason } = step.terms.transfer ?? {}
-  if (role === 'delivery' && reason !== undefined) fail('SERVICE_REFUSED', REASONS[reason])
+  if (role === 'delivery' && reason !== undefined)
+    refuse('notDelivered', { message: REASONS[reason] })
   // Skip the invoice check when this member, as issuer, delivers or refunds a transfer between groups. The reference text of
   // such a payment concerns the original payer's invoices, and not this member's.
   if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
@@ -151,15 +145,15 @@ export async function planPayment(
 async function assertFree({ group, names }: Scope, given: string): Promise<void> {
   const name = shortNameIn(given)
   const full = `${foldedName((await group.parties.self()).name)}/${name}`
-  if (given !== name && given !== full)
-    fail('SERVICE_REFUSED', `this member can create only ${full}`)
+  if (given !== name && given !== full) refuse('foreignAssetName', { name: full })
   const taken =
     (await names.asset(given).catch(unlessOutage))?.issuer ?? (await names.claims(given))[0]?.by
   if (taken !== undefined)
-    fail(
-      'SERVICE_REFUSED',
-      `the asset ${given} exists already, and ${partyText(taken)} issues it${taken.isOwn ? '' : `; create your own as ${full}`}`,
-    )
+    refuse('assetExists', {
+      asset: given,
+      issuer: partyText(taken),
+      hint: taken.isOwn ? '' : `; create your own as ${full}`,
+    })
 }
 
 async function planAsset({ group, names, terms }: Step): Promise<Plan> {
@@ -170,11 +164,7 @@ async function planAsset({ group, names, terms }: Step): Promise<Plan> {
     (await group
       .read(HIDDEN_ASSET_ADDRESS, HiddenSignature.versionOf, 'uint256', '')
       .catch(unlessRefused)) !== undefined
-  if (!hasHiddenAssets && isPublic !== true)
-    fail(
-      'SERVICE_REFUSED',
-      'the group lacks the extension hidden_transfers, so its assets must be public',
-    )
+  if (!hasHiddenAssets && isPublic !== true) refuse('noHiddenAssets')
   const [auditor = EMPTY_BYTES] =
     (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
   const contract = isPublic === true ? 'RedeemableAsset' : 'HiddenIssuer'
@@ -194,11 +184,7 @@ async function planIssue(step: Step): Promise<Plan> {
     hidden === undefined || terms.to !== undefined ? undefined : await group.open(hidden, account)
   const backing = hidden === undefined ? undefined : await findVault(group.hidden, hidden)
   if (backing !== undefined) {
-    if (viewingKey === undefined)
-      fail(
-        'SERVICE_REFUSED',
-        `a token backs ${asset.name}, so an account can only deposit for itself`,
-      )
+    if (viewingKey === undefined) refuse('backedAsset', { asset: asset.name })
     return group.wallet(asset.id, account, viewingKey).deposit(backing.token, units)
   }
   const to =
@@ -212,7 +198,7 @@ async function planIssue(step: Step): Promise<Plan> {
     group,
     account,
     owner ?? issuer,
-    `only ${partyText(asset.issuer)} issues ${asset.name}, with the account that has created it`,
+    explain('notIssuer', { issuer: partyText(asset.issuer), asset: asset.name }),
   )
   const unsigned = isContract
     ? group.unsigned(issuer, { signature: 'issue(address,uint256)', values: [to, units] })
@@ -231,15 +217,14 @@ export async function actingFor(
   group: Group,
   account: SigningAccount,
   address: string,
-  refusal: string,
+  cause: string | Explanation,
 ): Promise<SigningAccount> {
   if (address === `0x${account.address}`) return account
   const acting = await group
     .read(SUCCESSORS_ADDRESS, GroupSignature.actingAccount, 'address', address)
     .catch(unlessRefused)
-  return acting === `0x${account.address}`
-    ? accountOfSuccessor(account, address)
-    : fail('SERVICE_REFUSED', refusal)
+  if (acting === `0x${account.address}`) return accountOfSuccessor(account, address)
+  throw new ServiceError('SERVICE_REFUSED', cause)
 }
 
 export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue'> = {
@@ -248,7 +233,7 @@ export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue'> = {
     check: async ({ name, asset }, { group, names }) => {
       const known = group.accountNames()
       if (known.length >= ACCOUNTS_MAX && !known.includes(name))
-        fail('SERVICE_REFUSED', `the service can have ${ACCOUNTS_MAX} accounts`)
+        refuse('tooManyAccounts', { count: ACCOUNTS_MAX })
       return { account: name, asset: asset && (await names.asset(asset)).name }
     },
     plan: async ({ group, names, terms, account }) => {

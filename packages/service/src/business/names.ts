@@ -10,7 +10,7 @@ import { tokenDetails, type TransactionReceipt } from '@bcos-ts/sdk'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Asset, Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import type { Pin, Settings } from '../store/settings.ts'
 import {
@@ -76,13 +76,14 @@ export class Names {
     const asset = await this.asset(text)
     const { name, decimals } = asset
     const pin = this.#pin('asset', name, pinOf(asset))
-    if (!isSameAsset(refOf(name, pin), asset))
-      fail('SERVICE_REFUSED', `${name} means another asset; name this one as ${assetIdOf(asset)}`)
+    if (!isSameAsset(refOf(name, pin), asset)) refuse('otherAsset', { name, id: assetIdOf(asset) })
     if (pin.decimals === decimals) return asset
-    return fail(
-      'SERVICE_REFUSED',
-      `${name} had ${pin.decimals} decimals, and now reports ${decimals}; ask its issuer, and then remove its pin from ${this.#settings.file}`,
-    )
+    return refuse('changedDecimals', {
+      asset: name,
+      before: pin.decimals,
+      decimals,
+      file: this.#settings.file,
+    })
   }
 
   /**
@@ -120,7 +121,7 @@ export class Names {
     if (pinned !== undefined) return pinned
     const all = await publishedAs(this.#group, shortNameIn(name))
     const claims = ofMemberIn(name, all)
-    const { id: address } = (claims.length === 1 && claims[0]) || refuse('contract', name, all)
+    const { id: address } = (claims.length === 1 && claims[0]) || refuseName('contract', name, all)
     if (isPinned) this.#pin('contract', name, { address })
     return address
   }
@@ -171,17 +172,16 @@ export class Names {
     // In stored payments, `MEMBER/NAME` can mean a public token. Refuse such a name if it matches both a token and a
     // hidden asset. Otherwise a payment list that was paid in the token could be paid again in the hidden asset.
     const isMixed = text.includes('/') && claims.some((one) => one.isHidden !== first?.isHidden)
-    return first === undefined || isOther || isMixed ? refuse('asset', text, all) : first
+    return first === undefined || isOther || isMixed ? refuseName('asset', text, all) : first
   }
 
   async #describe({ id, isHidden }: AssetRef): Promise<KnownAsset> {
     const group = this.#group
-    if (!isHidden && !(await isToken(group, id)))
-      fail('SERVICE_NOT_FOUND', `${id} is no ERC-20 token`)
+    if (!isHidden && !(await isToken(group, id))) refuse('noToken', { token: id })
     const source = isHidden ? await sourceOf(group, id) : id
     const issuer = await creatorOf(
       group,
-      source ?? refuse('asset', assetIdOf({ id, isHidden }), []),
+      source ?? refuseName('asset', assetIdOf({ id, isHidden }), []),
     )
     const name = await this.#nameOf({ id, isHidden }, issuer)
     if (isHidden)
@@ -260,16 +260,19 @@ const claimsText = (claims: readonly Claim[]): string =>
  * Throws `SERVICE_NOT_FOUND` for a name that matches no asset or contract, or several. `all` are those that any member
  * has published under the name without its `MEMBER/` prefix.
  */
-function refuse(what: string, text: string, all: readonly Claim[]): never {
+function refuseName(what: string, text: string, all: readonly Claim[]): never {
   const claims = ofMemberIn(text, all)
   if (claims.length === 0) {
     const [member] = foldedName(text).split('/')
     const unnamed = claimsText(all.filter(({ by }) => foldedName(by.registeredBy ?? '') === member))
     const hint = unnamed && `, but it has ${unnamed}; name one as it stands here`
-    fail('SERVICE_NOT_FOUND', `the group has no ${what} "${text}"${hint}`)
+    refuse('notInGroup', { kind: what, name: text, hint })
   }
-  return fail(
-    'SERVICE_NOT_FOUND',
-    `${claims.length} ${what}s are named "${text}", such as ${claimsText(claims)}; name one ${text.includes('/') ? '' : 'as MEMBER/NAME, or '}as it stands here`,
-  )
+  return refuse('ambiguousName', {
+    count: claims.length,
+    kind: what,
+    name: text,
+    examples: claimsText(claims),
+    hint: text.includes('/') ? '' : 'as MEMBER/NAME, or ',
+  })
 }

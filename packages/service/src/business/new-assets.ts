@@ -5,7 +5,7 @@
 import { Backoff, fromHex, messageOf } from '@bcos-ts/common/internal'
 import { readAccount } from '@bcos-ts/privacy/internal'
 import { everyItem, type SigningAccount } from '@bcos-ts/sdk'
-import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import { refuse, unlessOutage, unlessRefused } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 import { claimedName, claimOfEntry, hiddenAssetsOf, issuerOf } from './asset-claims.ts'
 import type { AssetRef } from './group-memory.ts'
@@ -87,7 +87,8 @@ export async function prepareMember(
   // 1, which stores the names, has no quorum.
   if (await group.parties.hasLabel(`0x${account.address}`)) done.add('')
   await openIn(group, waiting, account, done)
-  if (!done.has('')) fail('SERVICE_NOT_READY', `group 1 has not stored the label ${MAIN} yet`)
+  if (!done.has(''))
+    refuse('notReadyForOperator', { message: `group 1 has not stored the label ${MAIN} yet` })
 }
 
 async function openIn(
@@ -117,7 +118,9 @@ async function openIn(
     }
   }
   if (refusals.size > 0)
-    fail('SERVICE_NOT_READY', Array.from(refusals.values(), ({ text }) => text).join('; '))
+    refuse('notReadyForOperator', {
+      message: Array.from(refusals.values(), ({ text }) => text).join('; '),
+    })
 }
 
 /**

@@ -11,7 +11,7 @@ import { presentLabel } from '@bcos-ts/sdk/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Party } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { fail, refuse, unlessRefused } from '../errors.ts'
 import type { NamedMember } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import { type RightChange, rightChangesOf } from './past-rights.ts'
@@ -182,7 +182,7 @@ export class Parties {
     const found = (await find()) ?? (this.#directory.refresh(), await find())
     if (found !== undefined) return found
     const names = (await this.presentMembers()).map(({ name }) => name)
-    return fail('SERVICE_NOT_FOUND', `"${text}" is no member; there are ${names.join(', ')}`)
+    return refuse('noMember', { name: text, names: names.join(', ') })
   }
 
   /** Finds a member by name, even one that has left. Throws `SERVICE_NOT_FOUND` if no member has ever had that name. */
@@ -208,7 +208,7 @@ export class Parties {
       const address = text.toLowerCase()
       if ((await this.#ownerOf(address)) ?? (await this.#hidden.at(address).hasCode()))
         return address
-      fail('SERVICE_NOT_FOUND', `${address} is neither an account of a member nor a contract`)
+      refuse('unknownAddress', { name: address })
     }
     const [name = '', ...rest] = text.split('/')
     const member = await this.member(name)
@@ -216,7 +216,7 @@ export class Parties {
     const label = foldedName(rest.join('/'))
     if (label === MAIN || this.#accountsOf(member).some((one) => presentLabel(one) === label))
       return `${member.name}/${label}`
-    return fail('SERVICE_NOT_FOUND', `${member.name} has no account "${label}"`)
+    return refuse('noSuchAccount', { name: member.name, account: label, hint: '' })
   }
 
   /**
@@ -236,15 +236,8 @@ export class Parties {
       }
       const [chosen, other] = usable
       if (chosen === undefined)
-        return fail(
-          'SERVICE_NOT_READY',
-          `${text} has no account in ${hiddenAsset ?? 'this group'} yet; it opens one with "bcos-ts account open", unless it only reads`,
-        )
-      if (other !== undefined)
-        fail(
-          'SERVICE_NOT_FOUND',
-          `${text} has ${usable.length} accounts; name one as MEMBER/ACCOUNT, or by its address`,
-        )
+        return refuse('noAccountYet', { name: text, asset: hiddenAsset ?? 'this group' })
+      if (other !== undefined) refuse('severalAccounts', { name: text, count: usable.length })
       await assertPayable(client, chosen.address)
       return chosen.address
     })
@@ -265,7 +258,7 @@ export class Parties {
     }
     return active.length > 0 || all.length === 0 || hasSuccessor
       ? active
-      : fail('SERVICE_REFUSED', `${text} is retired, and has no successor`)
+      : refuse('retiredAccount', { name: text })
   }
 
   async #candidates(text: string): Promise<readonly Account[]> {

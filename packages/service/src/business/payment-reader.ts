@@ -20,7 +20,7 @@ import type { TransactionReceipt } from '@bcos-ts/sdk'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { Readings } from '@bcos-ts/shell/internal/sealed'
 import type { Payment } from '../api/types.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { Settlements } from '../invoices/settlements.ts'
 import { partOf } from '../transfers/notes.ts'
 import type { Scope, StoredOperation } from './action.ts'
@@ -71,10 +71,7 @@ export const gapsOf = ({ gaps = [] }: IndexPage<unknown>): readonly string[] =>
   gaps.filter(({ kind }) => !OTHER_GAPS.has(kind)).map(({ reason }) => reason)
 
 export async function receiptOf({ client }: Group, hash: string): Promise<TransactionReceipt> {
-  return (
-    (await client.getTransactionReceipt(hash)) ??
-    fail('SERVICE_NOT_FOUND', `no block of this group has the transaction ${hash}`)
-  )
+  return (await client.getTransactionReceipt(hash)) ?? refuse('noSuchTransaction', { hash })
 }
 
 /** Returns the asset id of an indexed transfer, or `undefined` if it moves no money, as with an NFT. */

@@ -7,7 +7,7 @@ import { discloseLogged, paymentsIn } from '@bcos-ts/privacy/internal'
 import type { TransferFilter } from '@bcos-ts/protocol/internal/ports'
 import { createEvidence, type TransactionReceipt } from '@bcos-ts/sdk'
 import type { EvidenceFile, Page, Payment } from '../api/types.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { fail, refuse, unlessOutage } from '../errors.ts'
 import type { Scope } from './action.ts'
 import { gapsOf, PaymentReader, receiptOf, type ScopeWithOperations } from './payment-reader.ts'
 
@@ -94,10 +94,10 @@ export async function getEvidence(
 async function disclosureOf(scope: Scope, receipt: TransactionReceipt): Promise<object> {
   const [logged, second] = paymentsIn(receipt)
   if (logged?.keys === undefined || second !== undefined)
-    return fail(
-      'SERVICE_REFUSED',
-      'the transaction does not show exactly one hidden payment; use discloseHiddenPayment of the console',
-    )
+    return refuse('forOperator', {
+      message:
+        'the transaction does not show exactly one hidden payment; use discloseHiddenPayment of the console',
+    })
   const payments = new PaymentReader(scope)
   const reader = await payments.readerOf(logged)
   const { opened } = await payments.references.read(
@@ -106,7 +106,8 @@ async function disclosureOf(scope: Scope, receipt: TransactionReceipt): Promise<
   )
   return discloseLogged(
     logged,
-    reader ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads the payment'),
+    reader ??
+      refuse('noViewingKey', { message: 'no viewing key of this member reads the payment' }),
     opened,
   )
 }

@@ -7,7 +7,7 @@ import { findVault } from '@bcos-ts/privacy/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Page, Payment } from '../api/types.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { moneyText } from './amounts.ts'
 import type { AssetRef } from './group-memory.ts'
@@ -32,11 +32,7 @@ async function planRedemption(step: Step): Promise<Plan> {
     return withReference(step, await wallet.withdraw(units), reference)
   }
   const contract =
-    (await shippedAssetAt(group, asset.id)) ??
-    fail(
-      'SERVICE_REFUSED',
-      `"asset create" has not made ${asset.name}; ask its issuer how that token is redeemed`,
-    )
+    (await shippedAssetAt(group, asset.id)) ?? refuse('notRedeemable', { asset: asset.name })
   await assertTokens(step, asset, units)
   const burns = contract === 'RedeemableAsset'
   const plan = group.unsigned(

@@ -17,7 +17,7 @@ import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
 import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { noteText } from '../transfers/texts.ts'
 import type { Plan, Step } from './action.ts'
 import { assetIdOf } from './asset-claims.ts'
@@ -125,7 +125,7 @@ export async function withReference(
     keys.ofAuditor(hiddenIdOf(asset)),
   ])
   if (receiver === undefined && terms.transfer?.role === 'order')
-    fail('SERVICE_NOT_READY', 'the account of the link has no known key')
+    refuse('linkNotReady', { message: 'the account of the link has no known key' })
   if (receiver === undefined)
     return { ...plan, result: { ...plan.result, isReferencePrivate: true } }
   const readers = auditor === undefined ? [payer, receiver] : [payer, receiver, auditor]

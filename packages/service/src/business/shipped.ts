@@ -9,7 +9,7 @@ import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ChainPosition } from '@bcos-ts/protocol/internal/ports'
 import { everyItem, registerContract, type SigningAccount } from '@bcos-ts/sdk'
 import { heightSoon, withRefusalAsCode } from '@bcos-ts/sdk/internal'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import type { AssetContract, SharedName } from './group-memory.ts'
 import type { Group } from './group.ts'
 import { SHIPPED } from './shipped-data.ts'
@@ -40,9 +40,7 @@ export function creationOf(
 async function sharedCode(group: Group, name: SharedName): Promise<Uint8Array> {
   if (name !== 'InvoiceBook') return creationOf(group, name)
   const register = await findShared(group, 'Receivables')
-  return creationOf(group, name, [
-    register ?? fail('SERVICE_NOT_FOUND', 'the group has no invoice'),
-  ])
+  return creationOf(group, name, [register ?? refuse('noInvoices')])
 }
 
 async function addressBy(group: Group, maker: string, name: SharedName): Promise<string> {
@@ -160,6 +158,6 @@ export async function ensureShared(
   )
   return (
     (await findShared(group, name)) ??
-    fail('SERVICE_REFUSED', `the group does not publish ${name}: ${message}`)
+    refuse('forOperator', { message: `the group does not publish ${name}: ${message}` })
   )
 }

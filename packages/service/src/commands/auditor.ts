@@ -4,7 +4,7 @@
  * @module
  */
 import { AcceptedAuditors, memberPath } from '@bcos-ts/shell/internal/client'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { safe } from '../text.ts'
 import { type MemberContext, show } from './member-context.ts'
 
@@ -19,10 +19,9 @@ export async function acceptAuditor(
   const { client, group, folder } = context
   const { name, auditor, notice } = await client.call('getAsset', { group, asset })
   if (key.toLowerCase() !== auditor)
-    fail(
-      'SERVICE_REFUSED',
-      safe(`the auditor of ${name} is ${auditor ?? 'nobody'}, and not ${key}`),
-    )
+    refuse('forOperator', {
+      message: safe(`the auditor of ${name} is ${auditor ?? 'nobody'}, and not ${key}`),
+    })
   if (notice !== undefined) acceptedIn(folder).add(notice)
   show(context, `This member accepts ${auditor} as the auditor of ${safe(name)}.`, { auditor })
 }
@@ -33,11 +32,10 @@ export async function requireAcceptedAuditor(context: MemberContext, asset: stri
   const { name, auditor = '', notice } = await client.call('getAsset', { group, asset })
   if (notice === undefined || acceptedIn(folder).has(notice)) return
   if (!acceptedAuditors.some((one) => one.toLowerCase() === auditor))
-    fail(
-      'SERVICE_REFUSED',
-      safe(
+    refuse('forOperator', {
+      message: safe(
         `nothing was paid in ${name}, because ${notice}. Ask its auditor whether this is its key, and then add: --accept-auditor ${auditor}`,
       ),
-    )
+    })
   acceptedIn(folder).add(notice)
 }

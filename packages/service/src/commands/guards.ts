@@ -8,7 +8,7 @@ import { messageOf } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_OK, isTty, tableOf, UsageError } from '@bcos-ts/shell/internal/client'
 import { unlockMember } from '@bcos-ts/shell/internal/secrets'
 import type { GuardsReview } from '../call.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import type { ServiceGateway } from '../gateway.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
@@ -41,18 +41,13 @@ function assertPeople(people: readonly string[], known: readonly Actor[]): void 
   const found = [...new Set(people)].map(
     (name) =>
       all.find((one) => one.name === name) ??
-      fail(
-        'SERVICE_NOT_FOUND',
-        safe(
+      refuse('notFoundForOperator', {
+        message: safe(
           `there is no user or API token "${name}"; there are ${all.map((one) => one.name).join(', ')}. Name the people with --people`,
         ),
-      ),
+      }),
   )
-  if (found.filter(({ isPerson }) => isPerson).length < 2)
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      'people: a rule needs two users, because only they can change it again',
-    )
+  if (found.filter(({ isPerson }) => isPerson).length < 2) refuse('tooFewPeople')
 }
 
 /**
@@ -67,10 +62,9 @@ export async function resetRule(
   const { client, group } = context
   const before = await client.call('getApprovalRule', { group })
   if (before.people.length === 0 && people === undefined)
-    fail(
-      'SERVICE_NOT_FOUND',
-      'the group has no approval rule; name the people of a new one with --people',
-    )
+    refuse('notFoundForOperator', {
+      message: 'the group has no approval rule; name the people of a new one with --people',
+    })
   const rule =
     people?.length === 0 ? { people, limits: [] } : { ...before, people: people ?? before.people }
   if (rule.people.length > 0) assertPeople(rule.people, knownActors)
@@ -147,10 +141,9 @@ export async function confirmGuards({
     )
   await log('confirmGuards', { doubts: shown.doubts, rules: shown.rules, logins: shown.logins })
   if ((await review(shown.code)).doubts.length > 0)
-    fail(
-      'SERVICE_REFUSED',
-      'the guards have just changed, so nothing is confirmed; repeat the command',
-    )
+    refuse('forOperator', {
+      message: 'the guards have just changed, so nothing is confirmed; repeat the command',
+    })
   terminal.print('These guards are the newest now, and the service pays again.')
   return EXIT_OK
 }

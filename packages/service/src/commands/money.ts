@@ -7,7 +7,7 @@ import type { Operation, Party } from '../api/types.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
 import { type DecimalMark, requestMoney, typedUnits } from '../business/typed-amount.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { MAIN } from '../host.ts'
 import { labelsOf, noteOf } from '../statements/notes.ts'
 import { partyName } from '../text.ts'
@@ -126,7 +126,9 @@ export async function printBalances(
   const page = await client.call('listBalances', { group, asset: only })
   const items = page.items.filter(({ account }) => (wanted ?? account) === account)
   if (wanted !== undefined && wanted !== MAIN && items.length === 0)
-    fail('SERVICE_NOT_FOUND', `the service has no account "${wanted}" with a balance`)
+    refuse('notFoundForOperator', {
+      message: `the service has no account "${wanted}" with a balance`,
+    })
   showList(
     context,
     { ...page, items },

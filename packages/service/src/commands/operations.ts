@@ -4,7 +4,7 @@
  */
 import { EXIT_OK } from '@bcos-ts/shell/internal/client'
 import type { Operation, Page, State } from '../api/types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { safe } from '../text.ts'
 import { followAllowed } from './lists/batches.ts'
@@ -57,13 +57,14 @@ export async function printOperations(
 async function unfinishedNamed(context: MemberContext, number: string): Promise<Operation> {
   const [found, other] = (await read(context, true, Infinity)).items.filter(isNamed(number))
   if (other !== undefined)
-    fail('SERVICE_NOT_FOUND', 'two operations have this number; name the id that --json shows')
+    refuse('notFoundForOperator', {
+      message: 'two operations have this number; name the id that --json shows',
+    })
   return (
     found ??
-    fail(
-      'SERVICE_NOT_FOUND',
-      `no unfinished operation has the number ${number}; "bcos-ts operations --all" lists the finished ones too`,
-    )
+    refuse('notFoundForOperator', {
+      message: `no unfinished operation has the number ${number}; "bcos-ts operations --all" lists the finished ones too`,
+    })
   )
 }
 
@@ -86,12 +87,11 @@ export async function approveOperation(
     progressOf(context),
   )
   if (operation.state === 'awaitingApproval' && !operation.approvedBy.includes(LOCAL_ACTOR.name))
-    fail(
-      'SERVICE_REFUSED',
-      safe(
+    refuse('forOperator', {
+      message: safe(
         `the request has changed, so nothing is approved. It is now: ${operation.text}. To approve that, run: bcos-ts operations approve ${operation.approvalId}`,
       ),
-    )
+    })
   if (operation.state !== 'succeeded')
     return reportUnsuccessful(context, operation, '"bcos-ts operations --all" shows the outcome.')
   if (operation.kind === 'payList') return followAllowed(context, operation)

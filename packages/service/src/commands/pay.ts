@@ -85,7 +85,8 @@ async function invoiceInstead(
   const earlier = operationOf(error)
   if (earlier?.kind === 'repayReceivable')
     return receivableOf(context, earlier.terms.receivable ?? 0)
-  const { receivable, reason = 'reference' } = { ...problemOf(error), ...problemOf(error).invoice }
+  const problem = problemOf(error)
+  const { receivable = problem.receivable, reason = 'reference' } = problem.invoice ?? {}
   if (receivable === undefined || reason !== 'reference' || isJson || !isTty(terminal.input))
     return undefined
   const invoice = await receivableOf(context, receivable)

@@ -6,7 +6,7 @@ import { isBcosError, sleep } from '@bcos-ts/common/internal'
 import { EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { Kind, Operation, Problem, Requests, Transfer } from '../api/types.ts'
 import type { ServiceCall } from '../call.ts'
-import { fail, operationOf, problemOf } from '../errors.ts'
+import { operationOf, problemOf, ServiceError } from '../errors.ts'
 import { safe } from '../text.ts'
 import { requireAcceptedAuditor } from './auditor.ts'
 import { type MemberContext, sayIssuers, show, timeText } from './member-context.ts'
@@ -138,7 +138,11 @@ export function reportUnsuccessful(
   const reason = problem === undefined ? '' : ` (${problem.message})`
   if (outcome !== 'unknown') {
     if (context.isJson) show(context, '', operation)
-    fail(problem?.code ?? 'SERVICE_REFUSED', safe(`${text}: no effect${reason}`))
+    throw new ServiceError(
+      problem?.code ?? 'SERVICE_REFUSED',
+      safe(`${text}: no effect${reason}`),
+      problem,
+    )
   }
   show(
     context,

@@ -9,7 +9,7 @@ import type { Operation, Transfer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { findGroup } from '../business/group-names.ts'
 import { partyText } from '../business/party-text.ts'
-import { fail, problemOf } from '../errors.ts'
+import { problemOf, refuse } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { partyName, safe } from '../text.ts'
 import { REASONS, transferText } from '../transfers/texts.ts'
@@ -47,7 +47,9 @@ interface TypedTransfer extends TypedMoney {
 /** Looks up the command's group, and the other group if this member is in it. */
 async function groupsOf(context: MemberContext, other: string) {
   const { groups, name } = await context.client.call('getMember', {})
-  const here = findGroup(groups, context.group) ?? fail('SERVICE_NOT_FOUND', 'the group has ended')
+  const here =
+    findGroup(groups, context.group) ??
+    refuse('notFoundForOperator', { message: 'the group has ended' })
   return { member: name, here, there: findGroup(groups, other) }
 }
 

@@ -27,7 +27,7 @@ import { Connection } from '../business/connection.ts'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
 import { successionOf } from '../business/successors.ts'
-import { fail, unlessOutage, unlessRefused } from '../errors.ts'
+import { fail, refuse, unlessOutage, unlessRefused } from '../errors.ts'
 import type { ServiceInit } from '../host.ts'
 import { safe } from '../text.ts'
 import type { Emergency, RecoveryAnswer } from './emergency.ts'
@@ -91,7 +91,7 @@ export async function viewingKeyOfRetired(
     await wallet.requestRecovery()
   } catch (error) {
     unlessOutage(error)
-    fail('SERVICE_REFUSED', `${lack}. A recovery without it fails: ${messageOf(error)}`)
+    refuse('forOperator', { message: `${lack}. A recovery without it fails: ${messageOf(error)}` })
   }
   emergency.announcedKey = to0x(publicViewingKey(viewingKey))
   await emergency.leave(
@@ -184,12 +184,11 @@ export async function answerRecoveries(
     await connection.close()
   }
   if (done.length + left.length === 0)
-    fail(
-      'SERVICE_NOT_FOUND',
-      safe(
+    refuse('notFoundForOperator', {
+      message: safe(
         `no account of ${member} waits for this key. Compare it with the member, which must run "bcos-ts account replace" first`,
       ),
-    )
+    })
   const content = { format: ANSWERS.shape.format.value, answers }
   const text = answers.length === 0 ? undefined : `${JSON.stringify(content, undefined, 2)}\n`
   return { text, done, left }
@@ -224,6 +223,8 @@ async function answerFor(
   const auditor = toHex(await readAuditor(hidden, asset))
   const viewingKey =
     keys.viewingKeys().get(auditor) ??
-    fail('SERVICE_REFUSED', `its auditor has the key 0x${auditor}, which this folder lacks`)
+    refuse('forOperator', {
+      message: `its auditor has the key 0x${auditor}, which this folder lacks`,
+    })
   return to0x(await answerHiddenRecovery(hidden, { asset, owner, newKey, viewingKey }))
 }

@@ -7,7 +7,7 @@ import { presentLabel } from '@bcos-ts/sdk/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import type { Group } from '../business/group.ts'
 import { successionOf } from '../business/successors.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { Emergency, type EmergencyParts } from './emergency.ts'
 import { moveAssets } from './move-assets.ts'
 
@@ -41,10 +41,9 @@ async function addressesNamed(emergency: Emergency, name: string): Promise<reado
   const found = accounts.filter((one) => presentLabel(one) === foldedName(name))
   if (found.length > 0) return [...new Set(found.map(({ address }) => address))]
   const names = [...new Set(accounts.flatMap((one) => presentLabel(one) ?? []))].join(', ')
-  return fail(
-    'SERVICE_NOT_FOUND',
-    `"${name}" is neither an address of 40 hexadecimal digits nor an account of this member; it has ${names || 'none with a name'}`,
-  )
+  return refuse('notFoundForOperator', {
+    message: `"${name}" is neither an address of 40 hexadecimal digits nor an account of this member; it has ${names || 'none with a name'}`,
+  })
 }
 
 /** Returns the groups in which the member has this address, each with the address followed by its successors. */

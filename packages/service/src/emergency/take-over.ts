@@ -12,7 +12,7 @@ import { readGuardDoubts } from '@bcos-ts/shell/internal'
 import type { Group } from '../business/group.ts'
 import { rootOf } from '../business/parties.ts'
 import type { PreviousFolderState } from '../call.ts'
-import { fail, problemOf, unlessRefused } from '../errors.ts'
+import { fail, problemOf, refuse, unlessRefused } from '../errors.ts'
 import { ServiceGateway } from '../gateway.ts'
 import { follows } from '../guards/version.ts'
 import type { ServiceInit } from '../host.ts'
@@ -46,12 +46,12 @@ export function takeOver(
   return Emergency.run(parts, async (emergency) => {
     const roots = await formerRootsOf(emergency)
     if (former === undefined ? roots.length === 0 : !roots.includes(former.rootKey))
-      fail(
-        'SERVICE_REFUSED',
-        former === undefined
-          ? 'this member has never had another root key; name the account to replace'
-          : 'this recovery file does not belong to a former root key of this member',
-      )
+      refuse('forOperator', {
+        message:
+          former === undefined
+            ? 'this member has never had another root key; name the account to replace'
+            : 'this recovery file does not belong to a former root key of this member',
+      })
     const wait = async (group: Group): Promise<void> => {
       if (
         !(await emergency.attempt(group, 'all accounts', () =>
@@ -153,10 +153,10 @@ async function inheritState(
   const { rootKeys = [], hasGaps } = new Settings(init.folder, false).content.former ?? {}
   const later = roots.slice(roots.indexOf(rootKey) + 1)
   if (!hasGaps && !later.every((one) => rootKeys.includes(one)))
-    fail(
-      'SERVICE_REFUSED',
-      'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
-    )
+    refuse('forOperator', {
+      message:
+        'the member has had a later root key. Take over from its recovery file first, or run "bcos-ts operations start-anew" if that is lost',
+    })
   // Restore the users and API tokens only when taking over from this root key for the first time, or from a backup that the
   // user has chosen. Repeating the command must not bring back a token that was removed since.
   const isTaken = isEarlier || !rootKeys.includes(rootKey)
@@ -179,10 +179,10 @@ async function inheritState(
     await gateway.close()
   }
   if (!isComplete)
-    fail(
-      'SERVICE_REFUSED',
-      'the former folder has never got them either; take over from the recovery file before it',
-    )
+    refuse('forOperator', {
+      message:
+        'the former folder has never got them either; take over from the recovery file before it',
+    })
   onReport(
     'The service has its earlier idempotency keys. A thief can have changed the backup, so check these rules:',
   )

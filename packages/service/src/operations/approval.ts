@@ -8,7 +8,7 @@ import type { ApprovalRule, Kind, Terms } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, unitsOf } from '../business/amounts.ts'
 import type { KnownAsset } from '../business/names.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
 import { MAIN } from '../store/keys.ts'
 import type { StoredRule } from '../store/settings.ts'
@@ -138,28 +138,14 @@ export async function storedRuleOf(
   const people = [...new Set(rule.people)].map(
     (name) =>
       all.find((one) => one.name === name) ??
-      fail(
-        'SERVICE_NOT_FOUND',
-        `there is no user or API token "${name}"; there are ${all.map((one) => one.name).join(', ')}`,
-      ),
+      refuse('noSuchUser', { name, names: all.map((one) => one.name).join(', ') }),
   )
   if (people.length > 0 && people.filter(({ isPerson }) => isPerson).length < 2)
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      'people: a rule needs two users, because only they can change it again',
-    )
+    refuse('tooFewPeople')
   const shared = people.find((one) => one.isPerson && one.credential.startsWith(GIVEN_SALT))
-  if (shared !== undefined)
-    fail(
-      'SERVICE_REFUSED',
-      `another user has set the password of ${shared.name}, and could approve in that name. ${shared.name} must first log in and choose a new password`,
-    )
+  if (shared !== undefined) refuse('givenPassword', { name: shared.name })
   const exemptAccounts = (rule.exemptAccounts ?? []).map((name) => group.accountNamed(name))
-  if (exemptAccounts.includes(MAIN))
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      `exemptAccounts: ${MAIN} receives the money of the member, so it cannot be exempt`,
-    )
+  if (exemptAccounts.includes(MAIN)) refuse('exemptMain', { account: MAIN })
   const limits = await Promise.all(
     rule.limits.map(async ({ asset: text, amount, perDay = amount }) => {
       const asset = await names.pinnedAsset(text)
@@ -172,8 +158,7 @@ export async function storedRuleOf(
       }
     }),
   )
-  if (new Set(limits.map(({ id }) => id)).size < limits.length)
-    fail('SERVICE_INVALID_REQUEST', 'limits: an asset has two')
+  if (new Set(limits.map(({ id }) => id)).size < limits.length) refuse('twoLimits')
   return { people, limits, exemptAccounts }
 }
 

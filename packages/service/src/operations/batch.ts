@@ -35,19 +35,17 @@ export async function payMany(
   const [first] = failures
   if (first === undefined || all.some(({ outcome }) => outcome === 'unknown'))
     return { operations: all }
+  const message = `${failures.length} of ${all.length} payments have not succeeded; payments.${all.indexOf(first)}: ${first.problem?.message}`
   throw new ServiceError(
     first.problem?.code ?? 'SERVICE_REFUSED',
-    `${failures.length} of ${all.length} payments have not succeeded; payments.${all.indexOf(first)}: ${first.problem?.message}`,
+    { ...first.problem, message },
     first,
     all,
   )
 }
 
 function failAt(at: number, error: unknown): never {
-  const { code, message, receivable, invoice } = problemOf(error)
-  throw new ServiceError(
-    code,
-    `payments.${at}: ${message}`,
-    operationOf(error) ?? { receivable, invoice },
-  )
+  const problem = problemOf(error)
+  const message = `payments.${at}: ${problem.message}`
+  throw new ServiceError(problem.code, { ...problem, message }, operationOf(error) ?? problem)
 }

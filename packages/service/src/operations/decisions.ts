@@ -4,8 +4,9 @@
  */
 import { ROUTES } from '../api/routes.ts'
 import type { Right } from '../api/types.ts'
-import { fail, problemOf, ServiceError } from '../errors.ts'
+import { problemOf, refuse, ServiceError } from '../errors.ts'
 import { type Actor, LOCAL_ACTOR } from '../host.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { hasTwoPeople, isListed } from './approval.ts'
 import {
@@ -53,9 +54,9 @@ function presentUsers(
 const rightToRequest = ({ kind }: AwaitingRecord): Right | undefined =>
   isKind(kind) || kind === 'payList' ? ROUTES[kind].right : undefined
 
-export const declined = (reason: string): Ending => ({
+export const declined = (cause: string | Explanation): Ending => ({
   as: 'declined',
-  problem: problemOf(new ServiceError('SERVICE_REFUSED', reason)),
+  problem: problemOf(new ServiceError('SERVICE_REFUSED', cause)),
 })
 
 /**
@@ -70,15 +71,10 @@ export function lapsed(record: AwaitingRecord, known: Decision['knownActors']): 
   // If a person in the new approval rule has changed their login since the request, they could never approve under that
   // rule.
   const outdated = record.rule?.people.find(isOutdated)
-  if (outdated !== undefined)
-    return declined(
-      `${outdated.name} has been removed or has got another password or token since; request the rule again`,
-    )
+  if (outdated !== undefined) return declined(explain('changedLogin', { name: outdated.name }))
   const [requester] = record.signers
   return requester && presentUsers(requester, rightToRequest(record), known)?.length === 0
-    ? declined(
-        `${requester.name} has requested it, and has been removed or has lost that right since`,
-      )
+    ? declined(explain('removedRequester', { name: requester.name }))
     : undefined
 }
 
@@ -101,12 +97,8 @@ export function isStillApproved(
 export function assertMayDecide(rule: StoredRule | undefined, actor: Actor): void {
   if (actor.isPerson && (rule === undefined || isListed(rule, actor))) return
   const people = rule?.people.flatMap(({ name, isPerson }) => (isPerson ? [name] : [])) ?? []
-  fail(
-    'SERVICE_FORBIDDEN',
-    people.includes(actor.name)
-      ? `somebody else has set the password of ${actor.name} since the rule was made. Two other people set the rule again, or the owner of the member's folder runs "bcos-ts operations reset-rule"`
-      : `only these users decide: ${people.join(', ')}`,
-  )
+  if (people.includes(actor.name)) refuse('resetPassword', { name: actor.name })
+  refuse('notListed', { names: people.join(', ') })
 }
 
 /**
@@ -120,16 +112,11 @@ export function approvalOf(
   { actor, knownActors }: Decision,
   version: string | undefined,
 ): OperationEvent {
-  if (actor.name === record.requestedBy)
-    fail('SERVICE_FORBIDDEN', 'another person must approve what you have requested')
+  if (actor.name === record.requestedBy) refuse('ownRequest')
   assertMayDecide(rule, actor)
   const present = versionOf(record)
   if ((version ?? record.firstVersion ?? present) !== present)
-    throw new ServiceError(
-      'SERVICE_REFUSED',
-      'the request has changed, so nothing is approved. Read it again, and approve it by its present approvalId',
-      shownOperation(record),
-    )
+    throw new ServiceError('SERVICE_REFUSED', explain('changedRequest'), shownOperation(record))
   const counts = (right: Right | undefined) => (signer: Actor) =>
     presentUsers(signer, right, knownActors)?.some((one) => one.credential === signer.credential) ??
     true

@@ -6,8 +6,9 @@
 import { KeyedQueue, messageOf, sleep } from '@bcos-ts/common/internal'
 import type { Kind, Operation, Page } from '../api/types.ts'
 import type { Vote } from '../call.ts'
-import { fail, problemOf, ServiceError } from '../errors.ts'
+import { fail, problemOf, refuse, ServiceError } from '../errors.ts'
 import { type Actor, LINK_ACCOUNT, SERVICE_ACTOR } from '../host.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { groupsWithLinkAccount } from '../transfers/links.ts'
 import { allowanceFor, isListed } from './approval.ts'
@@ -206,9 +207,9 @@ export class Operations {
   }
 
   /** Declines a pending approval of a vote or payment list, or cancels the payout of a transfer between groups. */
-  async withdraw(id: string, reason: string): Promise<void> {
+  async withdraw(id: string, cause: string | Explanation): Promise<void> {
     const record = this.#parts.store.getUnfinished(id)
-    if (record !== undefined) await this.#end(record, declined(reason), Infinity)
+    if (record !== undefined) await this.#end(record, declined(cause), Infinity)
   }
 
   /**
@@ -288,7 +289,7 @@ export class Operations {
       if (record.state !== 'awaitingApproval')
         return this.#repeatDecision(record, (record.ending?.as ?? record.state) === 'declined')
       if (actor.name !== record.requestedBy) assertMayDecide(this.rule, actor)
-      return this.#end(record, declined(`${actor.name} has declined it`), height)
+      return this.#end(record, declined(explain('declined', { name: actor.name })), height)
     })
   }
 
@@ -388,7 +389,7 @@ export class Operations {
     if (isSame) return this.#parts.store.durable()
     throw new ServiceError(
       'SERVICE_REFUSED',
-      `the operation does not wait for approval; it is ${record.ending?.as ?? record.state}`,
+      explain('notWaiting', { state: record.ending?.as ?? record.state }),
       shownOperation(record),
     )
   }
@@ -400,7 +401,7 @@ export class Operations {
   }
 
   #get(id: string): OperationRecord {
-    return this.#parts.store.get(id) ?? fail('SERVICE_NOT_FOUND', 'the group has no such operation')
+    return this.#parts.store.get(id) ?? refuse('noSuchOperation')
   }
 
   /**

@@ -20,7 +20,7 @@ import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
 import type { Action, Plan, Step } from '../business/action.ts'
 import { planLink } from '../business/chained-payments.ts'
-import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
+import { problemOf, refuse, ServiceError, unlessOutage } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 import { BLOCKS_AHEAD } from './operation-store.ts'
 import {
@@ -290,8 +290,7 @@ export class Runner {
     const height = await scanner.height()
     const taken = height > (record.taken?.lastBlock ?? Infinity) ? undefined : record.taken
     const blockLimit = Math.min(height + BLOCKS_AHEAD, taken?.lastBlock ?? Infinity)
-    if (blockLimit <= height)
-      fail('SERVICE_REFUSED', 'other transactions have taken all its nonces')
+    if (blockLimit <= height) refuse('noncesTaken')
     const validUntilMs = plan.validMs && scope.group.nowMs() + plan.validMs
     const next = { ...record, taken, result: plan.result, validUntilMs, journal: store.journalId }
     const signed = await signer.sign({
@@ -362,7 +361,7 @@ export class Runner {
     // The client must not send that transaction again then.
     const beforeResend = async (): Promise<void> => {
       if (record.ending === undefined && this.#current(record.id)?.ending !== undefined)
-        fail('SERVICE_REFUSED', 'it is being cancelled')
+        refuse('beingCancelled')
     }
     try {
       const options = { beforeResend }
@@ -478,7 +477,7 @@ export class Runner {
 }
 
 const actionOf = (kind: string): Action =>
-  isKind(kind) ? ACTIONS[kind] : fail('SERVICE_REFUSED', 'the request is not known')
+  isKind(kind) ? ACTIONS[kind] : refuse('forOperator', { message: 'the request is not known' })
 
 function refusal(cause: unknown): Ending {
   const code = isBcosError(cause, 'SERVICE_NOT_READY') ? 'SERVICE_NOT_READY' : 'SERVICE_REFUSED'

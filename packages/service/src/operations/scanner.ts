@@ -14,7 +14,7 @@ import {
   type TransactionReceipt,
 } from '@bcos-ts/sdk/internal'
 import type { ActionScope } from '../business/action.ts'
-import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
+import { fail, problemOf, refusal, unlessOutage } from '../errors.ts'
 import type { Settings } from '../store/settings.ts'
 import { countedAgain } from './approval.ts'
 import type { Mark, Marks } from './marks.ts'
@@ -43,9 +43,9 @@ export interface ScannerParts {
   readonly settings: Settings
 }
 
-const failed = (reason: string): Outcome => ({
+const failed = (cause: string): Outcome => ({
   is: 'failure',
-  problem: problemOf(new ServiceError('SERVICE_FAILED', `the transaction has failed: ${reason}`)),
+  problem: problemOf(refusal('transactionFailed', { cause })),
 })
 
 /**
@@ -54,9 +54,7 @@ const failed = (reason: string): Outcome => ({
  */
 const endedBefore = (as: Ending['as'] = 'refused'): Ending => ({
   as,
-  problem: problemOf(
-    new ServiceError('SERVICE_REFUSED', `it was ${as} before the journal was restored`),
-  ),
+  problem: problemOf(refusal('endedBeforeRestore', { state: as })),
 })
 
 const UNREADABLE: OnChainRequest = {

@@ -11,6 +11,7 @@ import type { Operation } from '../api/types.ts'
 import type { Group } from '../business/group.ts'
 import { Cache } from '../cache.ts'
 import { problemOf, ServiceError } from '../errors.ts'
+import { explain } from '../refusals/reasons.ts'
 import type { OperationStore } from './operation-store.ts'
 
 const NOTE = 'seenBlocks'
@@ -80,9 +81,7 @@ export class SeenBlocks {
    */
   async corrected(operations: readonly Operation[]): Promise<readonly Operation[]> {
     if (this.#loss === undefined) return operations
-    const problem = problemOf(
-      new ServiceError(this.#loss.code, 'the node does not confirm its block'),
-    )
+    const problem = problemOf(new ServiceError(this.#loss.code, explain('unconfirmedBlock')))
     const undone = {
       outcome: 'unknown',
       state: 'sent',

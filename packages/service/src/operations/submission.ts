@@ -7,7 +7,7 @@ import type { Kind, Operation, Requests } from '../api/types.ts'
 import type { ActionScope, Payload } from '../business/action.ts'
 import { assertAuditorIsAccepted } from '../business/money.ts'
 import type { KnownAsset } from '../business/names.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
 import { renewedPeople, shownRule, storedRuleOf } from './approval.ts'
@@ -52,7 +52,7 @@ export async function resolveSubmission(
   const { account, reference, arguments: values, artifact } = recordOf(request)
   const checked = await ACTIONS[kind].check(request, scope)
   if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
-    fail('SERVICE_REFUSED', `${checked.notice}; type the command again to check that auditor`)
+    refuse('otherAuditor', { notice: checked.notice })
   assertAuditorIsAccepted(scope, checked)
   const rule = checked.rule && (await storedRuleOf(checked.rule, scope, knownActors))
   const terms = {

@@ -8,7 +8,7 @@ import type { StatementRequest } from '../api/types.ts'
 import type { Group } from '../business/group.ts'
 import { isAddress } from '../business/parties.ts'
 import { successionOf } from '../business/successors.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { MAIN } from '../store/keys.ts'
 
 export interface StatedAccount {
@@ -49,8 +49,9 @@ export async function findAccount(
   }
   if (addresses.size > 0) return { name, addresses: [...addresses] }
   const names = [...new Set(all.flatMap((one) => one.label ?? []))].join(', ')
-  return fail(
-    'SERVICE_NOT_FOUND',
-    `${member.name} has no account "${label}"; it has ${names || 'none with a name. Name an address, or another member'}`,
-  )
+  return refuse('noSuchAccount', {
+    name: member.name,
+    account: label,
+    hint: `; it has ${names || 'none with a name. Name an address, or another member'}`,
+  })
 }

@@ -7,7 +7,7 @@ import { parseAmount } from '@bcos-ts/sdk/internal/text'
 import type { Movement, Statement } from '../api/types.ts'
 import { amountText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import { labelsOf, noteOf, otherPartyOf, inFlightText } from './notes.ts'
 
 const NAMESPACE = 'urn:iso:std:iso:20022:tech:xsd:camt.053.001.02'
@@ -40,10 +40,7 @@ function money(signed: string, currency: string): string {
   const [whole = '', fraction = ''] = amount.split('.')
   const decimals = fraction.replace(/0+$/, '').length
   if (decimals > DECIMALS_MAX || whole.length + decimals > DIGITS_MAX)
-    fail(
-      'SERVICE_REFUSED',
-      `camt.053 holds ${DIGITS_MAX} digits with at most ${DECIMALS_MAX} decimals, and ${amount} is not rounded; use CSV or JSON`,
-    )
+    refuse('tooManyDigits', { digits: DIGITS_MAX, decimals: DECIMALS_MAX, amount })
   return `<Amt Ccy="${currency}">${amount}</Amt>${element('CdtDbtInd', amount === signed ? 'CRDT' : 'DBIT')}`
 }
 

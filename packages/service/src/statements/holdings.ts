@@ -16,7 +16,7 @@ import type { Freshness } from '../business/freshness.ts'
 import type { Group } from '../business/group.ts'
 import type { KnownAsset } from '../business/names.ts'
 import type { PaymentReader } from '../business/payment-reader.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { refuse, unlessRefused } from '../errors.ts'
 import { type Journal, padded } from '../store/journal.ts'
 import { PastContract, unlessForgotten } from './past-state.ts'
 import { type Checkpoint, openSum, sealSum } from './sealed-sums.ts'
@@ -39,10 +39,9 @@ const balanceCall = (owner: string) => ({
 })
 
 export function refuseUnreadable({ name }: KnownAsset, block: number): never {
-  return fail(
-    'SERVICE_REFUSED',
-    `no viewing key of this member reads an amount of ${name} in block ${block}. A statement needs the key that the account or the auditor had then, as a file in the folder keys`,
-  )
+  return refuse('noViewingKey', {
+    message: `no viewing key of this member reads an amount of ${name} in block ${block}. A statement needs the key that the account or the auditor had then, as a file in the folder keys`,
+  })
 }
 
 /**
@@ -109,7 +108,7 @@ async function fromPresentBalance(books: Books, owner: string, block: number): P
     output,
     blockNumber: toBlock,
   } = await client.call(hidden.account.address, bareHex(asset.id), data)
-  if (status !== 0) fail('SERVICE_REFUSED', `${asset.name} does not report its balances`)
+  if (status !== 0) refuse('noBalances', { asset: asset.name })
   await freshness.assertIndexed(toBlock)
   const later = await sumOfTransfers(books, owner, { fromBlock: block + 1, toBlock })
   return bytesToBigInt(output.subarray(0, 32)) - later
@@ -132,7 +131,7 @@ async function hiddenBalance(
   const contract = {
     account: { address: bareHex(owner) },
     read: past.read.bind(past),
-    write: () => fail('SERVICE_REFUSED', 'a statement only reads'),
+    write: () => refuse('forOperator', { message: 'a statement only reads' }),
   }
   try {
     const {
@@ -219,9 +218,5 @@ async function assertRecorded(
   if (version === 2 && since === 0) return
   const filter = { party, token: `0x${hidden.address}`, toBlock: version === 2 ? since : undefined }
   for await (const one of everyItem(client.index.transfers, filter))
-    if (one.asset === asset.id)
-      fail(
-        'SERVICE_REFUSED',
-        `the account has payments from version 1 of ${asset.name}, so only its owner gets a statement, from a node with storage.history=all`,
-      )
+    if (one.asset === asset.id) refuse('oldPayments', { asset: asset.name })
 }

@@ -3,7 +3,7 @@
  * @module
  */
 import type { StatementRequest } from '../api/types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 
 const DAY_MS = 86_400_000
 /** Every time zone differs from UTC by a multiple of 15 minutes. */
@@ -24,11 +24,8 @@ export class Period {
     const today = this.localTime(nowMs).slice(0, 10)
     const { until = today, since = `${until.slice(0, 8)}01` } = request
     if (since < FIRST_DAY || since > today)
-      fail(
-        'SERVICE_INVALID_REQUEST',
-        `since: it must be from ${FIRST_DAY} to today, which is ${today} in ${this.timeZone}`,
-      )
-    if (until < since) fail('SERVICE_INVALID_REQUEST', `until: it is before ${since}`)
+      refuse('sinceOutOfRange', { first: FIRST_DAY, today, timeZone: this.timeZone })
+    if (until < since) refuse('untilTooEarly', { since })
     this.startMs = this.#startOf(Date.parse(since))
     this.endMs = this.#startOf(Date.parse(until) + DAY_MS) - 1
   }
@@ -61,8 +58,5 @@ function offsetsOf(timeZone: string | undefined): Intl.DateTimeFormat {
   } catch {
     // The zone is unknown, which is reported below.
   }
-  return fail(
-    'SERVICE_INVALID_REQUEST',
-    `timeZone: "${timeZone}" is no name such as Asia/Shanghai or UTC`,
-  )
+  return refuse('unknownTimeZone', { timeZone })
 }

@@ -16,7 +16,7 @@ import {
   PaymentReader,
   type ScopeWithOperations,
 } from '../business/payment-reader.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import { inFlightAt } from '../transfers/in-flight.ts'
 import { isLinkAccount } from '../transfers/links.ts'
 import { findAccount } from './account.ts'
@@ -134,10 +134,7 @@ async function transfersOf(
     for (const one of page.items.filter(isWanted))
       if (one.blockNumber <= closing && transfers.push(one) === limit) closing = one.blockNumber
     if (limit === undefined && transfers.length > PAYMENTS_MAX)
-      fail(
-        'SERVICE_TOO_LARGE',
-        `the period has more than ${PAYMENTS_MAX} payments; ask for a file, or for parts with a limit`,
-      )
+      refuse('periodTooLong', { count: PAYMENTS_MAX })
     cursor = page.next ?? undefined
   } while (cursor !== undefined)
   return { transfers, closing }

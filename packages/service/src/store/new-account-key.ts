@@ -10,7 +10,7 @@ import { generateKeyBeside } from '@bcos-ts/crypto/internal/new-key'
 import { isPkcs11Uri, openPrivateKey } from '@bcos-ts/crypto/internal/pkcs11'
 import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 
 export interface NewKey {
   /** The content of the key file: a private key, or a PKCS#11 URI. */
@@ -33,7 +33,7 @@ export async function newAccountKey(
   const uri = isPkcs11Uri(root) ? generateInHsm(root) : undefined
   if (uri !== undefined)
     return { text: `${uri}\n`, address: addressOf(openPrivateKey(uri).publicKey) }
-  if (refusal !== undefined) fail('SERVICE_REFUSED', refusal)
+  if (refusal !== undefined) refuse('forOperator', { message: refusal })
   const key = generateAccountKey(curveOf(suite.name))
   return { text: privateKeyToPem(key), address: addressOf(key.publicKey) }
 }

@@ -16,9 +16,10 @@ import { isAddress, memberOf, partyText } from '../business/parties.ts'
 import { referenceTerms } from '../business/references.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
 import { abiOf, creationOf } from '../business/shipped.ts'
-import { fail, problemOf, ServiceError, unlessOutage } from '../errors.ts'
+import { problemOf, refuse, ServiceError, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { checkPayment } from '../invoices/check.ts'
+import { explain } from '../refusals/reasons.ts'
 import { partyName } from '../text.ts'
 import { type CurrentLink, linkAt, openLinksOf, reportCall, reportOf } from './links.ts'
 import { returnTermsOf } from './payouts.ts'
@@ -28,9 +29,13 @@ import { findPart } from './status.ts'
 async function assertOwn({ group }: ActionScope, asset: KnownAsset): Promise<void> {
   const where = `${asset.name} in ${await group.name()}`
   if (!asset.issuer.isOwn)
-    fail('SERVICE_REFUSED', `only ${partyText(asset.issuer)} can link ${where}, as its issuer`)
+    refuse('forOperator', {
+      message: `only ${partyText(asset.issuer)} can link ${where}, as its issuer`,
+    })
   if (!asset.isHidden && (await shippedAssetAt(group, asset.id)) === undefined)
-    fail('SERVICE_REFUSED', `"asset create" has not made ${where}, so it cannot be linked`)
+    refuse('forOperator', {
+      message: `"asset create" has not made ${where}, so it cannot be linked`,
+    })
 }
 
 /**
@@ -46,18 +51,16 @@ async function counterpartOf(asset: KnownAsset, there: ActionScope): Promise<Kno
       ? plain
       : await there.names.asset(`${memberOf(asset.issuer)}/${name}`).catch(unlessOutage)
   if (other === undefined)
-    return fail(
-      'SERVICE_REFUSED',
-      `this member issues no ${name} in ${where}; create it there with "bcos-ts asset create"`,
-    )
+    return refuse('forOperator', {
+      message: `this member issues no ${name} in ${where}; create it there with "bcos-ts asset create"`,
+    })
   await assertOwn(there, other)
   if (other.decimals !== asset.decimals)
-    fail(
-      'SERVICE_REFUSED',
-      `${name} has ${asset.decimals} decimals here, and ${other.decimals} in ${where}`,
-    )
+    refuse('forOperator', {
+      message: `${name} has ${asset.decimals} decimals here, and ${other.decimals} in ${where}`,
+    })
   if (other.isHidden !== asset.isHidden)
-    fail('SERVICE_REFUSED', `${name} is hidden in one group and public in the other`)
+    refuse('forOperator', { message: `${name} is hidden in one group and public in the other` })
   return other
 }
 
@@ -88,14 +91,16 @@ async function knownLink(scope: ActionScope, asset: KnownAsset, text: string, na
       : otherGroup === known,
   )
   if (new Set(meant.map(({ otherGroup }) => otherGroup)).size > 1)
-    fail('SERVICE_NOT_FOUND', `${asset.name} has links to several groups named "${text}"`)
+    refuse('unusableLink', { message: `${asset.name} has links to several groups named "${text}"` })
   const others = links.map(({ otherGroupName }) => otherGroupName).join(', ')
   return (
     meant[0] ??
-    fail(
-      'SERVICE_NOT_FOUND',
-      `${asset.name} has no open link to the group "${name}"${others && `, but to ${others}`}; its issuer ${partyText(asset.issuer)} makes one with "bcos-ts asset link"`,
-    )
+    refuse('noLink', {
+      asset: asset.name,
+      group: name,
+      hint: others && `, but to ${others}`,
+      issuer: partyText(asset.issuer),
+    })
   )
 }
 
@@ -113,17 +118,18 @@ async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Pr
     const link = await requiredLink(scope, asset, request.toGroup)
     const { otherGroup: group, otherGroupName: toGroup, otherAsset, address, account } = link
     if (account !== `0x${(await scope.group.present(LINK_ACCOUNT)).address}`)
-      fail(
-        'SERVICE_REFUSED',
-        `the key ${account} has made this link, and is not that of the service; retire it with "bcos-ts account replace"`,
-      )
+      refuse('forOperator', {
+        message: `the key ${account} has made this link, and is not that of the service; retire it with "bcos-ts account replace"`,
+      })
     return { ...terms, toGroup, transfer: { group, otherAsset, link: address } }
   }
   const there = await scope.otherScope(request.toGroup)
   if (there === undefined || there.group === scope.group)
-    return fail('SERVICE_NOT_FOUND', `this member has no other group "${request.toGroup}"`)
+    return refuse('notFoundForOperator', {
+      message: `this member has no other group "${request.toGroup}"`,
+    })
   if (!(await there.group.mayWrite()))
-    fail('SERVICE_REFUSED', `this member does not write in ${await there.group.name()}`)
+    refuse('forOperator', { message: `this member does not write in ${await there.group.name()}` })
   const otherAsset = assetIdOf(await counterpartOf(asset, there))
   const transfer = { group: there.group.number, otherAsset }
   return { ...terms, toGroup: await there.group.name(), transfer }
@@ -141,7 +147,9 @@ async function planLink(step: Step): Promise<Plan | undefined> {
       (address ?? one.address) === one.address,
   )
   if (link !== undefined && limit > 0n && link.otherAsset !== otherAsset)
-    fail('SERVICE_REFUSED', `${asset.name} is linked to another asset there; close that link first`)
+    refuse('forOperator', {
+      message: `${asset.name} is linked to another asset there; close that link first`,
+    })
   if (link !== undefined)
     return group.unsigned(link.address, { signature: 'setLimit(uint256)', values: [limit] })
   if (limit === 0n) return undefined
@@ -164,7 +172,7 @@ async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string
   const [name = '', ...rest] = partyName(text).split('/')
   const member = await scope.group.parties.member(name)
   if (rest.length > 0 && !new RegExp(`^${NEW_NAME}$`).test(rest.join('/')))
-    fail('SERVICE_NOT_FOUND', `"${rest.join('/')}" is no name of an account`)
+    refuse('noAccountName', { name: rest.join('/') })
   return [member.name, ...rest].join('/')
 }
 
@@ -175,24 +183,24 @@ async function checkReceiver(scope: ActionScope, link: CurrentLink, text: string
 async function assertTakes(scope: ActionScope, link: CurrentLink, units: bigint): Promise<void> {
   const { asset, limit, account } = link
   if (units > limit)
-    fail(
-      'SERVICE_REFUSED',
-      `${partyText(asset.issuer)} delivers at most ${moneyText(amountText(limit, asset), asset.name)} a day in ${link.otherGroupName}`,
-    )
+    refuse('aboveLinkLimit', {
+      name: partyText(asset.issuer),
+      money: moneyText(amountText(limit, asset), asset.name),
+      group: link.otherGroupName,
+    })
   await scope.group.parties.address(account, asset.isHidden ? asset.id : undefined)
 }
 
 async function checkOrder(request: Requests['transfer'], scope: ActionScope): Promise<Terms> {
   const { asset, units } = await moneyOf(scope, request)
-  if ((await scope.otherScope(request.toGroup))?.group === scope.group)
-    fail('SERVICE_INVALID_REQUEST', 'toGroup: it is the group of the payer')
+  if ((await scope.otherScope(request.toGroup))?.group === scope.group) refuse('sameGroup')
   const link = await requiredLink(scope, asset, request.toGroup)
   await assertTakes(scope, link, units)
   const to = await checkReceiver(scope, link, request.to)
   const { issuer } = link.asset
   const isOwnLink = issuer.isOwn && foldedName(request.account ?? '') === LINK_ACCOUNT
   if (isOwnLink || to === `${foldedName(memberOf(issuer))}/${LINK_ACCOUNT}`)
-    fail('SERVICE_REFUSED', `the account ${LINK_ACCOUNT} of the issuer only carries transfers`)
+    refuse('linkAccount', { account: LINK_ACCOUNT })
   const money = await checkMoney(scope, request)
   const payment = { ...request, ...money, to }
   await checkInvoicesThere(scope, link, payment)
@@ -219,8 +227,8 @@ async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: 
     (error: unknown) => {
       unlessOutage(error)
       const { message, invoice } = problemOf(error)
-      const text = `in the group ${link.otherGroupName}, ${message}`
-      throw new ServiceError('SERVICE_REFUSED', text, {
+      const cause = explain('stoppedThere', { group: link.otherGroupName, message })
+      throw new ServiceError('SERVICE_REFUSED', cause, {
         invoice: invoice && { ...invoice, receivable: undefined },
       })
     },
@@ -249,10 +257,10 @@ async function checkEnding(request: Requests['endTransfer'], scope: ActionScope)
   const isLost = (await reportOf(scope.group, order.link, order.part.id)).state !== 'waiting'
   const { deliversAgain = false } = request
   if (isLost ? payment !== undefined : deliversAgain)
-    fail(
-      'SERVICE_REFUSED',
-      'a lost delivery takes --deliver or --return, and any other transfer --return or --delivered-by',
-    )
+    refuse('forOperator', {
+      message:
+        'a lost delivery takes --deliver or --return, and any other transfer --return or --delivered-by',
+    })
   if (!isLost) return { ...terms, transfer: { ...terms.transfer, payment } }
   // The decision on a lost delivery has no role, because it pays nothing itself.
   const { account, amount, asset, transfer } = terms
@@ -264,7 +272,8 @@ async function planEnding(step: Step): Promise<Plan> {
   const { group, terms, account } = step
   const { id = '', link: address = '', payment, role } = terms.transfer ?? {}
   if (role === 'return' && payment === undefined) return planPayment(step)
-  const link = (await linkAt(step, address)) ?? fail('SERVICE_NOT_FOUND', 'the link is unknown')
+  const link =
+    (await linkAt(step, address)) ?? refuse('unusableLink', { message: 'the link is unknown' })
   const call = reportCall(
     payment === undefined ? [] : [{ id, payer: terms.to ?? '', state: 'delivered', payment }],
   )

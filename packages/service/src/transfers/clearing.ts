@@ -11,7 +11,7 @@ import { assetIdOf } from '../business/asset-claims.ts'
 import type { Connection } from '../business/connection.ts'
 import { successionOf } from '../business/successors.ts'
 import { Cache } from '../cache.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { mayTakeEffect, type OperationRecord } from '../operations/record.ts'
@@ -129,7 +129,7 @@ export class Clearing {
     const { id, issuer } = await here.names.asset(asset)
     const isUsed = (link: Link) => link.asset.id === id && link.otherGroup === transfer.group
     const [stop] = issuer.isOwn ? await this.stopsIn(here, isUsed) : []
-    if (stop !== undefined) fail('SERVICE_REFUSED', stop)
+    if (stop !== undefined) refuse('stoppedLink', { message: stop })
   }
 
   /**
@@ -148,7 +148,7 @@ export class Clearing {
     for (const [scope, pair] of ends) {
       const link = scope && (await latestIn(scope)).find((one) => pairOf(one) === pair)
       const [stop] = scope && link ? await this.#stopsOf(scope, link) : []
-      if (stop !== undefined) fail('SERVICE_REFUSED', stop)
+      if (stop !== undefined) refuse('stoppedLink', { message: stop })
     }
   }
 
@@ -204,7 +204,9 @@ export class Clearing {
     if (begun !== undefined) return begun
     const { link, part } = await findPart(here, transfer)
     if (!link.asset.issuer.isOwn || part.role !== 'order')
-      fail('SERVICE_REFUSED', 'only its issuer ends a transfer, in the group of its payer')
+      refuse('forOperator', {
+        message: 'only its issuer ends a transfer, in the group of its payer',
+      })
     const watched = this.#watch(group)
     this.wake()
     await this.#readGroup(group, watched)
@@ -217,7 +219,7 @@ export class Clearing {
     // By making a later link, the issuer has declared the transfers of this one corrected.
     const isLatest = clearing && latestOf(linksIn(watched)).includes(clearing.link)
     if (isLatest && (await clearing.canEndAgain(transfer))) return decisionKey(transfer)
-    return fail('SERVICE_REFUSED', 'the transfer has ended')
+    return refuse('forOperator', { message: 'the transfer has ended' })
   }
 
   #poll(): void {

@@ -11,7 +11,7 @@ import { amountText } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import { actingFor } from '../business/money.ts'
 import { assetIdIn, PaymentReader, receiptOf } from '../business/payment-reader.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { dayCountOf } from '../operations/approval.ts'
@@ -263,10 +263,10 @@ export class LinkClearing {
    * `SERVICE_REFUSED` if the service can end the transfer itself.
    */
   async handOver(id: string, deliveredBy: string | undefined): Promise<void> {
-    const order = this.#open.get(id) ?? fail('SERVICE_REFUSED', 'the transfer has ended')
+    const order = this.#open.get(id) ?? refuse('forOperator', { message: 'the transfer has ended' })
     const round = await this.#beginRound(true)
     if (this.#nextStep(order, round).is !== 'askPeople')
-      fail('SERVICE_REFUSED', 'the service ends this transfer itself')
+      refuse('forOperator', { message: 'the service ends this transfer itself' })
     if (deliveredBy !== undefined) await this.#assertDeliveredBy(deliveredBy, order, round)
     const { operations } = round.there
     await operations.withdraw(this.#deliveryId(round, id), 'people decide on this transfer')
@@ -279,19 +279,19 @@ export class LinkClearing {
    */
   async #assertDeliveredBy(payment: string, order: OpenOrder, round: Round): Promise<void> {
     const here = this.#here
-    const refuse = (why: string): never =>
-      fail('SERVICE_REFUSED', `${payment} is not the delivery of this transfer: ${why}`)
-    const found = (await this.#read(order, round)) ?? refuse('that is no order')
+    const deny = (why: string): never =>
+      refuse('forOperator', { message: `${payment} is not the delivery of this transfer: ${why}` })
+    const found = (await this.#read(order, round)) ?? deny('that is no order')
     const { state, isVerified } = await checkReport(here, found, { state: 'delivered', payment }, 0)
     const { otherGroupName } = this.link
-    if (state === 'waiting') refuse(`${otherGroupName} has no such payment to its receiver`)
+    if (state === 'waiting') deny(`${otherGroupName} has no such payment to its receiver`)
     if (isVerified === true) return
     if (BigInt(payment) === 0n || (await here.group.client.getTransactionReceipt(payment)))
-      refuse(`it is no transaction of ${otherGroupName}`)
+      deny(`it is no transaction of ${otherGroupName}`)
     const signed = round.there.store.signedTransactionsOf(this.#deliveryId(round, order.id))
     const knowsAllSigned = this.#knowsKeys() && !here.store.mayLackAnswerTo(order.block)
     if (knowsAllSigned && !signed.includes(payment))
-      refuse(
+      deny(
         `the service has not signed it. Ask the receiver for the member "payment" of this transfer in "bcos-ts transfers --json"`,
       )
   }
@@ -307,7 +307,7 @@ export class LinkClearing {
     if (state.isOpen && !(writesThere && this.#knowsKeys())) {
       await this.#close()
       const name = this.link.otherGroupName
-      fail('SERVICE_NOT_READY', `the link with ${name} cannot work, and is being closed`)
+      refuse('linkNotReady', { message: `the link with ${name} cannot work, and is being closed` })
     }
     if (hasWork && (await here.otherScope(String(otherGroup))))
       await this.#parts.assertCurrent(there)

@@ -9,7 +9,7 @@ import { assetIdOf } from '../business/asset-claims.ts'
 import { auditorOf } from '../business/money.ts'
 import { referenceTerms } from '../business/references.ts'
 import { successionOf } from '../business/successors.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { type CurrentLink, openLinksOf } from './links.ts'
 import type { PartPayment } from './status.ts'
@@ -27,7 +27,8 @@ export const returnKey = (transfer: string): string => `return ${transfer}`
 export const decisionKey = (transfer: string): string => `decision ${transfer}`
 
 const amountOf = ({ payment }: PartPayment): string =>
-  payment.amount ?? fail('SERVICE_REFUSED', 'no viewing key of this member reads its amount')
+  payment.amount ??
+  refuse('noViewingKey', { message: 'no viewing key of this member reads its amount' })
 
 export async function returnTermsOf(
   scope: Scope,

@@ -13,7 +13,7 @@ import { isAddress, memberOf } from '../business/parties.ts'
 import { PaymentReader, type ScopeWithOperations } from '../business/payment-reader.ts'
 import { listPayments } from '../business/payments.ts'
 import { successionOf } from '../business/successors.ts'
-import { fail } from '../errors.ts'
+import { fail, refuse } from '../errors.ts'
 import { partyName } from '../text.ts'
 import { type Link, linkAccountsOf, linkAt, type Report, reportOf } from './links.ts'
 
@@ -78,7 +78,7 @@ export async function readPart(
   return withLink(scope, indexed && (await reader.show(indexed)))
 }
 
-type Ending = Pick<Transfer, 'state' | 'payment' | 'isVerified' | 'reason' | 'problem'>
+type Ending = Pick<Transfer, 'state' | 'payment' | 'isVerified' | 'reason' | 'problem' | 'cause'>
 
 const isSameName = (first: string, second: string): boolean =>
   partyName(first) === partyName(second)
@@ -149,6 +149,7 @@ export async function checkReport(
   const disputed = (text: string): Ending => ({
     state: 'waiting',
     problem: `reports it as ${state} by ${hash}, but ${text}`,
+    cause: { reason: 'disputedTransfer' },
   })
   const paid = await reportedPayment(there, hash, polls).catch((error: unknown) => {
     // If the receiver's group is down or behind on our node, that is no evidence against the issuer. So accept its report as
@@ -221,7 +222,10 @@ export async function shownTransfer(
       isVerified: true,
     }
   const report = await reportOf(scope.group, link, part.id)
-  if (report.state === 'waiting') return { ...order, problem: waitingText(scope, found) }
+  if (report.state === 'waiting') {
+    const problem = waitingText(scope, found)
+    return { ...order, problem, ...(problem && { cause: { reason: 'lateTransfer' } }) }
+  }
   return { ...order, ...(await checkReport(scope, found, report, awaitsNode ? LAG_POLLS : 0)) }
 }
 
@@ -237,10 +241,7 @@ export async function findPart(scope: Scope, hash: string): Promise<PartPayment>
   const found = await readPart(scope, new PaymentReader(scope), payments[0])
   return found !== undefined && found.part.role !== 'return'
     ? found
-    : fail(
-        'SERVICE_NOT_FOUND',
-        `${hash} is neither the order nor the delivery of a transfer in this group; a transfer has the id of its order, in the group of its payer`,
-      )
+    : refuse('noSuchTransfer', { hash })
 }
 
 export async function getTransfer(

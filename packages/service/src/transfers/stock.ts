@@ -16,7 +16,7 @@ import { assetIdOf } from '../business/asset-claims.ts'
 import { amountsOf } from '../business/balances.ts'
 import type { KnownAsset } from '../business/names.ts'
 import { assetIdIn, PaymentReader } from '../business/payment-reader.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { fail, refuse, unlessOutage } from '../errors.ts'
 import type { GroupContext } from '../group-context.ts'
 import { LINK_ACCOUNT } from '../host.ts'
 import { ACTIONS, isKind, type OperationRecord } from '../operations/record.ts'
@@ -86,15 +86,11 @@ const claimKey = ({ id, timeMs }: OperationRecord): string => `${id} ${timeMs}`
 const sum = (all: readonly { readonly units: bigint }[]): bigint =>
   all.reduce((total, { units }) => total + units, 0n)
 
-function refuse(asset: KnownAsset, { most, reserved }: Reading): never {
+function refuseStock(asset: KnownAsset, { most, reserved }: Reading): never {
   const money = (units: bigint) => moneyText(amountText(units, asset), asset.name)
-  const has = `the account has only ${money(most > 0n ? most : 0n)}`
-  return fail(
-    'SERVICE_REFUSED',
-    reserved === 0n
-      ? has
-      : `${has} besides the ${money(reserved)} of open transfers, which it may have to return; refill it, or wait until they have ended`,
-  )
+  const free = money(most > 0n ? most : 0n)
+  if (reserved === 0n) refuse('lowBalance', { money: free })
+  return refuse('reservedBalance', { money: free, reserved: money(reserved) })
 }
 
 export class Stock {
@@ -118,7 +114,7 @@ export class Stock {
     const holding = this.#holdingOf(asset)
     if (this.#recentlyCovers(holding, units)) return
     const reading = await this.#readAnew(asset, holding)
-    if (reading !== undefined && units > reading.most) refuse(asset, reading)
+    if (reading !== undefined && units > reading.most) refuseStock(asset, reading)
   }
 
   /**
@@ -135,7 +131,7 @@ export class Stock {
     if (!this.#recentlyCovers(holding, units)) {
       const reading = await this.#readAnew(asset, holding)
       if (holding.claims.has(claimKey(record))) return
-      if (reading !== undefined && units > reading.most) refuse(asset, reading)
+      if (reading !== undefined && units > reading.most) refuseStock(asset, reading)
       if (reading !== undefined && units > reading.least - holding.claimed)
         fail('SERVICE_UNAVAILABLE', 'other payments of the account must end first')
     }
@@ -211,10 +207,7 @@ export class Stock {
   async #refuseUnknownAmount(what: string): Promise<undefined> {
     const { links } = await this.#scan()
     if (!links.some(({ isOpen, hasOrders }) => isOpen || hasOrders)) return undefined
-    return fail(
-      'SERVICE_REFUSED',
-      `the account ${LINK_ACCOUNT} holds the money of open transfers, so it makes no ${what}; use another account`,
-    )
+    return refuse('reservedAccount', { account: LINK_ACCOUNT, what })
   }
 
   /**

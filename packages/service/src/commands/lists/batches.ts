@@ -8,7 +8,7 @@ import { EXIT_FAILURE, EXIT_OK, isTty } from '@bcos-ts/shell/internal/client'
 import type { BatchState, ListBatch, ListCheck, ListRow } from '../../api/list-types.ts'
 import type { Operation } from '../../api/types.ts'
 import { moneyText } from '../../business/amounts.ts'
-import { fail, problemOf } from '../../errors.ts'
+import { problemOf, refuse } from '../../errors.ts'
 import { LOCAL_ACTOR } from '../../host.ts'
 import { counted, safe } from '../../text.ts'
 import { type MemberContext, readPages, show, showList, timeText } from '../member-context.ts'
@@ -145,13 +145,14 @@ async function batchNamed(context: MemberContext, number: string): Promise<ListB
   for (const unfinished of [true, false]) {
     const [found, other] = (await read(context, unfinished, Infinity)).items.filter(isNamed(number))
     if (other !== undefined)
-      fail('SERVICE_NOT_FOUND', 'two batches have this number; name the id that --json shows')
+      refuse('notFoundForOperator', {
+        message: 'two batches have this number; name the id that --json shows',
+      })
     if (found !== undefined) return found
   }
-  return fail(
-    'SERVICE_NOT_FOUND',
-    safe(`no batch has the number ${number}; "bcos-ts lists --all" lists them`),
-  )
+  return refuse('notFoundForOperator', {
+    message: safe(`no batch has the number ${number}; "bcos-ts lists --all" lists them`),
+  })
 }
 
 export async function printBatch(context: MemberContext, number: string): Promise<void> {

@@ -9,7 +9,7 @@ import { basename } from 'node:path'
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { askYesNo, EXIT_FAILURE, isTty, UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListBatch, ListCheck, ListRequest, ListRow } from '../../api/list-types.ts'
-import { fail, problemOf } from '../../errors.ts'
+import { problemOf, refuse } from '../../errors.ts'
 import { refusalIn } from '../../lists/refusal.ts'
 import { counted, safe } from '../../text.ts'
 import { requireAcceptedAuditor } from '../auditor.ts'
@@ -52,7 +52,7 @@ export async function payList(context: MemberContext, options: ListOptions): Pro
     during(context, 'Checking the list …', client.call('checkList', upload)).catch(explain)
   const check = await checkFile()
   if (check.stop === undefined && check.refusals.length === 0) showCheck(context, check)
-  if (check.digest === undefined) return refuse(context, file, check)
+  if (check.digest === undefined) return refuseList(context, file, check)
   if (!(await agree(context, check, isAgreed))) {
     terminal.say('Nothing was paid.')
     await sayUnfinished(context, file, check)
@@ -79,7 +79,7 @@ export async function payList(context: MemberContext, options: ListOptions): Pro
     // The service has refused the file although the first check passed, perhaps because another payment list was stored in
     // between. Check the file again to get a detailed reason.
     const present = await checkFile()
-    if (present.digest === undefined) return refuse(context, file, present)
+    if (present.digest === undefined) return refuseList(context, file, present)
     throw error
   }
   if (batch.outcome === 'unknown')
@@ -128,12 +128,12 @@ function explain(error: unknown): never {
     : error
 }
 
-async function refuse(context: MemberContext, file: string, check: ListCheck): Promise<never> {
+async function refuseList(context: MemberContext, file: string, check: ListCheck): Promise<never> {
   const { lines, summary, isAboutFile } = refusalIn(check)
   for (const line of lines) context.terminal.say(safe(line))
   await sayUnfinished(context, file, check)
   if (isAboutFile) throw new UsageError(file, safe(summary))
-  return fail('SERVICE_REFUSED', safe(summary))
+  return refuse('forOperator', { message: safe(summary) })
 }
 
 /**

@@ -1,7 +1,3 @@
-/**
- * What an owner, a creator or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
- * @module
- */
 import type {
   GroupTime,
   HiddenBacking,
@@ -10,6 +6,11 @@ import type {
   HiddenOffer,
   HiddenRecord,
 } from '@bcos-ts/privacy/internal'
+/**
+ * What an owner, a creator or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
+ * @module
+ */
+import type { Cause } from '@bcos-ts/service/internal'
 
 const SALE = ['sale', 'goods', 'item'] as const
 const PRICE = ['priceAsset', 'price'] as const
@@ -62,6 +63,7 @@ export interface ActOrder {
 export interface ActResult {
   /** About the auditor. With `isStopped`, nothing was sent, because the user has not seen it yet. */
   readonly notice?: string | undefined
+  readonly noticeCause?: Cause | undefined
   readonly isStopped?: boolean
   /** For the other party: the id of an offer, or a public key. */
   readonly text?: string

@@ -33,10 +33,10 @@ export async function perform(
   const text = (field: ActField): string => texts[field] ?? ''
   const number = (field: ActField): bigint => BigInt(text(field).replaceAll(',', ''))
   const paidAsset = act === 'takeSwap' ? text('priceAsset') : asset
-  const { auditor: key, notice } =
+  const { auditor: key, ...warning } =
     PAYING.has(act) || act === 'show' ? await checkAuditor(contract, paidAsset) : {}
-  if (PAYING.has(act) && notice !== undefined && notice !== order.seenNotice)
-    return { notice, isStopped: true }
+  if (PAYING.has(act) && warning.notice !== undefined && warning.notice !== order.seenNotice)
+    return { ...warning, isStopped: true }
   const auditor = key === undefined ? undefined : fromHex(key)
   const wallet = new HiddenWallet({
     contract,
@@ -89,7 +89,7 @@ export async function perform(
     ...keyActs(contract, order, viewingKey, keyIn),
   }
   const result = await acts[act]()
-  return { notice, ...(typeof result !== 'string' && result) }
+  return { ...warning, ...(typeof result !== 'string' && result) }
 }
 
 async function disclose(

@@ -68,5 +68,6 @@ export async function readAllPages<T>(
   return {
     items: pages.flatMap(({ items }) => items),
     gaps: [...new Set(pages.flatMap(({ gaps = [] }) => gaps))],
+    gapCauses: Object.assign({}, ...pages.map(({ gapCauses }) => gapCauses)),
   }
 }

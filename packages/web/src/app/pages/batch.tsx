@@ -96,8 +96,8 @@ function OrderPanel({ batch }: Props) {
   return (
     <Panel title={l('ordered')}>
       <Totals totals={totals} />
-      {totals.map(({ asset, notice }) => (
-        <AuditorNotice key={asset} text={notice} />
+      {totals.map(({ asset, notice, noticeCause }) => (
+        <AuditorNotice key={asset} text={notice} cause={noticeCause} />
       ))}
       <Facts
         facts={[

@@ -129,7 +129,7 @@ function Answer({ query }: { readonly query: Query }) {
       }
     >
       <Waiting error={saving.error ?? error} isQuiet={value !== undefined} />
-      <Gaps gaps={value?.gaps} />
+      <Gaps {...value} />
       {value !== undefined && <Sums {...value} />}
       {value !== undefined && <Movements {...value} />}
       {value !== undefined && (

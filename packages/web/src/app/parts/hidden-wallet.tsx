@@ -114,7 +114,7 @@ export function HiddenWalletPanel() {
       </Form>
       <OutcomeText action={isLocal(act) ? task : action} />
       {keyTask.outcome?.isGood === false && <OutcomeText action={keyTask} />}
-      <AuditorNotice text={result.notice} />
+      <AuditorNotice text={result.notice} cause={result.noticeCause} />
       {result.text !== undefined && (
         <p>
           {t('walletPassOn')} <output class="code long">{result.text}</output>

@@ -32,10 +32,13 @@ export class RefusalError extends BcosError {
   }
 }
 
-export const refusalOf = (error: unknown): Refusal =>
-  error instanceof RefusalError
-    ? error.refusal
-    : { message: messageOf(error), code: isBcosError(error) ? error.code : undefined }
+export function refusalOf(error: unknown): Refusal {
+  if (error instanceof RefusalError) return error.refusal
+  // `fetch` rejects with these two types of errors.
+  const reason =
+    error instanceof TypeError || error instanceof DOMException ? 'noAnswer' : undefined
+  return { message: messageOf(error), code: isBcosError(error) ? error.code : undefined, reason }
+}
 
 /** `undefined` if no pattern fits. */
 export function translatedCause(

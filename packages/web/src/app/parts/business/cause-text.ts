@@ -10,7 +10,6 @@ import type { en as business } from '../../texts/business.ts'
 import { CAUSE_TEXTS } from '../../texts/causes.ts'
 import { INVOICE_CAUSES } from '../../texts/invoice-causes.ts'
 import { en } from '../../texts/invoices.ts'
-import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
 
 interface StopWords {
   readonly language: Language
@@ -20,7 +19,6 @@ interface StopWords {
   readonly list: (items: readonly string[]) => string
 }
 
-const CAUSES = [...PAYMENT_CAUSES, ...INVOICE_CAUSES]
 const SUMS = ['amount', 'paidAmount', 'waitingAmount', 'mentionedAmount', 'openAmount'] as const
 
 export const namesCommand = (text: string): boolean => /bcos-ts|--[a-z]|in the API/.test(text)
@@ -53,6 +51,6 @@ export function causeText(words: StopWords, refusal: Refusal): string | undefine
   const { language } = words
   const texts = Object.entries(CAUSE_TEXTS).find(([one]) => one === reason)?.[1]
   return texts === undefined
-    ? translatedCause(message, CAUSES, language)
+    ? translatedCause(message, INVOICE_CAUSES, language)
     : translatorOf({ en: texts[0], zh: texts[1] }, language)(language, values)
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { withoutBidi } from '@bcos-ts/common/internal'
+import type { Cause as Fields } from '@bcos-ts/service/internal'
 import { type Refusal, refusalOf } from '../../state/causes.ts'
 import { useHasRole } from '../../state/role.tsx'
 import { COMMAND_USER } from '../../state/session.ts'
@@ -19,13 +20,14 @@ export function Cause(
   const { b, user, language } = words
   const isAdministrator = useHasRole('administrator')
   const { code, translation = causeText(words, props), fallback = codeText(code, language) } = props
-  if (translation !== undefined)
+  // The message of a refusal for operators is what an administrator needs, so it stays at hand.
+  if (translation !== undefined && !/forOperator$/i.test(props.reason ?? ''))
     return <p class="cause">{translation.replaceAll(COMMAND_USER, user)}</p>
   const message = withoutBidi(props.message)
   const isReadable = language === 'en' && !namesCommand(message)
   return (
     <div class="cause">
-      <p>{isReadable ? `${fallback} (${message})` : fallback}</p>
+      <p>{isReadable ? `${fallback} (${message})` : (translation ?? fallback)}</p>
       {!isReadable && isAdministrator && (
         <details>
           <summary>{b('technicalCause')}</summary>
@@ -47,8 +49,14 @@ export function Waiting({ error, isQuiet = false }: Parameters<typeof Loading>[0
 }
 
 /** What a payer must know about the auditor of an asset. It is shown even if no page knows its words. */
-export function AuditorNotice({ text }: { readonly text: string | undefined }) {
+export function AuditorNotice({
+  text,
+  cause,
+}: {
+  readonly text: string | undefined
+  readonly cause?: Fields | undefined
+}) {
   const words = useWords()
   if (text === undefined) return null
-  return <p class="notice warning long">{causeText(words, { message: text }) ?? text}</p>
+  return <p class="notice warning long">{causeText(words, { ...cause, message: text }) ?? text}</p>
 }

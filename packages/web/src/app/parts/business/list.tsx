@@ -47,13 +47,13 @@ export function CursorPager(props: {
 }
 
 /** What an answer of the service may lack. */
-export function Gaps({ gaps = [] }: { readonly gaps: readonly string[] | undefined }) {
+export function Gaps({ gaps = [], gapCauses }: Pick<Page<never>, 'gaps' | 'gapCauses'>) {
   const { b } = useWords()
   return (
     <>
       {gaps.map((gap) => (
         <div key={gap} class="notice warning">
-          <Cause message={gap} fallback={b('gap')} />
+          <Cause {...gapCauses?.[gap]} message={gap} fallback={b('gap')} />
         </div>
       ))}
     </>
@@ -76,14 +76,14 @@ export function ListPanel<T>(props: {
   readonly row: (item: T) => ComponentChildren
 }) {
   const { title, answer, paging, empty, row } = props
-  const { items = [], gaps = [], next } = answer.value ?? {}
+  const { items = [], gaps, gapCauses, next } = answer.value ?? {}
   const { cursors = [] } = paging ?? {}
   const isEmpty = items.length + cursors.length === 0 && next === undefined
   if (empty === undefined && isEmpty && answer.error === undefined) return null
   return (
     <Panel title={title} actions={props.actions}>
       <Waiting error={answer.error} isQuiet={answer.value !== undefined} />
-      <Gaps gaps={gaps} />
+      <Gaps {...{ gaps, gapCauses }} />
       {items.length > 0 && <ul class={props.class ?? 'items'}>{items.map(row)}</ul>}
       {answer.value !== undefined && isEmpty && <p class="empty">{empty}</p>}
       {paging !== undefined && <CursorPager label={title} {...{ paging, next }} />}

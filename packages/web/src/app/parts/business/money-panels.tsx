@@ -30,6 +30,7 @@ export function BalancesPanel() {
         amount,
         locked = '0',
         problem,
+        cause,
       }) => (
         <li key={`${account} ${asset}`}>
           <p>
@@ -46,7 +47,7 @@ export function BalancesPanel() {
           )}
           {problem !== undefined && (
             <div class="bad">
-              <Cause message={problem} fallback={b('unreadBalance')} />
+              <Cause {...cause} message={problem} fallback={b('unreadBalance')} />
             </div>
           )}
         </li>

@@ -151,8 +151,8 @@ function noteOf({ kind, terms }: Draft): BusinessText | undefined {
   return kind === 'acceptOffer' ? 'noteAcceptedRest' : 'noteOfferedRest'
 }
 
-const noticesOf = ({ notice, batch }: Terms, asset: Asset | undefined) =>
-  batch?.totals.map((total) => total.notice) ?? [notice ?? asset?.notice]
+const noticesOf = (terms: Terms, asset: Asset | undefined) =>
+  terms.batch?.totals ?? [terms.notice === undefined && asset ? asset : terms]
 
 /** All that a person must know to confirm or approve an operation. */
 export function TermsList(draft: Draft) {
@@ -192,8 +192,8 @@ export function TermsList(draft: Draft) {
           {b(`warn_${one}`)}
         </p>
       ))}
-      {notices.map((notice) => (
-        <AuditorNotice key={notice} text={notice} />
+      {notices.map(({ notice, noticeCause }) => (
+        <AuditorNotice key={notice} text={notice} cause={noticeCause} />
       ))}
       {note !== undefined && <p class="note">{b(note)}</p>}
     </>

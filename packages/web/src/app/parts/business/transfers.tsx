@@ -87,7 +87,7 @@ export function TransfersPanel({ size }: { readonly size: number }) {
           {one.reason && <span class="problem">{b(`returned_${one.reason}`)}</span>}
           {one.problem && (
             <div class="problem">
-              <Cause message={one.problem} fallback={b('transferLate')} />
+              <Cause {...one.cause} message={one.problem} fallback={b('transferLate')} />
             </div>
           )}
           <UserText text={one.reference} />
