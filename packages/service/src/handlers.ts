@@ -15,10 +15,12 @@ import { fail, ServiceError } from './errors.ts'
 import type { GroupContext } from './group-context.ts'
 import { claimOf } from './invoices/claims.ts'
 import { listReceivables, shownWithSums } from './invoices/lists.ts'
+import { listPrepayments } from './invoices/prepayments.ts'
 import { unlessIncomplete } from './lists/refusal.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { listMessages } from './operations/messages.ts'
+import { shownOperation } from './operations/record.ts'
 import { getStatement } from './statements/statement.ts'
 import { listLinks } from './transfers/links.ts'
 import { getTransfer, listTransfers } from './transfers/status.ts'
@@ -102,6 +104,10 @@ const HANDLERS: Handlers = {
     listReceivables(context, { ...filter, before: before(cursor), limit }),
   getReceivable: async (context, { receivable }) =>
     shownWithSums(context, await claimOf(context.group, receivable)),
+  listPrepayments: async (context, { cursor, limit = LIMIT_DEFAULT }) => {
+    const { ids, next } = await listPrepayments(context, { cursor, limit })
+    return { items: ids.map((id) => shownOperation(context.store.get(id)!)), next }
+  },
   listOffers,
   query,
   getEvidence: (context, { transaction, disclose = false }) =>

@@ -49,6 +49,9 @@ export async function chainInvoices(members: Members) {
     confirmed: (number: string, units: bigint, asset: string) => create(number, units, asset, true),
     unconfirmed: (number: string, units: bigint, asset: string) =>
       create(number, units, asset, false),
+    /** Confirms past the service, as releases did that took parts for a confirmed invoice. */
+    confirm: (receivable: number) =>
+      send(buyer, 'confirm(uint256,bytes)', [receivable, new Uint8Array()]),
     sell: (receivable: number) => move(seller, bank, receivable),
     sellBack: (receivable: number) => move(bank, seller, receivable),
     close: () => Promise.all([seller, buyer, bank].map(({ connection }) => connection.close())),

@@ -65,12 +65,22 @@ async function arrive(invoice: Invoice, how: 'confirmed' | 'unconfirmed' = 'conf
   await shown(invoice)
 }
 
+const PAID_IN_PARTS = [
+  (invoice: Invoice) => arrive(invoice, 'unconfirmed'),
+  (invoice: Invoice) => payByField(invoice, { amount: '400' }),
+]
+
 const CHANGES = {
   absent: [],
   prepaid: [(invoice) => payByField(invoice)],
   unconfirmed: [(invoice) => arrive(invoice, 'unconfirmed')],
   open: [(invoice) => arrive(invoice)],
-  partlyPaid: [(invoice) => arrive(invoice), (invoice) => payByField(invoice, { amount: '400' })],
+  partlyPaid: PAID_IN_PARTS,
+  confirmedAfterParts: [...PAID_IN_PARTS, ({ receivable }) => chain.confirm(receivable), shown],
+  cancelledAfterParts: [
+    ...PAID_IN_PARTS,
+    ({ receivable }) => write(seller, 'cancelReceivable', { receivable }),
+  ],
   sold: [(invoice) => arrive(invoice), ({ receivable }) => chain.sell(receivable), shown],
   repaid: [
     (invoice) => arrive(invoice),
@@ -183,9 +193,10 @@ const TABLE: readonly (readonly [State, byField: string[], byText: string[]])[] 
   ['absent', PAYS, PAYS],
   ['prepaid', ['seller', 'repeated', 'seller'], ['seller', 'repeated', 'seller']],
   ['unconfirmed', ['seller', 'unconfirmed', 'overpaid'], STOPS],
-  ['open', ['seller', 'seller, ends', 'overpaid'], STOPS],
+  ['open', ['confirmed', 'seller, ends', 'confirmed'], STOPS],
   ['partlyPaid', ['seller', 'overpaid', 'overpaid'], STOPS],
-  ['sold', ['bank', 'bank, ends', 'overpaid'], STOPS],
+  ['confirmedAfterParts', ['confirmed', 'overpaid', 'confirmed'], STOPS],
+  ['sold', ['confirmed', 'bank, ends', 'confirmed'], STOPS],
   ['repaid', ENDED, STOPS],
   ['rejected', ENDED, STOPS],
   ['cancelled', ENDED, STOPS],
@@ -217,7 +228,7 @@ describe('the record', () => {
     const invoice = newInvoice()
     await payByField(invoice, { amount: '100' })
     await write(buyer, 'pay', payment(invoice, { amount: '5', reference: invoice.number }))
-    await arrive(invoice)
+    await arrive(invoice, 'unconfirmed')
     await payByField(invoice, { amount: '200', invoiceNumber: invoice.number.toLowerCase() })
     const openAmount = String(invoice.amount - 300)
     const sums = { paidAmount: '300', waitingAmount: '0', mentionedAmount: '5', openAmount }
@@ -225,13 +236,13 @@ describe('the record', () => {
     const rest = { amount: openAmount, keepsInvoiceOpen: true }
     await expect(payByField(invoice, rest)).rejects.toThrow('may be paid already')
     await payByField(invoice, { amount: openAmount, allowsOverpayment: true })
-    expect(await shown(invoice)).toMatchObject({ openAmount: '0', state: 'confirmed' })
+    expect(await shown(invoice)).toMatchObject({ openAmount: '0', state: 'unconfirmed' })
   })
 
   it('lets no two payments at once exceed the amount', async () => {
     for (const asset of ['eur', 'cny']) {
       const invoice = newInvoice(asset)
-      await arrive(invoice)
+      await arrive(invoice, 'unconfirmed')
       const amounts = [1, 2, 3, 4].map((less) => String(invoice.amount - less))
       await Promise.allSettled(amounts.map((amount) => payByField(invoice, { amount })))
       expect(Number((await shown(invoice)).paidAmount)).toBeLessThan(invoice.amount)
@@ -240,7 +251,7 @@ describe('the record', () => {
 
   it('adds up the rows of one file, and the open offer of a rest', async () => {
     const invoice = newInvoice('cny')
-    await arrive(invoice)
+    await arrive(invoice, 'unconfirmed')
     const rows = [600, 300, invoice.amount - 899].map(
       (amount) => `seller,${amount},${invoice.number}`,
     )
@@ -274,10 +285,10 @@ describe('the record', () => {
     const invoice = await invoiceThatIs('sold')
     const part = { amount: '400', reference: invoice.number, keepsInvoiceOpen: true }
     await expect(write(buyer, 'pay', payment(invoice, part))).rejects.toThrow('bank owns now')
-    expect((await payByField(invoice, part)).terms.to).toBe('bank')
-    expect((await payByField(invoice, { amount: '9', to: 'bank' })).terms.creditor).toBe('seller')
-    await write(bank, 'cancelReceivable', { receivable: invoice.receivable })
-    expect((await payByField(invoice, { allowsOverpayment: true })).terms.to).toBe('bank')
+    for (const to of ['seller', 'bank'])
+      await expect(payByField(invoice, { ...part, to, allowsOverpayment: true })).rejects.toThrow(
+        'takes no part',
+      )
   })
 
   it('stops a payment to a former owner', async () => {
@@ -320,9 +331,138 @@ describe('the record', () => {
     await arrive(invoice)
     await expect(payByField(invoice)).rejects.toThrow('may be paid already')
   })
+})
 
-  it('comes back from the chain after the loss of the journal', async () => {
-    const states = ['prepaid', 'partlyPaid', 'repaid', 'rejected', 'endedByRest'] as const
+/** Asks for a confirmation, and returns the reason of its stop. The chain has no documents, which a later check needs. */
+const confirmationOf = ({ receivable, amount, asset }: Invoice) =>
+  write(buyer, 'confirmReceivable', { receivable, amount: String(amount), asset }).then(
+    () => 'goes on',
+    (error: unknown) => problemOf(error).invoice?.reason ?? 'goes on',
+  )
+
+async function arrived(more: Partial<Invoice>): Promise<Invoice> {
+  const invoice = { ...newInvoice(), ...more }
+  await arrive(invoice, 'unconfirmed')
+  return invoice
+}
+
+const prepaid = async () =>
+  (await buyer.call('listPrepayments', { group, limit: 200 })).items.map(
+    ({ terms }) => terms.invoiceNumber,
+  )
+
+describe('a confirmed invoice is owed in full', () => {
+  it('so a part stops the confirmation, and the rest ends the invoice without one', async () => {
+    const invoice = await arrived({ asset: 'cny' })
+    expect(await confirmationOf(invoice)).toBe('goes on')
+    await payByField(invoice, { amount: '1' })
+    expect(await confirmationOf(invoice)).toBe('paidBefore')
+    const rest = {
+      receivable: invoice.receivable,
+      amount: String(invoice.amount - 1),
+      asset: 'cny',
+    }
+    await write(buyer, 'makeOffer', { ...rest, isRepayment: true })
+    await write(seller, 'acceptOffer', { ...rest, isRepayment: true })
+    expect(await shown(invoice)).toMatchObject({
+      state: 'repaid',
+      paidAmount: String(invoice.amount),
+    })
+    const copy = await arrived({ ...invoice })
+    expect(await shown(copy)).toMatchObject({ openAmount: '0' })
+  })
+
+  it('so its owner does not sell one that has parts, which both parties list and can end', async () => {
+    const invoice = await invoiceThatIs('confirmedAfterParts')
+    const { receivable } = invoice
+    const unpaid = await invoiceThatIs('open')
+    for (const one of [buyer, seller]) {
+      const listed = (await one.call('listReceivables', { group, partlyPaid: true })).items
+      expect(
+        [invoice, unpaid].map((own) => listed.some(({ number }) => number === own.receivable)),
+      ).toEqual([true, false])
+    }
+    await write(bank, 'issue', { asset: 'cny', amount: '100000' })
+    for (const one of [invoice, unpaid]) {
+      await write(seller, 'shareReceivable', { receivable: one.receivable, to: 'bank' })
+      await write(bank, 'makeOffer', { receivable: one.receivable, amount: '900', asset: 'cny' })
+    }
+    const sale = { amount: '900', asset: 'cny' }
+    await expect(write(seller, 'acceptOffer', { ...sale, receivable })).rejects.toThrow(
+      'its debtor has paid 400 eur',
+    )
+    await write(seller, 'acceptOffer', { ...sale, receivable: unpaid.receivable })
+    await payByField(invoice, { amount: String(invoice.amount - 400) })
+    await write(seller, 'cancelReceivable', { receivable })
+    expect(await shown(invoice)).toMatchObject({
+      state: 'cancelled',
+      paidAmount: String(invoice.amount),
+    })
+  })
+
+  it('so a price above its amount needs a choice', async () => {
+    const invoice = newInvoice('cny')
+    await arrive(invoice)
+    const { receivable } = invoice
+    await write(seller, 'shareReceivable', { receivable, to: 'bank' })
+    const offer = { receivable, amount: String(invoice.amount + 1), asset: 'cny' }
+    await expect(write(bank, 'makeOffer', offer)).rejects.toThrow('--overpay')
+    await write(bank, 'makeOffer', { ...offer, allowsOverpayment: true })
+  })
+})
+
+describe('a prepayment that no invoice has claimed', () => {
+  it.each([
+    ['its digits', '80813', 'INV-80813', 15],
+    ['a suffix less', 'K-80814', 'K-80814-A', 15],
+    ['a mistyped number, but its amount', 'INV-80851', 'INV-80815', 0],
+  ])('is listed, and stops an invoice if it has %s', async (_, typed, number, less) => {
+    const invoice = { ...newInvoice(), number }
+    await payByField(invoice, { invoiceNumber: typed, amount: String(invoice.amount - less) })
+    await arrive(invoice, 'unconfirmed')
+    expect(await prepaid()).toContain(typed)
+    expect(await confirmationOf(invoice)).toBe('paidBefore')
+    expect(await confirmationOf(await arrived({}))).toBe('goes on')
+  })
+
+  it('stops a second one with the same digits and amount', async () => {
+    const invoice = { ...newInvoice(), number: 'INV-80816' }
+    await payByField(invoice, { invoiceNumber: '80816' })
+    await expect(payByField(invoice)).rejects.toThrow('may be paid already')
+  })
+
+  it('stops a repayment if it went to the later owner, and is stopped if it names a confirmed invoice', async () => {
+    const invoice = newInvoice()
+    await payByField(invoice, { to: 'bank', amount: '15' })
+    await arrive(invoice)
+    await expect(payByField(invoice, { to: 'bank' })).rejects.toThrow('resembles')
+    await chain.sell(invoice.receivable)
+    await expect(
+      write(buyer, 'repayReceivable', { receivable: invoice.receivable }),
+    ).rejects.toThrow('may be paid already')
+  })
+
+  it('includes the parts of a cancelled invoice, which stop its correction but not an invoice for the rest', async () => {
+    const invoice = await invoiceThatIs('partlyPaid')
+    expect(await prepaid()).not.toContain(invoice.number)
+    await write(seller, 'cancelReceivable', { receivable: invoice.receivable })
+    expect(await prepaid()).toContain(invoice.number)
+    expect(await confirmationOf(await arrived({}))).toBe('paidBefore')
+    const rest = await arrived({ number: `${invoice.number}-R`, amount: invoice.amount - 400 })
+    expect(await confirmationOf(rest)).toBe('goes on')
+  })
+})
+
+describe('after the loss of the journal, the record', () => {
+  it('comes back from the chain', async () => {
+    const states = [
+      'prepaid',
+      'partlyPaid',
+      'repaid',
+      'rejected',
+      'endedByRest',
+      'cancelledAfterParts',
+    ] as const
     const invoices: Invoice[] = []
     for (const state of states) invoices.push(await invoiceThatIs(state))
     await buyer.gateway.close()
@@ -330,7 +470,8 @@ describe('the record', () => {
     buyer = open('buyer')
     const stops = []
     for (const one of invoices) stops.push((await begin(buyer, one, 'field', one.amount)).stop)
-    expect(stops).toEqual(['repeated', 'overpaid', 'ended', 'ended', 'ended'])
+    expect(await prepaid()).toContain(invoices[0]!.number)
+    expect(stops).toEqual(['repeated', 'overpaid', 'ended', 'ended', 'ended', 'ended'])
   })
 })
 
@@ -356,24 +497,24 @@ describe('a request that waits for approval', () => {
     arrives: (invoice: Invoice) => arrive(invoice),
     'arrives and is sold': (invoice: Invoice) => arrive(invoice).then(() => sell(invoice)),
     'is sold': sell,
+    'is confirmed': ({ receivable }: Invoice) => chain.confirm(receivable),
     'is cancelled': ({ receivable }: Invoice) => write(seller, 'cancelReceivable', { receivable }),
   }
 
   it.each([
-    ['absent', 'arrives', 'field', -500, 'seller'],
-    ['absent', 'arrives', 'column', -500, 'seller'],
+    ['absent', 'arrives', 'field', -500, 'confirmed'],
+    ['absent', 'arrives', 'column', -500, 'confirmed'],
     ['absent', 'arrives', 'field', 0, 'arrived'],
     ['absent', 'arrives', 'column', 0, 'seller, ends'],
-    ['absent', 'arrives', 'column', 3, 'overpaid'],
+    ['absent', 'arrives', 'column', 3, 'confirmed'],
     ['absent', 'arrives', 'reference', -500, 'reference'],
-    ['absent', 'arrives and is sold', 'field', -500, 'ownerChanged'],
-    ['absent', 'arrives and is sold', 'column', 0, 'ownerChanged'],
-    ['open', 'is sold', 'field', -500, 'ownerChanged'],
-    ['open', 'is sold', 'column', -500, 'ownerChanged'],
+    ['absent', 'arrives and is sold', 'field', -500, 'confirmed'],
+    ['absent', 'arrives and is sold', 'column', 0, 'bank, ends'],
+    ['unconfirmed', 'is confirmed', 'field', -900, 'confirmed'],
+    ['unconfirmed', 'is confirmed', 'column', -900, 'confirmed'],
     ['open', 'is sold', 'field', 0, 'bank, ends'],
     ['open', 'is sold', 'column', 0, 'bank, ends'],
     ['open', 'is cancelled', 'field', 0, 'ended'],
-    ['open', 'is cancelled', 'column', -500, 'ended'],
   ] as const)('for an %s invoice that %s, by %s with %i more: %s', async (...row) => {
     const [state, change, place, extra, expected] = row
     const invoice = await invoiceThatIs(state)

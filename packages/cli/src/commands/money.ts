@@ -139,11 +139,7 @@ export function addPay({ program, action, ...parts }: CommandContext): void {
     .argument('[amount]', 'such as 1250.50')
     .argument('[asset]', 'such as cny')
     .option('--reference <text>', 'a text that the receiver and the regulator read too')
-    .option(
-      '--invoice <number>',
-      'the invoice of the receiver that this pays, to its present owner',
-      oneInvoice,
-    )
+    .option('--invoice <number>', 'the invoice of the receiver that this pays', oneInvoice)
     .option('--keep-invoice-open', 'pay although it resembles a payment for an invoice')
     .option('--overpay', 'pay even if an invoice then gets more than its open amount')
     .option('--to-group <group>', 'pay the receiver in that group, through the issuer')

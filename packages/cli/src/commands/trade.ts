@@ -49,9 +49,10 @@ export function addInvoice({ program, action, ...parts }: CommandContext): void 
     .description('list the invoices of the group, the newest first')
     .option('--open', 'only the open ones that this member owes or owns')
     .option('--awaiting', 'only those that this member has to confirm or reject')
+    .option('--partly-paid', 'only its confirmed ones for which the debtor has paid something')
     .option('--due [date]', 'only its confirmed ones that are due by this date (default: today)')
     .action(
-      action((flags: Flags<{ open: true; awaiting: true; due: string | true }>) =>
+      action((flags: Flags<{ open: true; awaiting: true; partlyPaid: true; due: string | true }>) =>
         withMemberContext(parts, flags, (all, member) =>
           all.printInvoices(member, limitOf(flags), flags),
         ),
@@ -157,6 +158,7 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
   priced('make')
     .description('offer a price for a confirmed invoice, and lock the money')
     .option('--minutes <number>', 'how long the offer lasts', '60')
+    .option('--overpay', 'offer more than the invoice asks for')
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ minutes: string }>) => {
         const minutes = wholeNumber('--minutes', flags.minutes ?? '', { max: OFFER_MINUTES_MAX })
@@ -175,6 +177,10 @@ export function addOffer({ program, action, ...parts }: CommandContext): void {
   priced('accept')
     .description('sell an invoice or accept its repayment, but only for exactly this price')
     .option(...BUYER)
+    .option(
+      '--in-full',
+      'sell although payments of the debtor name the invoice, because all is owed',
+    )
     .action(
       action((number: string, amount: string, asset: string, flags: Flags<{ buyer: string }>) =>
         withMemberContext(parts, flags, (all, member) =>

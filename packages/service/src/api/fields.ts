@@ -104,7 +104,7 @@ export const InvoiceStop: z.ZodType<Api.InvoiceStop> = named(
         'overpaid',
         'paidBefore',
         'unconfirmed',
-        'ownerChanged',
+        'confirmed',
         'arrived',
         'asset',
         'ambiguous',

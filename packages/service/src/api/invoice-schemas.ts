@@ -108,7 +108,7 @@ export const INVOICE_BODIES: {
       ...BY_ACCOUNT,
       ...MONEY,
       paysInFull: flag(
-        'Confirms the debt although earlier payments with its number add up to its amount.',
+        'Confirms the whole debt although earlier payments may have been meant for it.',
       ),
       lostUpTo: whole(
         'Stops waiting for the lost or erased documents of this creditor, up to this receivable. The service cannot recognise their copies.',
@@ -151,9 +151,9 @@ export const INVOICE_BODIES: {
       minutes: whole('How long the offer lasts. By default: 60.', 1, OFFER_MINUTES_MAX).optional(),
       ...BY_ACCOUNT,
       isRepayment: flag(
-        'For the debtor: its acceptance ends the claim. For an invoice with terms, the amount is the rest after instalments or credit notes.',
+        'For the debtor: its acceptance ends the claim. For an invoice with terms, the amount is the rest after parts or credit notes.',
       ),
-      allowsOverpayment: flag('Offers a rest that is more than the open amount.'),
+      allowsOverpayment: flag('Offers a price above the invoice, or a rest above its open amount.'),
     }),
   ),
   acceptOffer: named(
@@ -165,6 +165,9 @@ export const INVOICE_BODIES: {
       asset,
       buyer: party('Needed if several members offer this price').optional(),
       isRepayment: flag('true takes only a repayment, and false only a sale. By default: either.'),
+      paysInFull: flag(
+        'Sells the invoice although payments of its debtor name it, because all of it is still owed.',
+      ),
       ...BY_ACCOUNT,
     }),
   ),

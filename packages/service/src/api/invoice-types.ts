@@ -20,7 +20,7 @@ export type InvoiceStopReason =
   | 'overpaid'
   | 'paidBefore'
   | 'unconfirmed'
-  | 'ownerChanged'
+  | 'confirmed'
   | 'arrived'
   | 'asset'
   | 'ambiguous'

@@ -64,7 +64,7 @@ export const ListRow: z.ZodType<Api.ListRow> = named(
     receivable: count('The row repays this invoice to its present owner.').optional(),
     invoiceNumber: z.string().optional(),
     owner: z.string().describe('Who owned that invoice when the file was read.').optional(),
-    isInstalment: flag('The row pays a part of that invoice to its owner.'),
+    isInstalment: flag('The row pays a part of that invoice.'),
     keepsInvoiceOpen: flag('The row is paid although it resembles a payment for an invoice.'),
     status: z.object(STATUSES).keyof(),
     key: z.string().describe('The idempotency key of its operation.'),

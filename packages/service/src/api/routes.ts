@@ -332,6 +332,7 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
       ...paged,
       open: flag('Only those that this member owes or owns, and that have not ended.'),
       awaiting: flag('Only those that this member has to confirm or reject.'),
+      partlyPaid: flag('Only its open, confirmed ones for which the debtor has paid something.'),
       dueBy: dueDate
         .describe('Only its open, confirmed ones that are due by this date, such as 2027-03-31.')
         .optional(),
@@ -340,6 +341,12 @@ export const ROUTES: Readonly<Record<RouteName, Route>> = {
   getReceivable: read('/receivables/{receivable}', 'Show a receivable', Receivable, {
     receivable: whole('Its number.', 1),
   }),
+  listPrepayments: read(
+    '/prepayments',
+    'List the payments with an invoice number that no invoice has claimed',
+    pageOf('Operation', Schema.Operation),
+    paged,
+  ),
   listOffers: read(
     '/offers',
     'List the offers from and to the service that still keep money',

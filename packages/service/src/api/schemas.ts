@@ -44,12 +44,9 @@ const PAYMENT = {
   ...BY_ACCOUNT,
   invoiceNumber: invoiceNumber
     .describe(
-      'The invoice of the receiver that the payment is for. Its present owner gets the money.',
+      'The invoice of the receiver that the payment is for. The whole amount of a confirmed one goes to its present owner, and ends it.',
     )
     .optional(),
-  owner: party(
-    'With invoiceNumber, the payment happens only if this member owns the invoice',
-  ).optional(),
   ...INVOICE_CHOICES,
 }
 

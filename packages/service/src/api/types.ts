@@ -176,7 +176,12 @@ type InvoiceTerms = Optional<{
 }>
 
 /** Filters for listing receivables. With any of them, the listing has only open receivables that this member owes or owns. */
-export type ReceivableFilter = Optional<{ open: boolean; awaiting: boolean; dueBy: string }>
+export type ReceivableFilter = Optional<{
+  open: boolean
+  awaiting: boolean
+  dueBy: string
+  partlyPaid: boolean
+}>
 
 /** A claim to the payment of an invoice. */
 export interface Receivable
@@ -247,7 +252,6 @@ export interface Requests extends TransferRequests {
   readonly pay: ByAccount &
     Money & { readonly to: string } & Optional<{
       invoiceNumber: string
-      owner: string
       keepsInvoiceOpen: boolean
       allowsOverpayment: boolean
     }>
@@ -267,7 +271,11 @@ export interface Requests extends TransferRequests {
       allowsOverpayment: boolean
     }>
   readonly acceptOffer: ByAccount &
-    Money & { readonly receivable: number } & Optional<{ buyer: string; isRepayment: boolean }>
+    Money & { readonly receivable: number } & Optional<{
+      buyer: string
+      isRepayment: boolean
+      paysInFull: boolean
+    }>
   readonly releaseOffer: ByAccount & { readonly offer: string }
   readonly deploy: ByAccount &
     Arguments & { readonly name: string; readonly artifact: Readonly<Record<string, unknown>> }
@@ -302,7 +310,7 @@ export type Terms = Optional<{
   receivable: number
   invoiceNumber: string
   dueDate: string
-  /** The amount of the invoice, in an operation that trades or cancels it. */
+  /** The amount of the invoice, in an operation that trades or cancels it, or pays a part of it. */
   owedAmount: string
   owedAsset: string
   /** The member whose invoice a payment names in `invoiceNumber`. */
@@ -453,6 +461,7 @@ export type Api = { readonly [TKind in Kind]: Write<TKind> } & {
   readonly readDocument: [InGroup<{ readonly document: string }>, Document]
   readonly listReceivables: [Paged<ReceivableFilter>, Page<Receivable>]
   readonly getReceivable: [InGroup<{ readonly receivable: number }>, Receivable]
+  readonly listPrepayments: [Paged, Page<Operation>]
   readonly listOffers: [InGroup, Page<Offer>]
   readonly query: [InGroup<ContractCall>, Result]
   readonly getEvidence: [

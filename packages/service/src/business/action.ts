@@ -64,6 +64,14 @@ interface ActionStore {
       number: string,
       hasArrived: boolean,
     ): AsyncIterable<StoredPayment>
+    paymentsWithDigits(creditor: string, payment: Terms): readonly StoredPayment[]
+    paymentsWithAmount(creditor: string, amount: string): AsyncIterable<StoredPayment>
+    numberedPayments(after: string): AsyncIterable<StoredPayment>
+    forgetNumbered(id: string): void
+    confirmationOf(receivable: number): StoredPayment | undefined
+    lastConfirmationMs(creditor: string, trait: string): number
+    paidInParts(creditor: string): readonly number[]
+    setPaidInParts(creditor: string, receivable: number, isListed: boolean): void
     compareQueued(
       compare: (rows: AsyncIterable<StoredPayment>) => Promise<ReadonlyMap<number, StoredPayment>>,
     ): Promise<void>

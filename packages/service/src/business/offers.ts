@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/privacy/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Offer, Page, Terms } from '../api/types.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { checkTerms } from '../invoices/agreed-terms.ts'
 import { assertWithinOpenAmount } from '../invoices/check.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from '../invoices/claims.ts'
@@ -22,13 +22,15 @@ import { deliveryOf, expiryAfter, subjectOf } from '../invoices/deliveries.ts'
 import { assertRepayable, assertRest } from '../invoices/endings.ts'
 import { getReceivable, shownClaim } from '../invoices/lists.ts'
 import { checkOwner } from '../invoices/moving-owner.ts'
+import { partsReceivedFor } from '../invoices/received-parts.ts'
 import { owedTerms, owedText } from '../invoices/terms-text.ts'
 import type { Actions, ActionScope, Plan, Scope, Step } from './action.ts'
 import { amountText, moneyText } from './amounts.ts'
-import { assetIdOf, hiddenAssetsOf } from './asset-claims.ts'
+import { assetIdOf, hiddenAssetsOf, isSameAsset } from './asset-claims.ts'
 import { auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
 import type { KnownAsset } from './names.ts'
 import { madeOffers, receivedOffers } from './open-offers.ts'
+import { memberOf } from './parties.ts'
 import { prepareToOwn } from './receivables.ts'
 import { ensureShared } from './shipped.ts'
 
@@ -93,10 +95,10 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
   const { receivable = 0 } = request
   const { asset } = await moneyOf(scope, request)
   if (!asset.isHidden)
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      `asset: offers need a hidden asset, and ${asset.name} is public${request.isRepayment ? '; pay the owner, which then cancels the invoice' : ''}`,
-    )
+    refuse('publicOffer', {
+      asset: asset.name,
+      advice: request.isRepayment ? '; pay the owner, which then cancels the invoice' : '',
+    })
   return {
     ...owedTerms(await getReceivable(scope, receivable)),
     ...(await checkMoney(scope, request)),
@@ -110,16 +112,44 @@ async function checkOffer(request: Terms, scope: ActionScope): Promise<Terms> {
   // document says. So a buyer must be able to read the terms before it offers a price.
   if (claim.debt !== undefined)
     await (isRepayment === true ? assertRest(scope, claim, request) : checkTerms(scope, claim, {}))
+  const { isConfirmed, creditor } = await shownClaim(scope, claim)
   const terms = {
     ...(await checkPrice(scope, request)),
     ...(await auditorOf(scope, request)),
+    ...(isRepayment === true && !isConfirmed && { creditor: memberOf(creditor) }),
     to: (await scope.group.parties.ofAddress(claim.owner)).name,
     minutes,
     isRepayment,
     allowsOverpayment,
   }
   if (isRepayment === true) await assertWithinOpenAmount(scope, terms)
+  else if (allowsOverpayment !== true) await assertPriceWithinInvoice(scope, terms)
   return terms
+}
+
+/** A price above the amount of its invoice is probably mistyped. */
+async function assertPriceWithinInvoice(scope: Scope, terms: Terms): Promise<void> {
+  const { receivable, amount, asset, owedAmount, owedAsset } = terms
+  if (owedAmount === undefined) return
+  const price = await moneyOf(scope, terms)
+  const owed = await moneyOf(scope, { amount: owedAmount, asset: owedAsset })
+  if (isSameAsset(price.asset, owed.asset) && price.units > owed.units)
+    refuse('priceAboveInvoice', {
+      receivable,
+      price: moneyText(amount, asset),
+      owed: moneyText(owedAmount, owedAsset),
+    })
+}
+
+/** Refuses to sell an invoice for which its debtor has paid this member something, because the buyer expects all of it. */
+async function assertOwedInFull(
+  scope: ActionScope,
+  { receivable = 0, paysInFull }: Terms,
+): Promise<void> {
+  if (paysInFull === true) return
+  const parts = await partsReceivedFor(scope, await getReceivable(scope, receivable))
+  if (parts.length > 0)
+    refuse('partlyPaidSale', { receivable, parts: parts.slice(0, 5).join(', ') })
 }
 
 async function planOffer(step: Step): Promise<Plan> {
@@ -129,14 +159,11 @@ async function planOffer(step: Step): Promise<Plan> {
   const claim = await openClaim(group, receivable)
   const shown = await shownClaim(step, claim)
   const { owner, debtor, isConfirmed } = shown
-  if (isRepayment) assertRepayable(shown)
-  if (!isConfirmed)
-    fail(
-      'SERVICE_REFUSED',
-      `${debtor.registeredBy ?? debtor.name} has not confirmed receivable ${receivable}`,
-    )
+  if (isRepayment) assertRepayable(shown, isRepayment)
+  else if (!isConfirmed)
+    refuse('saleUnconfirmed', { name: debtor.registeredBy ?? debtor.name, receivable })
   if (owner.name !== terms.to || owner.address === `0x${account.address}`)
-    fail('SERVICE_REFUSED', `receivable ${receivable} now belongs to ${owner.name}`)
+    refuse('otherOwner', { receivable, name: owner.name })
   if (isRepayment) await assertWithinOpenAmount(step, terms)
   if (isRepayment) await checkOwner(step, claim, asset)
   const to = await group.parties.address(owner.address, asset.id)
@@ -177,6 +204,7 @@ async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
   const terms = {
     ...(await checkPrice(scope, request)),
     buyer: request.buyer && (await scope.group.parties.checked(request.buyer)),
+    paysInFull: request.paysInFull,
   }
   if (request.isRepayment !== undefined) return { ...terms, isRepayment: request.isRepayment }
   const { owner } = await claimOf(scope.group, terms.receivable ?? 0)
@@ -212,14 +240,12 @@ async function planAcceptance(step: Step): Promise<Plan> {
     )
     .join(', ')
   if (offer === undefined)
-    return fail(
-      'SERVICE_REFUSED',
-      `no open offer has this price for receivable ${receivable}${listed && `; ${listed}`}`,
-    )
+    return refuse('noFittingOffer', { receivable, offers: listed && `; ${listed}` })
   if (fitting.some(({ from }) => from.address !== offer.from.address))
-    fail('SERVICE_REFUSED', `name the buyer: ${listed}`)
+    refuse('severalBuyers', { offers: listed })
   if (offer.receivable?.owner.address !== `0x${account.address}`)
-    fail('SERVICE_REFUSED', `receivable ${receivable} belongs to ${offer.receivable?.owner.name}`)
+    refuse('otherOwner', { receivable, name: offer.receivable?.owner.name })
+  if (offer.isRepayment !== true) await assertOwedInFull(step, terms)
   const delivery = await deliveryOf(group, offer.isRepayment ? 'acceptRepayment' : 'sell', claim)
   await approveClaim(group, account, claim, delivery.contract)
   const viewingKey = await group.open(asset.id, account)
@@ -238,7 +264,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     text: ({ amount, asset, to, receivable, debtor, ...terms }) =>
       terms.isRepayment === true
         ? `Offer ${moneyText(amount, asset)} to ${to} as the ${terms.owedAmount === undefined ? 'repayment' : 'rest'} of receivable ${receivable}${owedText(terms)}${terms.allowsOverpayment === true ? ', even if that overpays it' : ''}`
-        : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}`,
+        : `Offer ${moneyText(amount, asset)} to ${to} for receivable ${receivable}, which ${debtor} owes${owedText(terms)}${terms.allowsOverpayment === true ? ', even if that is more' : ''}`,
   },
   // Selling a receivable always needs a second person. Approval limits catch high amounts, but the risk of a sale is a price
   // that is too low.
@@ -249,7 +275,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
     text: ({ amount, asset, receivable, buyer, ...terms }) =>
       terms.isRepayment === true
         ? `Accept ${moneyText(amount, asset)}${buyer === undefined ? '' : ` from ${buyer}`} as the last payment for receivable ${receivable}${owedText(terms)}, so that ${terms.debtor} owes nothing more for it`
-        : `Sell receivable ${receivable}${owedText(terms)}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}`,
+        : `Sell receivable ${receivable}${owedText(terms)}${buyer === undefined ? '' : ` to ${buyer}`} for ${moneyText(amount, asset)}${terms.paysInFull === true ? ', as owed in full besides any payment for it' : ''}`,
   },
   releaseOffer: {
     approval: 'never',
@@ -262,12 +288,9 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
       // If the offer is already released, nothing is left to do. The agent releases expired offers too, and may have been
       // first.
       if (state === 'released') return undefined
-      if (state === 'settled') fail('SERVICE_REFUSED', `the offer is ${state}`)
+      if (state === 'settled') refuse('offerSettled')
       if (state === 'open' && to !== `0x${account.address}` && expiresAt > group.nowMs())
-        fail(
-          'SERVICE_REFUSED',
-          `until ${new Date(expiresAt).toISOString()}, only its receiver can end the offer`,
-        )
+        refuse('offerBinds', { time: new Date(expiresAt).toISOString(), name: 'its receiver' })
       return group.unsigned(HIDDEN_ASSET_ADDRESS, {
         signature: HiddenSignature.release,
         values: [offer],

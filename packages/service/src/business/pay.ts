@@ -5,7 +5,7 @@
  */
 import { bytesToBigInt } from '@bcos-ts/common'
 import type { Terms } from '../api/types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { planRepayment } from '../invoices/endings.ts'
 import { hasLostDigits } from '../invoices/numbers.ts'
@@ -37,12 +37,7 @@ export const PAY: Actions<'pay'> = {
     spendsOwnBalance: true,
     check: async (request, scope) => {
       if (hasLostDigits(request.invoiceNumber ?? ''))
-        fail(
-          'SERVICE_INVALID_REQUEST',
-          `invoiceNumber: a spreadsheet has rounded "${request.invoiceNumber}"; copy it from the invoice`,
-        )
-      if (request.owner !== undefined && request.invoiceNumber === undefined)
-        fail('SERVICE_INVALID_REQUEST', 'owner: it needs invoiceNumber')
+        refuse('roundedNumber', { number: request.invoiceNumber })
       const to = await scope.group.parties.checked(request.to)
       const money = await checkMoney(scope, request)
       const invoice = await checkPayment(scope, { ...request, ...money, to })
@@ -61,9 +56,7 @@ export const PAY: Actions<'pay'> = {
     },
     resultOf: ({ output, logs }) => {
       const isFalse = output.length === 32 && bytesToBigInt(output) === 0n
-      return isFalse && logs.length === 0
-        ? fail('SERVICE_FAILED', 'the token has answered false')
-        : undefined
+      return isFalse && logs.length === 0 ? refuse('tokenRefused') : undefined
     },
     text: (terms) =>
       payoutText(terms) ??

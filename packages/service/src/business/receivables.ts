@@ -6,9 +6,9 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { handSecret, readAccount } from '@bcos-ts/privacy/internal'
 import type { Terms } from '../api/types.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { checkTerms, readTerms } from '../invoices/agreed-terms.ts'
-import { assertNotFullyPaid } from '../invoices/check.ts'
+import { assertUnpaid } from '../invoices/check.ts'
 import { type Claim, claimOf, openClaim } from '../invoices/claims.ts'
 import { assertFirstConfirmation } from '../invoices/confirmed-once.ts'
 import { shownClaim } from '../invoices/lists.ts'
@@ -27,11 +27,7 @@ const SHARE = 'share(uint256,address,bytes)'
 async function checkNewTerms(scope: Scope, request: Terms): Promise<Terms> {
   const missing = TERMS.filter((name) => request[name] === undefined)
   if (missing.length === TERMS.length) return {}
-  if (missing.length > 0)
-    fail(
-      'SERVICE_INVALID_REQUEST',
-      `${missing.join(', ')}: give all of ${TERMS.join(', ')}, or none`,
-    )
+  if (missing.length > 0) refuse('incompleteTerms', { missing: missing.join(', ') })
   const { invoiceNumber, dueDate } = request
   return { invoiceNumber, dueDate, ...(await checkMoney(scope, request)) }
 }
@@ -47,9 +43,7 @@ async function planCreation(step: Step): Promise<Plan> {
       values: [debtor, document],
     })
   const { asset, units } = await moneyOf(step, terms)
-  const { salt } =
-    (await findContent(group, document)) ??
-    fail('SERVICE_NOT_READY', 'the node of this member does not have the document')
+  const { salt } = (await findContent(group, document)) ?? refuse('ownInvoiceNotHere')
   if (asset.isHidden) await group.open(asset.id, account)
   const owed = { invoiceNumber, dueDate, units, assetId: assetIdOf(asset) }
   const { debt, sealed, key } = sealTerms(group, owed, salt)
@@ -69,18 +63,10 @@ async function planCreation(step: Step): Promise<Plan> {
 async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): Promise<Terms> {
   const given = [request.amount, request.asset].filter((one) => one !== undefined)
   if (claim.debt === undefined)
-    return given.length === 0
-      ? {}
-      : fail(
-          'SERVICE_REFUSED',
-          `receivable ${claim.number} has no terms, so only its document has the amount`,
-        )
+    return given.length === 0 ? {} : refuse('noTermsToConfirm', { receivable: claim.number })
   const terms = await checkTerms(scope, claim, request)
   if (given.length === 2) return terms
-  return fail(
-    'SERVICE_INVALID_REQUEST',
-    `receivable ${claim.number} has terms${termsText(terms)}; confirm them by naming amount and asset`,
-  )
+  return refuse('unnamedTerms', { receivable: claim.number, terms: termsText(terms) })
 }
 
 /**
@@ -93,19 +79,19 @@ async function planConfirmation(step: Step): Promise<Plan> {
   const { number, debtor, creditor, document, isConfirmed } = await shownClaim(step, claim)
   const refusal = `only ${debtor.name} confirms receivable ${number}`
   const signer = await actingFor(group, account, debtor.address, refusal)
-  if (isConfirmed) fail('SERVICE_REFUSED', `receivable ${number} is confirmed already`)
+  if (isConfirmed) refuse('confirmedAlready', { receivable: number })
   const { sender } = await shownDocument(group, await findDocument(group, document))
   // The document's sender must also match the creditor that is stored in the operation, because the check for duplicates
   // records the invoice number under that name.
   if (sender.name !== memberOf(creditor) || sender.name !== terms.to?.split('/')[0])
-    fail('SERVICE_REFUSED', `${terms.to} claims an invoice that ${sender.name} has sent`)
+    refuse('foreignInvoice', { name: terms.to, sender: sender.name })
   const result = { digest: await assertFirstConfirmation(step, claim) }
   if (claim.debt === undefined) {
     const call = { signature: 'confirm(uint256)', values: [number] }
     return { ...group.unsigned(claim.contract, call), signer, result }
   }
   await checkConfirmedTerms(step, claim, terms)
-  await assertNotFullyPaid(step, terms)
+  await assertUnpaid(step, terms)
   const { handed, viewingKey } = await keptKey(group, (await readTerms(group, claim)).key)
   const call = { signature: 'confirm(uint256,bytes)', values: [number, handed] }
   return { ...group.unsigned(claim.contract, call), signer, result, viewingKey }
@@ -132,8 +118,7 @@ async function planSharing({
   terms: { receivable = 0, to = '' },
 }: Step): Promise<Plan> {
   const claim = await openClaim(group, receivable)
-  if (claim.debt === undefined)
-    fail('SERVICE_REFUSED', `receivable ${receivable} has no terms; send its document instead`)
+  if (claim.debt === undefined) refuse('noTermsToShare', { receivable })
   const { name } = await group.parties.ofAddress(claim.owner)
   const refusal = `only ${name} shares the terms of receivable ${receivable}`
   const signer = await actingFor(group, account, claim.owner, refusal)
@@ -143,7 +128,7 @@ async function planSharing({
   const asset =
     assets.find((one) => one === hiddenNameIn(assetId)) ??
     assets.at(-1) ??
-    fail('SERVICE_NOT_READY', `${to} has no viewing key yet; it opens an account in a hidden asset`)
+    refuse('noViewingKeyYet', { name: to })
   const { viewingKey } = await readAccount(group.hidden, asset, reader)
   const values = [receivable, reader, handSecret(key, viewingKey)]
   return { ...group.unsigned(claim.contract, { signature: SHARE, values }), signer }
@@ -160,14 +145,10 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'sh
       )
       const debtor = await group.parties.checked(request.debtor)
       const key = isAddress(debtor) ? await group.parties.ofAddress(debtor) : undefined
-      if (key?.registeredBy !== undefined)
-        fail(
-          'SERVICE_REFUSED',
-          `${partyText(key)} cannot owe in the name of a member; name the member as the debtor`,
-        )
+      if (key?.registeredBy !== undefined) refuse('unnamedDebtor', { debtor: partyText(key) })
       const [member] = (key?.name ?? debtor).split('/')
       if (!sender.isOwn || !recipients.some(({ party }) => party.name === member))
-        fail('SERVICE_REFUSED', `this member has not sent that document to ${debtor}`)
+        refuse('unsentInvoice', { debtor })
       return { document: id, name, debtor, ...(await checkNewTerms(scope, request)) }
     },
     plan: planCreation,
@@ -191,7 +172,7 @@ export const RECEIVABLES: Actions<'createReceivable' | 'confirmReceivable' | 'sh
         paysInFull,
         ...terms,
       }
-      await assertNotFullyPaid(scope, confirmation)
+      await assertUnpaid(scope, confirmation)
       return confirmation
     },
     plan: planConfirmation,

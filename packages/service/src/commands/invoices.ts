@@ -9,7 +9,14 @@ import { partyText } from '../business/party-text.ts'
 import { owedText, termsText } from '../invoices/terms-text.ts'
 import { partyName, safe } from '../text.ts'
 import { prepareDocument, saveDocument, sentText } from './documents.ts'
-import { type MemberContext, readPages, sayIssuers, showList, signerOf } from './member-context.ts'
+import {
+  type MemberContext,
+  readPages,
+  sayIssuers,
+  showList,
+  signerOf,
+  timeText,
+} from './member-context.ts'
 import { moneyIn, moneyOf, type TypedMoney } from './money.ts'
 import { perform } from './perform.ts'
 
@@ -94,12 +101,12 @@ function today({ clock }: MemberContext): string {
 }
 
 /**
- * Returns a remark on how much was paid by payments that mention the invoice only in their reference text. The
+ * Returns a remark on how much was paid by payments that only resemble one for the invoice. The
  * invoice's open amount does not count those. Empty if there are none.
  */
 export const mentionsText = ({ mentionedAmount = '', asset }: Receivable): string =>
   /[1-9]/.test(mentionedAmount)
-    ? `, of which references may have paid ${moneyText(mentionedAmount, asset)}`
+    ? `, of which other payments may have paid ${moneyText(mentionedAmount, asset)}`
     : ''
 
 function termsCell(one: Receivable): string {
@@ -115,8 +122,14 @@ export async function printInvoices(
   {
     open,
     awaiting,
+    partlyPaid,
     due,
-  }: { readonly open?: true; readonly awaiting?: true; readonly due?: string | true },
+  }: {
+    readonly open?: true
+    readonly awaiting?: true
+    readonly partlyPaid?: true
+    readonly due?: string | true
+  },
 ): Promise<void> {
   const { client, group } = context
   const dueBy =
@@ -124,26 +137,46 @@ export async function printInvoices(
       ? undefined
       : await typed('--due', 'dueDate', due === true ? today(context) : due)
   const page = await readPages(limit, (paging) =>
-    client.call('listReceivables', { group, open, awaiting, dueBy, ...paging }),
+    client.call('listReceivables', { group, open, awaiting, dueBy, partlyPaid, ...paging }),
   )
-  showList(context, page, {
-    head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner', 'state', 'terms'],
-    empty:
-      (open ?? awaiting ?? due)
-        ? 'This member has no such invoice.'
-        : 'The group has no invoice yet.',
-    cellsOf: (one) => [
-      String(one.number),
-      one.documentName ?? '',
-      partyText(one.creditor),
-      partyText(one.debtor),
-      one.isConfirmed ? 'yes' : 'no',
-      partyText(one.owner),
-      isOpen(one) ? 'open' : String(one.state),
-      termsCell(one),
+  const prepayments =
+    (awaiting ?? partlyPaid ?? due) === undefined
+      ? await readPages(limit, (paging) => client.call('listPrepayments', { group, ...paging }))
+      : undefined
+  showList(
+    context,
+    { ...page, ...(prepayments && { prepayments }) },
+    {
+      head: ['invoice', 'document', 'creditor', 'debtor', 'confirmed', 'owner', 'state', 'terms'],
+      empty:
+        (open ?? awaiting ?? partlyPaid ?? due)
+          ? 'This member has no such invoice.'
+          : 'The group has no invoice yet.',
+      cellsOf: (one) => [
+        String(one.number),
+        one.documentName ?? '',
+        partyText(one.creditor),
+        partyText(one.debtor),
+        one.isConfirmed ? 'yes' : 'no',
+        partyText(one.owner),
+        isOpen(one) ? 'open' : String(one.state),
+        termsCell(one),
+      ],
+    },
+  )
+  sayIssuers(context, page.items)
+  if (context.isJson || !prepayments?.items.length) return
+  context.terminal.print('Prepayments that no invoice has claimed:')
+  showList(context, prepayments, {
+    head: ['time', 'to', 'amount', 'invoice number'],
+    empty: '',
+    cellsOf: ({ time, terms }) => [
+      timeText(time),
+      terms.to ?? '',
+      moneyText(terms.amount, terms.asset),
+      terms.invoiceNumber ?? terms.list?.invoice ?? '',
     ],
   })
-  sayIssuers(context, page.items)
 }
 
 const isOpen = ({ state = 'confirmed' }: Receivable): boolean =>

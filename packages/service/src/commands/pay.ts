@@ -65,7 +65,7 @@ async function invoiceText(context: MemberContext, { terms }: Operation): Promis
   if (invoice?.state !== 'confirmed' && invoice?.state !== 'unconfirmed') return ''
   const { openAmount = '', waitingAmount = '', asset } = invoice
   if (/[1-9]/.test(openAmount))
-    return ` Of ${name}, ${moneyText(openAmount, asset)} stay open${mentionsText(invoice)}.`
+    return ` Of ${name}, ${moneyText(openAmount, asset)} stay open${mentionsText(invoice)}. ${invoice.assetId?.startsWith('hidden:') ? `To end it, offer its last part with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest".` : ''}`.trimEnd()
   return /[1-9]/.test(waitingAmount)
     ? ` The rest of ${name} is on its way.`
     : ` Nothing is left of ${name}. Its claim ends when the owner runs "bcos-ts invoice cancel ${receivable}".`
@@ -85,7 +85,8 @@ async function invoiceInstead(
   const earlier = operationOf(error)
   if (earlier?.kind === 'repayReceivable')
     return receivableOf(context, earlier.terms.receivable ?? 0)
-  const { receivable, reason = 'reference' } = { ...problemOf(error), ...problemOf(error).invoice }
+  const { receivable, invoice: stop } = problemOf(error)
+  const reason = stop?.reason ?? 'reference'
   if (receivable === undefined || reason !== 'reference' || isJson || !isTty(terminal.input))
     return undefined
   const invoice = await receivableOf(context, receivable)

@@ -6,7 +6,7 @@ import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { Offer } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 import { partyText } from '../business/party-text.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { owedText } from '../invoices/terms-text.ts'
 import { counted, partyName, safe } from '../text.ts'
 import { receivableOf } from './invoices.ts'
@@ -17,10 +17,16 @@ import { perform } from './perform.ts'
 export async function makeOffer(
   context: MemberContext,
   receivable: number,
-  given: TypedMoney & { readonly minutes: number },
+  given: TypedMoney & { readonly minutes: number; readonly overpay?: boolean },
 ): Promise<number> {
   const { minutes } = given
-  const request = { receivable, ...(await moneyOf(context, given)), minutes, ...signerOf(context) }
+  const request = {
+    receivable,
+    ...(await moneyOf(context, given)),
+    minutes,
+    ...signerOf(context),
+    ...(given.overpay === true && { allowsOverpayment: true }),
+  }
   return perform(context, ['makeOffer', request], async (step) => {
     const done = await step('makeOffer', request)
     const { to, debtor } = done.terms
@@ -31,10 +37,16 @@ export async function makeOffer(
 export async function acceptOffer(
   context: MemberContext,
   receivable: number,
-  given: TypedMoney & { readonly buyer?: string | undefined },
+  given: TypedMoney & { readonly buyer?: string | undefined; readonly inFull?: boolean },
 ): Promise<number> {
   const buyer = given.buyer === undefined ? undefined : partyName(given.buyer)
-  const request = { receivable, ...(await moneyOf(context, given)), buyer, ...signerOf(context) }
+  const request = {
+    receivable,
+    ...(await moneyOf(context, given)),
+    buyer,
+    ...signerOf(context),
+    ...(given.inFull === true && { paysInFull: true }),
+  }
   return perform(context, ['acceptOffer', request], async (step) => {
     const done = await step('acceptOffer', request)
     // The sale has succeeded, so failing to read the name of its buyer must not fail the command.
@@ -85,8 +97,7 @@ export async function declineOffer(
       to.isOwn && (buyer === undefined || partyName(from.name) === partyName(buyer)),
   )
   const buyers = [...new Set(offers.map(({ from }) => from.name))]
-  if (buyers.length === 0)
-    fail('SERVICE_NOT_FOUND', `this member has received no such open offer for invoice ${number}`)
+  if (buyers.length === 0) refuse('noSuchOffer', { receivable: number })
   if (buyers.length > 1) throw new UsageError('--buyer', safe(`name one of ${buyers.join(', ')}`))
   return endOffers(context, offers, 'Declined', 'to')
 }
@@ -98,11 +109,8 @@ export async function releaseOffers(context: MemberContext, number?: number): Pr
   if (offers.length > 0) return endOffers(context, offers, 'Released', 'from')
   const [open] = own
   return open === undefined
-    ? fail('SERVICE_NOT_FOUND', 'no such offer of this member locks money')
-    : fail(
-        'SERVICE_REFUSED',
-        safe(`until ${timeText(open.expiresAt)}, only ${open.to.name} can end the offer`),
-      )
+    ? refuse('noLockingOffer')
+    : refuse('offerBinds', { time: timeText(open.expiresAt), name: safe(open.to.name) })
 }
 
 function endOffers(

@@ -12,7 +12,7 @@ import type { OpenedTerms } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { checkMoney, moneyOf } from '../business/money.ts'
 import type { KnownAsset } from '../business/names.ts'
-import { fail, ServiceError, unlessOutage } from '../errors.ts'
+import { refusal, refuse, unlessOutage } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { findTerms } from './sealed-terms.ts'
 
@@ -31,22 +31,15 @@ export async function readTerms(
   const known = await findTerms(group, claim)
   if (known !== undefined) return known
   const record = await findDocument(group, document).catch(unlessOutage)
-  const share = `its owner shows the terms with "bcos-ts invoice share ${number} ${(await group.parties.self()).name}"`
+  const values = { receivable: number, self: (await group.parties.self()).name }
   if (!record || record.erasedBlock !== undefined || !(await isOwnDocument(group, record)))
-    fail('SERVICE_REFUSED', `this member cannot read receivable ${number}; ${share}`)
-  const error = () =>
-    new ServiceError(
-      'SERVICE_NOT_READY',
-      `the invoice of receivable ${number} has not arrived; ${share}`,
-    )
+    refuse('termsHidden', values)
+  const error = () => refusal('invoiceNotArrived', values)
   await until(
     { periodMs: 250, timers: group.client.timers, limit: { ms: DELIVERY_MS, error } },
     async () => (await findContent(group, document)) !== undefined,
   )
-  return (
-    (await findTerms(group, claim)) ??
-    fail('SERVICE_REFUSED', `the terms of receivable ${number} are damaged; its debtor rejects it`)
-  )
+  return (await findTerms(group, claim)) ?? refuse('termsDamaged', values)
 }
 
 /**
@@ -67,9 +60,10 @@ export async function checkTerms(
     asset: expected.asset ?? assetId,
   })
   if (given.units !== units || !isSameAsset(given.asset, asset))
-    fail(
-      'SERVICE_REFUSED',
-      `receivable ${claim.number} is for exactly ${moneyText(amount, asset.name)}${adviceFor(asset)}`,
-    )
+    refuse('otherAmount', {
+      receivable: claim.number,
+      money: moneyText(amount, asset.name),
+      advice: adviceFor(asset),
+    })
   return { invoiceNumber, dueDate, ...(await checkMoney(scope, { amount, asset: assetId })) }
 }

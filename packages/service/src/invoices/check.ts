@@ -1,5 +1,5 @@
 /**
- * The checks that keep an invoice from being paid twice, or to a previous owner (ADR 0059). Each runs at the request, and again
+ * The checks that keep an invoice from being paid twice, and a confirmed one from being paid in parts (ADR 0059). Each runs at the request, and again
  * before signing. Only the field `invoiceNumber` ties a payment to an invoice. A number in free text, such as the reference, can
  * only stop the payment.
  * @module
@@ -7,30 +7,27 @@
 import type { Terms } from '../api/types.ts'
 import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { unitsOf } from '../business/amounts.ts'
-import { assetIdOf } from '../business/asset-claims.ts'
+import { assetIdOf, hiddenNameIn } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import { debtsNamedIn, findDebt, membersOf, ownDebts } from './debts.ts'
-import { type FreeText, matcherOf } from './number-index.ts'
+import { type FreeText, matcherOf, receivablesWith } from './number-index.ts'
 import { foldedNumber, isDistinctive, namedNumberOf, namingTextsOf, numbersIn } from './numbers.ts'
-import { findRecord, type InvoiceRecord, largestFor, recordOf, sumFor, unitsFor } from './record.ts'
+import { findRecord, type InvoiceRecord, isAhead, recordOf } from './record.ts'
 import { stop } from './stops.ts'
+import { largestFor, sumFor, unitsFor } from './sums.ts'
 
 const REFERENCE_MAX = 200
 
 /**
- * A payment to check against this member's invoices. If `owner` is set, the invoice must belong to that member. For a
- * row of a payment list, `remarks` is the text of the columns that are not part of the payment, which may mention an
- * invoice.
+ * A payment to check against this member's invoices. For a row of a payment list, `remarks` is the text of the columns
+ * that are not part of the payment, which may mention an invoice.
  */
-export type CheckedPayment = Terms & {
-  readonly owner?: string | undefined
-  readonly remarks?: string | undefined
-}
+export type CheckedPayment = Terms & { readonly remarks?: string | undefined }
 
 /**
  * Checks a payment against the invoices that this member owes. Resolves with the fields that tie the payment to its
- * invoice, such as the invoice's present owner as receiver. Throws `SERVICE_REFUSED` if the payment could pay an
+ * invoice. Throws `SERVICE_REFUSED` if the payment could pay an
  * invoice twice, or pay the wrong member.
  */
 export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
@@ -51,20 +48,16 @@ export async function checkPayment(scope: ActionScope, payment: CheckedPayment):
 
 /**
  * Checks a payment against the invoices again just before signing. Throws `SERVICE_REFUSED` if it would no longer do
- * what was approved, for example because its invoice has arrived or was sold since.
+ * what was approved, for example because its invoice has arrived or was confirmed since.
  */
 export async function assertStillPayable(scope: ActionScope, terms: Terms): Promise<void> {
-  // A full repayment goes to whoever owns the invoice when it executes. Any other payment for an invoice has a fixed
-  // receiver, so check that this receiver still owns the invoice.
-  const owner = terms.endsInvoice === true ? undefined : terms.to
-  const now = await checkPayment(scope, { ...terms, owner })
+  const now = await checkPayment(scope, terms)
   if (now.endsInvoice !== true || terms.endsInvoice === true) return
   stop('arrived', await recordOf(scope, await knownDebt(scope, now.receivable ?? 0)))
 }
 
 const knownDebt = async (scope: ActionScope, receivable: number): Promise<Debt> =>
-  (await findDebt(scope, receivable)) ??
-  fail('SERVICE_NOT_READY', `this member cannot read receivable ${receivable}`)
+  (await findDebt(scope, receivable)) ?? refuse('termsNotHere', { receivable })
 
 const insists = ({ keepsInvoiceOpen, allowsOverpayment }: Terms): boolean =>
   keepsInvoiceOpen === true || allowsOverpayment === true
@@ -90,19 +83,54 @@ async function checkForInvoice(
   if (record.rival !== undefined) stop('ambiguous', record)
   const hasEnded = invoice.ending !== undefined
   if (hasEnded && payment.allowsOverpayment !== true) stop('ended', record, 'allowsOverpayment')
-  const memberOf = await membersOf(scope)
   const payee = invoice.isConfirmed ? invoice.owner : invoice.creditor
-  const isPayee = (name = payee.address): boolean => memberOf(name) === memberOf(payee.address)
   if (payee.isOwn) stop('own', record)
-  if (!isPayee(payment.owner)) stop('ownerChanged', record)
-  if (hasEnded || (await payableUnits(scope, payment, record, invoice)) !== invoice.units)
-    return {
-      ...terms,
-      to: isPayee(payment.to) ? payment.to : payee.name,
-      keptInvoices: [receivable],
-    }
+  const part = { ...terms, owedAmount: invoice.amount, owedAsset: invoice.asset }
+  if (hasEnded || !(await paysWhole(scope, payment, record, invoice))) return part
   if (!invoice.isConfirmed) stop('unconfirmed', record)
   return { ...terms, to: payee.name, endsInvoice: true }
+}
+
+/**
+ * Whether a payment has the whole amount of an open invoice. Throws for a part of a confirmed one. Also throws for another
+ * asset and for an overpayment, unless `allowsOverpayment` is set.
+ */
+async function paysWhole(
+  scope: ActionScope,
+  payment: CheckedPayment,
+  record: InvoiceRecord,
+  invoice: Debt,
+): Promise<boolean> {
+  const { to = '', amount = '', asset = '' } = payment
+  const isInAsset = assetIdOf(await scope.names.asset(asset)) === invoice.assetId
+  const units = isInAsset
+    ? unitsOf(amount, { ...invoice, name: invoice.asset, isHidden: false })
+    : 0n
+  const isWhole = units === invoice.units
+  const memberOf = await membersOf(scope)
+  const isRest =
+    memberOf(to) === memberOf(invoice.owner.address) && isPublicRest(record, invoice, units)
+  if (record.isConfirmed && !isWhole && !isRest) stop('confirmed', record)
+  if (payment.allowsOverpayment === true) return isWhole
+  if (!isInAsset) stop('asset', record, 'allowsOverpayment')
+  if (exceeds(record, invoice, units + largestFor(invoice, record.endings)))
+    stop('overpaid', record, 'allowsOverpayment')
+  return isWhole
+}
+
+/**
+ * Whether `units` are what is left of a confirmed invoice that has parts already, in an asset without offers. Only a
+ * payment can end such an invoice.
+ */
+function isPublicRest(
+  { payments, mentions }: InvoiceRecord,
+  invoice: Debt,
+  units: bigint,
+): boolean {
+  const rests = [payments, [...payments, ...mentions]].map(
+    (paid) => invoice.units - sumFor(invoice, paid),
+  )
+  return hiddenNameIn(invoice.assetId) === undefined && units > 0n && rests.includes(units)
 }
 
 /**
@@ -112,27 +140,6 @@ async function checkForInvoice(
 function referenceWith(invoiceNumber: string, { reference: text = '' }: Terms): string {
   if (matcherOf(invoiceNumber, '')({ text }, undefined)) return text
   return `${invoiceNumber} ${text}`.trim().slice(0, REFERENCE_MAX)
-}
-
-/**
- * Returns how many of the invoice's smallest units a payment pays, which is 0 if it is in another asset. Throws for
- * another asset and for an overpayment, unless `allowsOverpayment` is set.
- */
-async function payableUnits(
-  scope: ActionScope,
-  payment: CheckedPayment,
-  record: InvoiceRecord,
-  invoice: Debt,
-): Promise<bigint> {
-  const isInAsset = assetIdOf(await scope.names.asset(payment.asset ?? '')) === invoice.assetId
-  const units = isInAsset
-    ? unitsOf(payment.amount ?? '', { ...invoice, name: invoice.asset, isHidden: false })
-    : 0n
-  if (payment.allowsOverpayment === true) return units
-  if (!isInAsset) stop('asset', record, 'allowsOverpayment')
-  if (exceeds(record, invoice, units + largestFor(invoice, record.endings)))
-    stop('overpaid', record, 'allowsOverpayment')
-  return units
 }
 
 /**
@@ -147,8 +154,8 @@ function exceeds({ payments, mentions }: InvoiceRecord, invoice: Debt, units: bi
 
 /**
  * Checks a payment for an invoice that the creditor has not yet put on the chain. The invoice's amount is unknown, so
- * the payment is refused only if an equal one was made before, or if an open invoice has a similar number or the same
- * amount.
+ * the payment is refused only if an equal one was made before, if an open invoice of its receiver has a similar number or
+ * the same amount, or if the number is that of a confirmed invoice of another creditor.
  */
 async function checkPrepayment(
   scope: ActionScope,
@@ -157,13 +164,27 @@ async function checkPrepayment(
 ): Promise<void> {
   if (insists(payment)) return
   const isEqual = (other: InvoicePayment): boolean => repeats(scope, payment, other)
-  const [payments, mentions] = [record.payments.filter(isEqual), record.mentions.filter(isEqual)]
+  const { creditor, invoiceNumber } = record
+  const payments = record.payments.filter(isEqual)
+  const spelled = scope.store.invoices
+    .paymentsWithDigits(creditor, payment)
+    .filter((one) => isAhead(one, scope) && one.terms.receivable === undefined)
+    .filter(({ key }) => key !== scope.operation?.key && !payments.some((one) => one.key === key))
+  const mentions = [...record.mentions, ...spelled].filter(isEqual)
   if (payments.length + mentions.length > 0 && /\d/.test(record.invoiceNumber))
     stop('repeated', { ...record, payments, mentions }, 'keepsInvoiceOpen')
-  const { creditor, invoiceNumber } = record
   const open = await ownDebts(scope)
+  // Only a confirmed invoice of another creditor counts, because any member can make up an unconfirmed one.
+  const ofOther = receivablesWith(open.numbers, invoiceNumber)
+    .flatMap((number) => open.ofReceivable(number) ?? [])
+    .find(
+      ({ isConfirmed, amount }) =>
+        isConfirmed && (amount === payment.amount || isDistinctive(foldedNumber(invoiceNumber))),
+    )
   const likely =
-    open.withDigits(creditor, invoiceNumber)[0] ?? open.withAmount(creditor, payment.amount).at(-1)
+    open.withDigits(creditor, invoiceNumber)[0] ??
+    ofOther ??
+    open.withAmount(creditor, payment.amount).at(-1)
   if (likely !== undefined) stop('similar', await recordOf(scope, likely), 'keepsInvoiceOpen')
 }
 
@@ -180,9 +201,8 @@ async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<
   const memberOf = await membersOf(scope)
   for (const invoice of allowsOverpayment === true ? [] : named) {
     const isSold = invoice.isConfirmed && memberOf(invoice.owner.address) !== memberOf(to)
-    // The override `keepsInvoiceOpen` is meant for instalments. A payment cannot be one if its receiver has sold the
-    // invoice, or if it has the full amount of an invoice that has ended. Those cases need the stronger override,
-    // `allowsOverpayment`.
+    // A payment to the seller of an invoice, or of the full amount of one that has ended, is probably a second one. It needs
+    // the stronger override, `allowsOverpayment`.
     const isSecond = invoice.ending === undefined ? isSold : invoice.amount === amount
     if (isSecond || keepsInvoiceOpen !== true)
       stop(
@@ -241,19 +261,20 @@ export async function assertWithinOpenAmount(scope: ActionScope, ending: Terms):
 }
 
 /**
- * Refuses to confirm an invoice that this member has already paid in full. The creditor could sell the confirmed
- * invoice, and this member would then owe its amount again, to the buyer. A partial payment does not stop the
- * confirmation.
+ * Refuses to confirm an invoice for which this member has paid anything. Its creditor could sell the confirmed invoice, and
+ * the buyer, who cannot see those payments, would expect the whole amount.
  */
-export async function assertNotFullyPaid(scope: ActionScope, confirmation: Terms): Promise<void> {
+export async function assertUnpaid(scope: ActionScope, confirmation: Terms): Promise<void> {
   if (confirmation.paysInFull === true) return
   const invoice = await findDebt(scope, confirmation.receivable ?? 0)
   if (invoice === undefined || invoice.isConfirmed) return
-  const record = await recordOf(scope, invoice)
+  // A payment that was requested after this confirmation counts too, because it may have been checked before its approval.
+  const operation = scope.operation && { ...scope.operation, timeMs: Infinity }
+  const record = await recordOf({ ...scope, ...(operation && { operation }) }, invoice)
   // Do not count payments that still await approval, because they are checked again before they are signed. Nor count rows
   // of payment lists without a batch that match the invoice only by their amount.
   const made = [...record.payments, ...record.mentions].filter(
     ({ state, terms }) => state !== 'awaitingApproval' && namingTextsOf(terms).length > 0,
   )
-  if (sumFor(invoice, made) >= invoice.units) stop('paidBefore', record, 'paysInFull')
+  if (made.length > 0) stop('paidBefore', record, 'paysInFull')
 }

@@ -7,7 +7,7 @@
 import type { SigningAccount } from '@bcos-ts/sdk'
 import type { Group } from '../business/group.ts'
 import { findShared } from '../business/shipped.ts'
-import { fail, unlessRefused } from '../errors.ts'
+import { refuse, unlessRefused } from '../errors.ts'
 
 export const CONFIRMED = 'Confirmed(uint256,address)'
 const ENDINGS = [undefined, 'repaid', 'rejected', 'cancelled'] as const
@@ -55,10 +55,7 @@ export const isOpenFor = ({ ending, debtor, owner }: Claim, accounts: readonly s
 
 /** Reads a receivable by its number. Throws `SERVICE_NOT_FOUND` if the group has none with that number. */
 export async function claimOf(group: Group, number: number): Promise<Claim> {
-  return (
-    (await findClaim(group, number)) ??
-    fail('SERVICE_NOT_FOUND', `the group has no receivable ${number}`)
-  )
+  return (await findClaim(group, number)) ?? refuse('noReceivable', { receivable: number })
 }
 
 /**
@@ -100,7 +97,7 @@ export async function openClaim(group: Group, number: number): Promise<Claim> {
   const claim = await claimOf(group, number)
   return claim.ending === undefined
     ? claim
-    : fail('SERVICE_REFUSED', `receivable ${number} is ${claim.ending} already`)
+    : refuse('invoiceEnded', { receivable: number, ending: claim.ending })
 }
 
 /**

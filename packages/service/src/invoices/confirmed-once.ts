@@ -11,7 +11,7 @@ import { findContent, findDocument, isOwnDocument } from '../business/documents.
 import type { InvoiceIdentity } from '../business/group-memory.ts'
 import type { Group } from '../business/group.ts'
 import { memberOf } from '../business/parties.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { fail, refuse, unlessOutage } from '../errors.ts'
 import { padded } from '../store/journal.ts'
 import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
 import { foldedNumber } from './numbers.ts'
@@ -59,8 +59,7 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
   const { group, store, terms } = step
   const { number, document } = claim
   const digest =
-    (await digestOf(group, document)) ??
-    fail('SERVICE_NOT_READY', `this member does not have the invoice of receivable ${number}`)
+    (await digestOf(group, document)) ?? refuse('invoiceNotHere', { receivable: number })
   const identity = { ...terms, document, digest }
   const { confirmationChecks, plannedConfirmations } = group.invoices
   await confirmationChecks.run(async () => {
@@ -71,8 +70,7 @@ export async function assertFirstConfirmation(step: Step, claim: Claim): Promise
     await readMissing(step, terms.to?.split('/')[0] ?? '')
     for (const [entry, words] of entriesOf(identity)) {
       const other = store.counter(entry)
-      if (other !== 0n)
-        fail('SERVICE_REFUSED', `this member has confirmed receivable ${other} for ${words}`)
+      if (other !== 0n) refuse('confirmedCopy', { receivable: other, likeness: words })
     }
     plannedConfirmations.set(number, identity)
   })
@@ -95,10 +93,7 @@ function assertNoneInFlight(
     const { receivable = 0 } = one.terms
     const others = entriesOf(identityIn(one) ?? plans.get(receivable) ?? {})
     if (receivable !== terms.receivable && [...others.keys()].some((entry) => entries.has(entry)))
-      fail(
-        'SERVICE_NOT_READY',
-        `this member is confirming receivable ${receivable} for the same invoice`,
-      )
+      refuse('beingConfirmed', { receivable })
   }
 }
 
@@ -187,9 +182,6 @@ async function readMissing(step: Step, creditor: string): Promise<void> {
   const awaited = numbers.filter((one) => store.counter(`${lost}/${one}`) === 0n)
   const last = awaited.at(-1) ?? 0
   if (last > (terms.lostUpTo ?? 0))
-    fail(
-      'SERVICE_NOT_READY',
-      `this may be a copy of receivable ${awaited.join(' or ')}, whose invoice is erased or has not reached this node yet. If no party has that any more, compare this and later invoices of ${creditor} with your own records, and confirm with "--lost-up-to ${last}" (lostUpTo in the API)`,
-    )
+    refuse('possibleCopy', { receivables: awaited.join(' or '), creditor, lostUpTo: last })
   for (const one of awaited) store.setCounter(`${lost}/${one}`, 1)
 }

@@ -16,13 +16,14 @@ import { type Claim, findClaim } from './claims.ts'
 import { receivablesSoldBy } from './former-owners.ts'
 import {
   addNumber,
+  digitTraitsOf,
   type FreeText,
   keysOf,
-  type NumberKeys,
   NumbersInMemory,
   receivablesNamedIn,
   receivablesWith,
 } from './number-index.ts'
+import { foldedNumber } from './numbers.ts'
 import { ownOpenClaims } from './open-claims.ts'
 import { knownTerms } from './sealed-terms.ts'
 
@@ -152,15 +153,18 @@ async function debtsOwedTo(
     const kept = open.ofReceivable(number) ?? scope.group.invoices.endedDebts.get(number)
     const debt =
       kept === undefined || (await isOwed(kept)) ? await findDebt(scope, number) : undefined
-    // Leave out an invoice that was cancelled before this member confirmed it, because it never was a debt.
-    const isWithdrawn = debt?.ending === 'cancelled' && !debt.isConfirmed
+    // Leave out an invoice that was cancelled before this member confirmed it or paid for it, because it never was a debt.
+    const isWithdrawn =
+      debt?.ending === 'cancelled' && !debt.isConfirmed && !hasParts(scope, debt, memberOf)
     if (debt !== undefined && !isWithdrawn && (await isOwed(debt))) found.push(debt)
   }
   return found
 }
 
-const digitTraitsOf = ({ lastDigits, allDigits }: NumberKeys): string[] =>
-  [...new Set([lastDigits, allDigits])].flatMap((digits) => (digits ? `#${digits}` : []))
+const hasParts = ({ store }: ScopeWithStore, debt: Debt, memberOf: MemberOf): boolean =>
+  store.invoices
+    .paymentsNaming(memberOf(debt.creditor.address), foldedNumber(debt.invoiceNumber))
+    .some(({ state }) => state === 'succeeded')
 
 class DebtIndex implements Debts {
   readonly numbers = new NumbersInMemory()
@@ -246,9 +250,10 @@ async function readDebt(
   }
   if (owed === undefined || owed.ending !== undefined) return {}
   const [debt, keys] = [await debtOf(scope, number, owed), keysOf(owed.invoiceNumber)]
-  // Add the confirmed invoice to the journal's index of invoice numbers. Confirming through the service does that too, but
-  // an invoice that was confirmed in the interactive console would otherwise be missing.
-  if (debt.isConfirmed) addNumber(scope.store.invoices, keys, [number, debt.amount])
+  // The journal's index of invoice numbers must have this invoice after its end. It would lack one that was confirmed in the
+  // interactive console, or paid before it arrived.
+  if (debt.isConfirmed || hasParts(scope, debt, await membersOf(scope)))
+    addNumber(scope.store.invoices, keys, [number, debt.amount])
   return { debt, keys }
 }
 

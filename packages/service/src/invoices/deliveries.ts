@@ -8,7 +8,7 @@ import type { HiddenDelivery } from '@bcos-ts/privacy'
 import { encodeTerms, offerExpiry, type StoredOffer } from '@bcos-ts/privacy/internal'
 import type { Group } from '../business/group.ts'
 import { findShared } from '../business/shipped.ts'
-import { fail, unlessOutage } from '../errors.ts'
+import { refuse, unlessOutage } from '../errors.ts'
 import { type Claim, claimOf } from './claims.ts'
 
 /** The contract functions that an offer can pay for. The debtor calls `repay` itself, and the invoice's owner calls the other two. */
@@ -25,8 +25,7 @@ export async function deliveryOf(
   claim: Claim,
 ): Promise<HiddenDelivery> {
   const name = purpose === 'sell' ? 'HiddenNftSale' : 'InvoiceBook'
-  const contract =
-    (await findShared(group, name)) ?? fail('SERVICE_NOT_READY', `${name} is not published yet`)
+  const contract = (await findShared(group, name)) ?? refuse('contractUnpublished', { name })
   return purpose === 'sell'
     ? {
         contract,

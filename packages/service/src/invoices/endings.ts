@@ -9,9 +9,10 @@ import type { Actions, Plan, Scope, Step } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
 import { isSameAsset } from '../business/asset-claims.ts'
 import { actingFor, assertTokens, auditorOf, fundedWallet, moneyOf } from '../business/money.ts'
+import { memberOf } from '../business/parties.ts'
 import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
-import { fail, problemOf } from '../errors.ts'
+import { problemOf, refuse } from '../errors.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
 import { assertWithinOpenAmount } from './check.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
@@ -19,7 +20,7 @@ import { deliveryOf, expiryAfter } from './deliveries.ts'
 import { getReceivable, shownClaim } from './lists.ts'
 import { checkOwner, type EarlierOffer, lockedText } from './moving-owner.ts'
 import { blindingOf } from './sealed-terms.ts'
-import { owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
+import { NEW_INVOICES, owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
 
 /**
  * A repayment in a hidden asset first locks its amount in an offer to the invoice's owner, which lasts this long. If
@@ -27,12 +28,16 @@ import { owedTerms, owedText, restAdvice, termsText } from './terms-text.ts'
  */
 const OFFER_MINUTES = 5
 
-/** Throws `SERVICE_REFUSED` unless this member owes the receivable, has confirmed it, and does not own it itself. */
-export function assertRepayable({ number, debtor, owner, isConfirmed }: Receivable): void {
-  if (!debtor.isOwn) fail('SERVICE_REFUSED', `only ${debtor.name} repays receivable ${number}`)
-  if (!isConfirmed) fail('SERVICE_REFUSED', `confirm receivable ${number} before its repayment`)
-  if (owner.isOwn)
-    fail('SERVICE_REFUSED', `this member owns receivable ${number} itself; cancel it instead`)
+/**
+ * Throws `SERVICE_REFUSED` unless this member owes the receivable, has confirmed it, and does not own it itself. The rest of
+ * an invoice that is paid in parts needs no confirmation while its creditor owns it.
+ */
+export function assertRepayable(invoice: Receivable, isRest = false): void {
+  const { number: receivable, creditor, debtor, owner, isConfirmed, hasTerms } = invoice
+  if (!debtor.isOwn) refuse('otherParty', { name: debtor.name, does: 'repays', receivable })
+  const endsParts = isRest && hasTerms === true && memberOf(owner) === memberOf(creditor)
+  if (!isConfirmed && !endsParts) refuse('repaymentUnconfirmed', { receivable })
+  if (owner.isOwn) refuse('ownInvoice', { receivable })
 }
 
 export async function planRepayment(step: Step): Promise<Plan> {
@@ -98,10 +103,7 @@ async function offerToOwner(
   const { wallet } = await fundedWallet(step, asset, amount).catch((error: unknown) => {
     const { code, message } = problemOf(error)
     if (earlier.length === 0 || code !== 'SERVICE_REFUSED') throw error
-    return fail(
-      code,
-      `${message}, because the invoice was sold during its repayment. ${lockedText(earlier)}`,
-    )
+    return refuse('soldDuringRepayment', { cause: message, locked: lockedText(earlier) })
   })
   const changes = async () => (await readAccount(group.hidden, asset.id, account.address)).counter
   const before = await changes()
@@ -117,8 +119,7 @@ async function offerToOwner(
     .catch(async (error: unknown) => {
       // If the account's balance has changed, the agent has probably added received payments to it after the proof was made,
       // which invalidates the proof. Report a temporary error, so that the operation tries again with the new balance.
-      if ((await changes()) !== before)
-        fail('SERVICE_NOT_READY', 'the balance has changed meanwhile')
+      if ((await changes()) !== before) refuse('changedDuringRepayment')
       throw error
     })
   return id
@@ -134,15 +135,14 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
   const owed = await moneyOf(scope, terms)
   const rest = await moneyOf(scope, offered)
   if (!owed.asset.isHidden)
-    fail(
-      'SERVICE_REFUSED',
-      `receivable ${number} is in a public asset, which has no offers; repay it in full, or ${restAdvice(number, false)}`,
-    )
+    refuse('publicRest', {
+      receivable: number,
+      advice: claim.isConfirmed
+        ? `repay it in full, or ${NEW_INVOICES}`
+        : restAdvice(number, false),
+    })
   if (!isSameAsset(rest.asset, owed.asset) || rest.units >= owed.units)
-    fail(
-      'SERVICE_REFUSED',
-      `the rest of receivable ${number} must be less than ${moneyText(terms.amount, terms.asset)}, and in that asset; its full repayment needs no offer`,
-    )
+    refuse('restTooHigh', { receivable: number, money: moneyText(terms.amount, terms.asset) })
 }
 
 async function planEnding(
@@ -159,11 +159,7 @@ async function planEnding(
     address,
     `only ${name} ${verb}s receivable ${receivable}`,
   )
-  if (verb === 'reject' && claim.isConfirmed)
-    fail(
-      'SERVICE_REFUSED',
-      `receivable ${receivable} is confirmed; repay it, or ask its owner to cancel it`,
-    )
+  if (verb === 'reject' && claim.isConfirmed) refuse('rejectionTooLate', { receivable })
   const book = await ensureShared(group, 'InvoiceBook', account)
   if (verb === 'cancel') await approveClaim(group, signer, claim, book)
   return {
@@ -182,17 +178,12 @@ export const ENDINGS: Actions<'repayReceivable' | 'rejectReceivable' | 'cancelRe
       const claim = await claimOf(scope.group, receivable)
       const shown = await shownClaim(scope, claim)
       assertRepayable(shown)
-      if (claim.debt === undefined)
-        fail(
-          'SERVICE_REFUSED',
-          `receivable ${receivable} has no terms, so its owner must accept the amount; make an offer with isRepayment`,
-        )
+      if (claim.debt === undefined) refuse('noTermsToRepay', { receivable })
       const owed = await checkTerms(
         scope,
         claim,
         request,
-        ({ isHidden }) =>
-          `. After instalments or a credit note, ${restAdvice(receivable, isHidden)}`,
+        ({ isHidden }) => `. For less, ${isHidden ? restAdvice(receivable, true) : NEW_INVOICES}`,
       )
       const terms = { receivable, name: shown.documentName, ...owed, paysInFull }
       await assertWithinOpenAmount(scope, terms)

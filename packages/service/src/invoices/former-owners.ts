@@ -30,7 +30,8 @@ export function receivablesSoldBy(group: Group, member: string): Promise<Readonl
   })
 }
 
-async function addressesOf(group: Group, member: string): Promise<readonly string[]> {
+/** The accounts of a member in this group. `member` is a normalised name, or an address that belongs to no member. */
+export async function addressesOf(group: Group, member: string): Promise<readonly string[]> {
   if (isAddress(member)) return [member]
   const found = (await group.parties.members()).find(({ name }) => foldedName(name) === member)
   const accounts = found?.accounts.filter((one) => (one.group ?? group.number) === group.number)

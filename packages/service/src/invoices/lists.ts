@@ -12,6 +12,7 @@ import { unlessOutage } from '../errors.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
 import { debtIn, noteDebt } from './debts.ts'
 import { ownOpenClaims } from './open-claims.ts'
+import { partsReceivedFor } from './received-parts.ts'
 import { recordOf, sumsOf } from './record.ts'
 import { knownTerms } from './sealed-terms.ts'
 
@@ -77,8 +78,8 @@ async function confirmedAt(
   return Infinity
 }
 
-const isFiltered = ({ open, awaiting, dueBy }: ReceivableFilter): boolean =>
-  open === true || awaiting === true || dueBy !== undefined
+const isFiltered = ({ open, awaiting, dueBy, partlyPaid }: ReceivableFilter): boolean =>
+  open === true || awaiting === true || dueBy !== undefined || partlyPaid === true
 
 /**
  * Searches the receivables from the newest down. Each step yields the number below which the search continues, and the receivable
@@ -99,7 +100,9 @@ async function* search(
   for (const [number, { isConfirmed }] of [...(await ownOpenClaims(scope))].toSorted(
     ([a], [b]) => b - a,
   )) {
-    const isExcluded = isConfirmed ? filter.awaiting === true : filter.dueBy !== undefined
+    const isExcluded = isConfirmed
+      ? filter.awaiting === true
+      : filter.dueBy !== undefined || filter.partlyPaid === true
     if (number >= before || isExcluded) continue
     const claim = await claimOf(group, number)
     yield [number, isOpenFor(claim, own) ? claim : undefined]
@@ -109,6 +112,19 @@ async function* search(
 function isWanted(one: Receivable, { awaiting, dueBy }: ReceivableFilter): boolean {
   if (awaiting === true && (one.isConfirmed || !one.debtor.isOwn)) return false
   return dueBy === undefined || (one.isConfirmed && (one.dueDate ?? '') <= dueBy)
+}
+
+/** Applies the filter `partlyPaid`. The debtor knows its payments, and the owner those that it has received. */
+async function unlessUnpaid(
+  scope: ScopeWithNotes,
+  one: Receivable,
+  { partlyPaid }: ReceivableFilter,
+) {
+  const isListed =
+    partlyPaid !== true ||
+    /[1-9]/.test(`${one.paidAmount}${one.mentionedAmount}`) ||
+    (await partsReceivedFor(scope, one)).length > 0
+  return isListed ? [one] : []
 }
 
 export async function listReceivables(
@@ -123,7 +139,7 @@ export async function listReceivables(
     const one = claim && (await shownClaim(scope, claim))
     if (claim !== undefined && one !== undefined && isWanted(one, filter)) {
       if (filter.dueBy !== undefined && one.dueDate === undefined) undated.push(one.number)
-      else items.push(await withSums(scope, claim, one))
+      else items.push(...(await unlessUnpaid(scope, await withSums(scope, claim, one), filter)))
     }
     if (items.length < filter.limit && ++reads < READS_MAX) continue
     next = before

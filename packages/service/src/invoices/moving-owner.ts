@@ -9,7 +9,7 @@ import type { HiddenOffer } from '@bcos-ts/privacy'
 import type { Step } from '../business/action.ts'
 import type { KnownAsset } from '../business/names.ts'
 import { madeOffers } from '../business/open-offers.ts'
-import { fail } from '../errors.ts'
+import { refuse } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
 
@@ -46,16 +46,14 @@ export async function checkOwner(
     .address(owner, asset.isHidden ? asset.id : undefined)
     .catch((error: unknown) => {
       if (!isBcosError(error, 'SERVICE_NOT_READY')) throw error
-      fail(
-        'SERVICE_NOT_READY',
-        `the owner of receivable ${number} cannot be paid: ${messageOf(error)}. The debt stays open until the owner does that, or moves the invoice. ${lockedText(offers)}`,
-      )
+      refuse('ownerNotPayable', {
+        receivable: number,
+        cause: messageOf(error),
+        locked: lockedText(offers),
+      })
     })
   if (offers.length >= OFFERS_MAX && offers.every(({ to }) => to !== owner))
-    fail(
-      'SERVICE_REFUSED',
-      `receivable ${number} keeps changing its owner during its repayment. ${lockedText(offers)}`,
-    )
+    refuse('keepsChangingOwner', { receivable: number, locked: lockedText(offers) })
   return offers
 }
 

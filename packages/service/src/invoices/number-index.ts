@@ -52,6 +52,15 @@ export function keysOf(invoiceNumber: string): NumberKeys {
   return { folded, lastDigits, allDigits: joinedDigits(invoiceNumber) }
 }
 
+/** The digits by which a number resembles others: its last run of digits, and all of them. */
+export const digitTraitsOf = ({ lastDigits, allDigits }: NumberKeys): string[] =>
+  [...new Set([lastDigits, allDigits])].flatMap((digits) => (digits ? `#${digits}` : []))
+
+export function haveSameDigits(one: string, other: string): boolean {
+  const traits = digitTraitsOf(keysOf(one))
+  return digitTraitsOf(keysOf(other)).some((trait) => traits.includes(trait))
+}
+
 export function addNumber(store: NumberStore, keys: NumberKeys, entry: NumberEntry): void {
   const { folded, lastDigits, allDigits } = keys
   if (folded.length > store.lengthMax) store.lengthMax = folded.length

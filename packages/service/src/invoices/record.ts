@@ -5,16 +5,16 @@
  * @module
  */
 import { offerStateAt, readOffer } from '@bcos-ts/privacy/internal'
-import { parseAmount } from '@bcos-ts/sdk/internal'
 import type { InvoiceSums, Terms } from '../api/types.ts'
 import type { ActionScope, InvoicePayment, StoredPayment } from '../business/action.ts'
 import { amountText } from '../business/amounts.ts'
 import type { Debt } from '../business/group-memory.ts'
-import { shortNameIn } from '../business/names.ts'
 import { linkAccountsOf } from '../transfers/links.ts'
 import { debtsWithNumber, type MemberOf, membersOf } from './debts.ts'
-import { matcherOf } from './number-index.ts'
+import { haveSameDigits, matcherOf } from './number-index.ts'
 import { foldedNumber, namedNumberOf, namingTextsOf } from './numbers.ts'
+import { prepaymentsFor, standingOf } from './prepayments.ts'
+import { largestFor, sumFor } from './sums.ts'
 import { unbatchedRowFor } from './unbatched-rows.ts'
 
 export interface InvoiceRecord {
@@ -35,11 +35,10 @@ export interface InvoiceRecord {
    * one of them can take effect.
    */
   readonly endings: readonly InvoicePayment[]
-  /**
-   * The payments that mention the invoice only in free text, such as their reference. They may or may not have been
-   * meant to pay it.
-   */
+  /** The payments that may have been meant for the invoice: they mention it in free text, or are prepayments that resemble it. */
   readonly mentions: readonly InvoicePayment[]
+  /** Whether this member has confirmed the invoice, or is signing its confirmation. */
+  readonly isConfirmed: boolean
 }
 
 /**
@@ -81,22 +80,52 @@ async function collect(
   const memberOf = await membersOf(scope)
   const subject = { creditor: memberOf(party), invoiceNumber, invoice }
   const found = { payments: [], endings: [], mentions: [] } as Record<Role, InvoicePayment[]>
+  const { isConfirmed, sinceMs } = confirmationOf(scope, invoice)
   const seen = new Set([scope.operation?.key])
-  const add = (role: Role | undefined, payment: InvoicePayment | undefined): void => {
-    if (role === undefined || payment === undefined || seen.has(payment.key)) return
+  for await (const [role, payment] of paymentsOf(scope, subject, party)) {
+    if (role === undefined || payment === undefined || seen.has(payment.key)) continue
     seen.add(payment.key)
-    if (isAhead(payment, scope)) found[role].push(payment)
+    const isOverruled = payment.state === 'succeeded' && payment.timeMs < sinceMs
+    if (!isOverruled && isAhead(payment, scope)) found[role].push(payment)
   }
-  const roleOf = rolesIn(subject, memberOf)
+  return { ...subject, ...found, isConfirmed }
+}
+
+/**
+ * Whether an invoice is confirmed or about to be, and from which time its payments count. A confirmation in full
+ * declares that the earlier payments were for something else.
+ */
+function confirmationOf(scope: ActionScope, invoice: Debt | undefined) {
+  const confirmation = invoice && scope.store.invoices.confirmationOf(invoice.number)
+  const isOnChain = invoice?.isConfirmed === true
+  return {
+    isConfirmed: isOnChain || confirmation !== undefined,
+    sinceMs: isOnChain && confirmation?.terms.paysInFull ? confirmation.timeMs : 0,
+  }
+}
+
+/** Yields each payment that may concern an invoice, with its role. The first role of a payment counts. */
+async function* paymentsOf(
+  scope: ActionScope,
+  subject: Subject,
+  party: string,
+): AsyncGenerator<readonly [Role | undefined, InvoicePayment | undefined]> {
+  const { creditor, invoiceNumber, invoice } = subject
+  const memberOf = await membersOf(scope)
+  const [roleOf, resembles] = [rolesIn(subject, memberOf), likenessIn(subject, memberOf)]
   for await (const payment of candidatesOf(scope, subject, party)) {
-    const role = seen.has(payment.key) ? undefined : roleOf(payment)
-    add(role, role && (await presentStateOf(scope, payment)))
+    const role = roleOf(payment)
+    if (role !== undefined) yield [role, await presentStateOf(scope, payment)]
+    else if (resembles(payment) && (await standingOf(scope, payment, invoice)) === 'waits')
+      yield ['mentions', payment]
   }
-  if (invoice !== undefined) add('mentions', await unbatchedRowFor(scope, invoice))
-  for await (const order of ordersInto(scope, subject, party)) add(roleOf(order), order)
+  if (invoice !== undefined) {
+    yield ['mentions', await unbatchedRowFor(scope, invoice)]
+    for await (const one of prepaymentsFor(scope, creditor, invoice)) yield ['mentions', one]
+  }
+  for await (const order of ordersInto(scope, subject, party)) yield [roleOf(order), order]
   if (scope.operation === undefined)
-    for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) add(roleOf(row), row)
-  return { ...subject, ...found }
+    for (const row of scope.waitingRows(foldedNumber(invoiceNumber))) yield [roleOf(row), row]
 }
 
 /**
@@ -104,7 +133,7 @@ async function collect(
  * sent, or was requested no later. So of two unsigned payments that together overpay the invoice, only the later one is
  * refused.
  */
-const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope): boolean =>
+export const isAhead = ({ state, timeMs }: InvoicePayment, { operation }: ActionScope): boolean =>
   state === 'sent' || state === 'succeeded' || timeMs <= (operation?.timeMs ?? Infinity)
 
 type Subject = Pick<InvoiceRecord, 'creditor' | 'invoiceNumber' | 'invoice'>
@@ -186,12 +215,28 @@ function rolesIn(
   return (payment) => {
     const { terms } = payment
     if (terms.receivable === receivable) return isEnding(payment) ? 'endings' : 'payments'
-    if (isEnding(payment)) return undefined
+    // The rest of an unconfirmed invoice names its creditor, and counts for a copy of that invoice as its parts do.
+    if (isEnding(payment) && (payment.kind !== 'makeOffer' || terms.creditor === undefined))
+      return undefined
     const isKept = terms.keptInvoices?.includes(receivable) === true
     if (foldedNumber(namedNumberOf(terms) ?? '') === folded)
       return isKept || isOfCreditor(terms) ? 'payments' : undefined
     return isKept || isInText(terms) ? 'mentions' : undefined
   }
+}
+
+/**
+ * Returns a function that tests whether a payment with another invoice number, or another creditor, resembles one for this
+ * open invoice: it went to its creditor or owner, and its number has the same digits.
+ */
+function likenessIn(subject: Subject, memberOf: MemberOf): (payment: InvoicePayment) => boolean {
+  const { invoice, invoiceNumber } = subject
+  if (invoice === undefined || invoice.ending !== undefined) return () => false
+  const receivers = receiversOf(subject, memberOf)
+  return (payment) =>
+    !isEnding(payment) &&
+    receivers.includes(memberOf(payment.terms.to ?? '')) &&
+    haveSameDigits(namedNumberOf(payment.terms) ?? '', invoiceNumber)
 }
 
 const isEnding = ({ kind, terms }: InvoicePayment): boolean =>
@@ -219,26 +264,10 @@ async function presentStateOf(
   return now === 'settled' ? payment : undefined
 }
 
-/**
- * Returns the amount of a payment in the smallest unit of the invoice's asset, or 0 if it is in another asset. Assets
- * are compared by name without the issuer, so that a transfer from another group's asset of the same name counts too.
- */
-export function unitsFor({ asset, decimals }: Debt, terms: Terms): bigint {
-  const isSame = shortNameIn(terms.asset ?? '') === shortNameIn(asset)
-  return isSame ? (parseAmount(terms.amount ?? '', decimals) ?? 0n) : 0n
-}
-
-export const sumFor = (invoice: Debt, payments: readonly InvoicePayment[]): bigint =>
-  payments.reduce((sum, { terms }) => sum + unitsFor(invoice, terms), 0n)
-
-export const largestFor = (invoice: Debt, payments: readonly InvoicePayment[]): bigint =>
-  payments.map(({ terms }) => unitsFor(invoice, terms)).reduce((a, b) => (a > b ? a : b), 0n)
-
 const isPaid = ({ state }: InvoicePayment): boolean => state === 'succeeded'
 
 /**
- * Sums what is paid, waiting and open of an invoice. A payment that only mentions the invoice in a text does not lower the open
- * amount.
+ * Sums what is paid, waiting and open of an invoice. A payment that is only a mention does not lower the open amount.
  */
 export function sumsOf(invoice: Debt, { payments, endings, mentions }: InvoiceRecord): InvoiceSums {
   const isOpen = invoice.ending === undefined

@@ -10,8 +10,9 @@ import { hiddenNameIn } from '../business/asset-claims.ts'
 import type { Debt } from '../business/group-memory.ts'
 import { ServiceError } from '../errors.ts'
 import { isListRow } from '../lists/keys.ts'
-import { type InvoiceRecord, sumsOf, unitsFor } from './record.ts'
-import { restAdvice, termsText } from './terms-text.ts'
+import { type InvoiceRecord, sumsOf } from './record.ts'
+import { unitsFor } from './sums.ts'
+import { NEW_INVOICES, restAdvice, termsText } from './terms-text.ts'
 
 const PAYMENTS_SHOWN = 3
 
@@ -94,6 +95,9 @@ const endingText = ({ ending }: Debt): string =>
 const repayText = ({ number, isConfirmed }: Debt): string =>
   `${isConfirmed ? 'Repay' : 'Confirm the invoice, and repay'} it with "bcos-ts invoice repay ${number}" (repayReceivable in the API)`
 
+const restText = ({ number, assetId }: Debt): string =>
+  restAdvice(number, hiddenNameIn(assetId) !== undefined)
+
 type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => string
 
 /**
@@ -103,7 +107,7 @@ type Wording = (invoice: Debt, record: InvoiceRecord, facts: InvoiceStop) => str
 const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> = {
   reference: (invoice, _, { openAmount }) =>
     invoice.ending === undefined
-      ? `the reference names the open ${nameOf(invoice)}, so nothing was paid. ${openAmount === invoice.amount ? `${repayText(invoice)}. To pay a part of it` : 'To pay for it'}, give its number with --invoice (invoiceNumber in the API), or in the column "invoice" of a list. If the payment is for something else`
+      ? `the reference names the open ${nameOf(invoice)}, so nothing was paid. ${openAmount === invoice.amount ? `${repayText(invoice)}. ` : ''}${invoice.isConfirmed ? 'To repay it in a list, put its number into the column "invoice"' : 'To pay a part of it, give its number with --invoice (invoiceNumber in the API), or in the column "invoice" of a list'}. If the payment is for something else`
       : `the reference names ${nameOf(invoice)}, which ${endingText(invoice)}, so nothing was paid. If the payment is for something else`,
   ended: (invoice) =>
     `${endingText(invoice)} ${nameOf(invoice)}, so nothing was paid. To pay for it all the same`,
@@ -117,16 +121,20 @@ const WORDS: Readonly<Record<Exclude<InvoiceStopReason, 'repeated'>, Wording>> =
     return `${cause}, so nothing was paid${hasOthers ? `; ${paymentsText(record)}` : ''}. To pay it all the same`
   },
   paidBefore: (invoice, record) => {
-    const { number, isConfirmed, assetId } = invoice
+    const { number, isConfirmed } = invoice
     const paid = `${subjectOf(invoice)} may be paid already`
     return isConfirmed
-      ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restAdvice(number, hiddenNameIn(assetId) !== undefined)}. If all is left`
-      : `${paid}, so it was not confirmed: ${paymentsText(record)}. If it is paid, run "bcos-ts invoice reject ${number}". If you owe it all the same`
+      ? `${paid}, so nothing was paid now: ${paymentsText(record)}. If nothing is left to pay, ask the owner to run "bcos-ts invoice cancel ${number}". If a part is left, ${restText(invoice)}. If all is left`
+      : `${paid} in whole or in part, so it was not confirmed: ${paymentsText(record)}. A buyer of a confirmed invoice expects all of it. If nothing is left to pay, run "bcos-ts invoice reject ${number}". If a part is left, ${restText(invoice)}, or ask the creditor to invoice only that part under a new number. If you owe all of it besides these payments`
+  },
+  confirmed: (invoice, record, { openAmount }) => {
+    const whole = openAmount === invoice.amount
+    const smaller =
+      whole && hiddenNameIn(invoice.assetId) === undefined ? NEW_INVOICES : restText(invoice)
+    return `${subjectOf(invoice)} is confirmed, so it takes no part, and nothing was paid. ${whole ? `${repayText({ ...invoice, isConfirmed: true })}. For a smaller last amount,` : `Of it, ${moneyText(openAmount, invoice.asset)} are open, because ${paymentsText(record)}. To end it,`} ${smaller}`
   },
   unconfirmed: (invoice) =>
     `${subjectOf(invoice)} is not confirmed, so its payment would not end it; run "bcos-ts invoice confirm ${invoice.number}" first`,
-  ownerChanged: (invoice) =>
-    `the payment was not meant for the present owner of ${nameOf(invoice)}, so nothing was paid. Request it anew, and it goes to the present owner`,
   arrived: (invoice) =>
     `${subjectOf(invoice)} has arrived since this payment was requested, so nothing was paid. ${repayText(invoice)}`,
   asset: (invoice) =>

@@ -34,4 +34,7 @@ export const owedText = (terms: Terms): string =>
 export const restAdvice = (receivable: number, isHidden: boolean): string =>
   isHidden
     ? `offer the rest with "bcos-ts invoice repay ${receivable} AMOUNT ASSET --rest" (makeOffer with isRepayment in the API)`
-    : `pay the rest with --invoice (invoiceNumber in the API), and ask the owner to run "bcos-ts invoice cancel ${receivable}"`
+    : `pay the owner the rest with --invoice (invoiceNumber in the API), and ask it to run "bcos-ts invoice cancel ${receivable}"`
+
+/** The way to a smaller amount for a confirmed invoice in a public asset, which has no offers. */
+export const NEW_INVOICES = 'ask its owner to cancel it, and its creditor to send new invoices'

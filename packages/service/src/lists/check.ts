@@ -131,8 +131,8 @@ export const refusedCheck = ({ payments, refusals, notes, header }: Reading): Li
 })
 
 const paidInvoices = (rows: readonly StoredRow[]): readonly string[] =>
-  rows.flatMap(({ line, receivable, isInstalment, owner }) => {
-    if (isInstalment === true) return `${line} ${owner}`
+  rows.flatMap(({ line, receivable, isInstalment }) => {
+    if (isInstalment === true) return `${line} part`
     return receivable === undefined ? [] : `${line} ${receivable}`
   })
 

@@ -104,11 +104,8 @@ function meaningOf({ request, invoice }: Row, terms: Terms): Meaning {
     return { kind: 'repayReceivable', request: repayment, receivable, invoiceNumber, owner }
   }
   const reference = terms.reference ?? (invoice || undefined)
-  // Store the invoice's present owner in the request. If the invoice is sold before the row is paid, the payment is then
-  // refused, instead of going to a receiver that the approver has not seen.
-  const named = invoiceNumber === undefined ? {} : { invoiceNumber, owner }
-  const payment = { ...request, reference, ...named, keepsInvoiceOpen }
+  const payment = { ...request, reference, invoiceNumber, keepsInvoiceOpen }
   return receivable === undefined
     ? { kind: 'pay', request: payment, invoiceNumber, keepsInvoiceOpen }
-    : { kind: 'pay', request: payment, invoiceNumber, owner, isInstalment: true }
+    : { kind: 'pay', request: payment, invoiceNumber, isInstalment: true }
 }

@@ -49,7 +49,7 @@ export function resultOf(operation: OperationRecord): Partial<ListRow> & Pick<Li
     ...(terms.receivable !== undefined && {
       invoiceNumber: terms.invoiceNumber,
       ...(kind === 'pay' && terms.endsInvoice !== true
-        ? { isInstalment: true, owner: terms.to }
+        ? { isInstalment: true }
         : { receivable: terms.receivable }),
     }),
   }

@@ -5,6 +5,7 @@
  */
 import { SerialQueue } from '@bcos-ts/common/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
+import type { Terms } from '../api/types.ts'
 import { isAddress } from '../business/parties.ts'
 import { addNumber, keysOf, type NumberEntry, type NumberStore } from '../invoices/number-index.ts'
 import {
@@ -35,6 +36,8 @@ const OF_DEBTOR = new Set(['confirmReceivable', 'rejectReceivable', 'repayReceiv
  */
 const ONLY_OWN_NUMBER = 'z'
 
+const CONFIRMATIONS_KEPT = 8
+
 const creditorKey = (to = ''): string =>
   isAddress(to) ? to.toLowerCase() : foldedName(to.split('/')[0] ?? '')
 
@@ -50,6 +53,17 @@ const receiverKey = (to = ''): string => (isAddress(to) ? '' : creditorKey(to))
  */
 const isOwnPayment = ({ kind, terms }: Omit<Indexed, 'id'>): boolean =>
   kind === 'transfer' || (kind === 'pay' && terms.transfer === undefined)
+
+const namedKey = (terms: Terms): string =>
+  `named/${creditorKey(terms.creditor ?? terms.to)} ${foldedNumber(namedNumberOf(terms) ?? '')}`
+
+/** Fewer digits are too common to identify an invoice. */
+const DIGITS_MIN = 4
+
+function digitsKey(creditor: string, terms: Terms): string | undefined {
+  const digits = joinedDigits(namedNumberOf(terms) ?? '')
+  return digits.length < DIGITS_MIN ? undefined : `digits/${creditor} ${digits} ${terms.amount}`
+}
 
 const indexedText = ({ terms }: Indexed): string =>
   JSON.stringify([terms.to, terms.receivable, terms.keptInvoices, namingTextsOf(terms)])
@@ -103,11 +117,10 @@ export class InvoiceIndex implements NumberStore {
   /** Writes the index entries of an operation. Repeating that changes nothing. */
   index(operation: Indexed): void {
     const { id, kind, terms } = operation
-    const { receivable, invoiceNumber, keptInvoices = [] } = terms
+    const { receivable, keptInvoices = [] } = terms
     const isRest = kind === 'makeOffer' && terms.isRepayment === true
-    const isOfDebtor = isRest || OF_DEBTOR.has(kind)
-    if (isOfDebtor && receivable !== undefined && invoiceNumber !== undefined)
-      addNumber(this, keysOf(invoiceNumber), [receivable, terms.owedAmount ?? terms.amount ?? ''])
+    const isPart = kind === 'pay' && terms.owedAmount !== undefined
+    if (isRest || isPart || OF_DEBTOR.has(kind)) this.#indexDebt(operation)
     if (!isRest && kind !== 'repayReceivable' && !isOwnPayment(operation)) return
     const receivables = [...keptInvoices, receivable ?? []].flat()
     this.#write(receivables.map((one) => [`kept/${this.#group}/${one}/${id}`, id]))
@@ -119,8 +132,54 @@ export class InvoiceIndex implements NumberStore {
    * operations that have succeeded or may still succeed.
    */
   paymentsNaming(creditor: string, folded: string): readonly OperationRecord[] {
-    const ids = this.#listAt<string>(`named/${creditorKey(creditor)} ${folded}`)
-    return ids.flatMap((id) => this.#operationOf(id) ?? []).filter(mayTakeEffect)
+    return this.#operationsAt(`named/${creditorKey(creditor)} ${folded}`)
+  }
+
+  /** Returns the payments to this creditor that have the amount of this payment, and the digits of its invoice number. */
+  paymentsWithDigits(creditor: string, payment: Terms): readonly OperationRecord[] {
+    const key = digitsKey(creditorKey(creditor), payment)
+    return key === undefined ? [] : this.#operationsAt(key)
+  }
+
+  /** Yields the payments of this amount to this creditor that have an invoice number, and have not ended an invoice. */
+  async *paymentsWithAmount(creditor: string, amount: string): AsyncGenerator<OperationRecord> {
+    await this.#completeNumbered()
+    yield* this.#operationsIn(below(`mention/${this.#group}/${creditorKey(creditor)} =${amount}/`))
+  }
+
+  /** Yields the payments after this id that have an invoice number, until {@link forgetNumbered} removes them. */
+  async *numberedPayments(after: string): AsyncGenerator<OperationRecord> {
+    await this.#completeNumbered()
+    const { gt, lt } = below(`numbered/${this.#group}/`)
+    yield* this.#operationsIn({ gt: gt + after, lt })
+  }
+
+  forgetNumbered(id: string): void {
+    this.#write([[`numbered/${this.#group}/${id}`, undefined]])
+  }
+
+  /** Returns the confirmation of a receivable that has succeeded, or that needs no further approval. */
+  confirmationOf(receivable: number): OperationRecord | undefined {
+    const all = this.#operationsAt(`confirmation/${receivable}`)
+    return all.find(({ state }) => state !== 'awaitingApproval')
+  }
+
+  /** When this member last asked for a confirmation that has succeeded. `trait` is its amount, or `inFull`. */
+  lastConfirmationMs(creditor: string, trait: string): number {
+    const all = this.#operationsAt(`confirmations/${creditorKey(creditor)} ${trait}`)
+    return Math.max(0, ...all.flatMap(({ state, timeMs }) => (state === 'succeeded' ? timeMs : [])))
+  }
+
+  /** Returns the receivables of this creditor for which parts were paid, until their money is accounted for. */
+  paidInParts(creditor: string): readonly number[] {
+    return this.#listAt(`parts/${creditorKey(creditor)}`)
+  }
+
+  setPaidInParts(creditor: string, receivable: number, isListed: boolean): void {
+    const known = this.paidInParts(creditor)
+    if (known.includes(receivable) === isListed) return
+    const next = isListed ? [...known, receivable] : known.filter((one) => one !== receivable)
+    this.#write([[`${this.#prefix}parts/${creditorKey(creditor)}`, JSON.stringify(next)]])
   }
 
   /** Yields the operations that pay for a receivable, and the payments that mention it but were sent with `keepsInvoiceOpen`. */
@@ -178,15 +237,26 @@ export class InvoiceIndex implements NumberStore {
       : undefined
   }
 
+  /** Indexes an operation which shows that this member owes its invoice. */
+  #indexDebt(operation: Indexed): void {
+    const { id, kind, terms } = operation
+    const { receivable, invoiceNumber, creditor } = terms
+    if (receivable === undefined || invoiceNumber === undefined) return
+    addNumber(this, keysOf(invoiceNumber), [receivable, terms.owedAmount ?? terms.amount ?? ''])
+    if (kind === 'confirmReceivable') this.#indexConfirmation(operation)
+    if (creditor === undefined) return
+    this.#addTo(namedKey(terms), id)
+    this.setPaidInParts(creditor, receivable, true)
+  }
+
   #indexPayment({ id, terms }: Indexed): void {
     const folded = foldedNumber(namedNumberOf(terms) ?? '')
     // Do not index a text without digits as an invoice number. A payment list's template may put a word such as "none" into
     // every row, which would make one huge index entry.
     const isNamed = /\d/.test(folded) || terms.receivable !== undefined
     if (isNamed) {
-      const key = `named/${creditorKey(terms.creditor ?? terms.to)} ${folded}`
-      const ids = new Set([...this.#listAt<string>(key), id])
-      this.#write([[this.#prefix + key, JSON.stringify([...ids])]])
+      this.#addTo(namedKey(terms), id)
+      this.#indexNumbered({ id, terms })
       if (folded.length > this.lengthMax) this.lengthMax = folded.length
     }
     const texts = namingTextsOf(terms)
@@ -194,6 +264,54 @@ export class InvoiceIndex implements NumberStore {
     const prefix = `mention/${this.#group}/${receiverKey(terms.to)}`
     const found = new Set(texts.flatMap((text) => searchTermsIn(text)))
     this.#write(Array.from(found, (term) => [`${prefix} ${term}/${mark}${id}`, id]))
+  }
+
+  #indexNumbered({ id, terms }: Omit<Indexed, 'kind'>): void {
+    if (terms.endsInvoice === true) return
+    const creditor = creditorKey(terms.creditor ?? terms.to)
+    const digits = digitsKey(creditor, terms)
+    if (digits !== undefined) this.#addTo(digits, id)
+    this.#write([
+      [`numbered/${this.#group}/${id}`, id],
+      [`mention/${this.#group}/${creditor} =${terms.amount}/${id}`, id],
+    ])
+  }
+
+  /** Adds the payments of a journal that was written without the index of numbered payments, once. */
+  #completeNumbered(): Promise<void> {
+    const done = `numbered/${this.#group}`
+    return this.#comparisons.run(async () => {
+      if (this.#journal.get(done) !== undefined) return
+      for await (const [key, ids] of this.#journal.entries(below(this.#prefix))) {
+        if (!key.startsWith(`${this.#prefix}named/`)) continue
+        for (const id of JSON.parse(ids)) {
+          const record = this.#operationOf(id)
+          if (record === undefined || !isOwnPayment(record)) continue
+          const { creditor, receivable, endsInvoice } = record.terms
+          this.#indexNumbered(record)
+          if (creditor !== undefined && receivable !== undefined && endsInvoice !== true)
+            this.setPaidInParts(creditor, receivable, true)
+        }
+      }
+      await this.#journal.write([[done, '1']])
+    })
+  }
+
+  /** Only the latest confirmations of each kind are kept, among which one has nearly always succeeded. */
+  #indexConfirmation({ id, terms: { receivable, to, amount, paysInFull } }: Indexed): void {
+    this.#addTo(`confirmation/${receivable}`, id)
+    for (const trait of paysInFull === true ? [amount, 'inFull'] : [amount])
+      this.#addTo(`confirmations/${creditorKey(to)} ${trait}`, id, CONFIRMATIONS_KEPT)
+  }
+
+  #addTo(key: string, id: string, countMax = Infinity): void {
+    const ids = [...new Set([...this.#listAt<string>(key), id])].slice(-countMax)
+    this.#write([[this.#prefix + key, JSON.stringify(ids)]])
+  }
+
+  #operationsAt(key: string): readonly OperationRecord[] {
+    const ids = this.#listAt<string>(key)
+    return ids.flatMap((id) => this.#operationOf(id) ?? []).filter(mayTakeEffect)
   }
 
   /** The rows leave the queue in the write that stores the result. A successful row that was found earlier is kept. */

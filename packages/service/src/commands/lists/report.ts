@@ -182,7 +182,7 @@ function invoiceCell(row: ListRow): string {
   const { receivable, invoiceNumber = '', owner, isInstalment, keepsInvoiceOpen } = row
   const to = owner === undefined ? '' : `, to ${owner}`
   if (receivable !== undefined) return `repays ${invoiceNumber}${to}`
-  if (isInstalment === true) return `part of ${invoiceNumber}${to}`
+  if (isInstalment === true) return `part of ${invoiceNumber}`
   const absent = invoiceNumber && `${invoiceNumber}, not on the chain`
   return keepsInvoiceOpen === true ? `${invoiceNumber} (--keep-invoice-open)`.trim() : absent
 }

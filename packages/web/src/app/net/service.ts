@@ -22,6 +22,7 @@ export interface Reads {
   readonly operations: Api['listOperations'][1]
   readonly parties: Api['listParties'][1]
   readonly payments: Api['listPayments'][1]
+  readonly prepayments: Api['listPrepayments'][1]
   readonly receivables: Api['listReceivables'][1]
   readonly statement: Api['getStatement'][1]
   readonly [path: `documents/${string}`]: Api['getDocument'][1]

@@ -8,7 +8,6 @@ import { type Refusal, translatedCause } from '../../state/causes.ts'
 import { type Language, type TextValues, translatorOf } from '../../state/translator.ts'
 import type { en as business } from '../../texts/business.ts'
 import { CAUSE_TEXTS } from '../../texts/causes.ts'
-import { INVOICE_CAUSES } from '../../texts/invoice-causes.ts'
 import { en } from '../../texts/invoices.ts'
 import { PAYMENT_CAUSES } from '../../texts/payment-causes.ts'
 
@@ -20,7 +19,7 @@ interface StopWords {
   readonly list: (items: readonly string[]) => string
 }
 
-const CAUSES = [...PAYMENT_CAUSES, ...INVOICE_CAUSES]
+const CAUSES = PAYMENT_CAUSES
 const SUMS = ['amount', 'paidAmount', 'waitingAmount', 'mentionedAmount', 'openAmount'] as const
 
 export const namesCommand = (text: string): boolean => /bcos-ts|--[a-z]|in the API/.test(text)

@@ -20,18 +20,14 @@ const waysAfter = (stop: Partial<InvoiceStop>, order = ORDER) =>
   waysOn(order, { message: '', invoice: { ...SOLD, reason: 'reference', ...stop } })
 
 it.each([
-  [{}, 'acme', 'bank'],
-  [{ owner: 'acme/sales' }, 'acme/sales', 'acme/sales'],
-  [{ state: 'unconfirmed' }, 'acme', 'acme'],
-] as const)(
-  'binds a payment for an invoice with %j to the receiver that it shows',
-  (change, to, owner) => {
-    expect(paymentFor({ ...SOLD, ...change }, MONEY)).toMatchObject({
-      body: { to, owner, invoiceNumber: 'A-1' },
-      terms: { to: owner, endsInvoice: false },
-    })
-  },
-)
+  [{}, 'bank'],
+  [{ state: 'unconfirmed' }, 'acme'],
+] as const)('sends a part of an invoice with %j to the receiver that it shows', (change, to) => {
+  expect(paymentFor({ ...SOLD, ...change }, MONEY)).toMatchObject({
+    body: { to, invoiceNumber: 'A-1' },
+    terms: { to, endsInvoice: false },
+  })
+})
 
 it('says that the whole amount ends the invoice', () => {
   expect(paymentFor(SOLD, { amount: '100', asset: 'usd' }).terms.endsInvoice).toBe(true)
@@ -39,7 +35,7 @@ it('says that the whole amount ends the invoice', () => {
 
 it('insists in a new order that shows the choice, and never with the main button', () => {
   const choice = { allowsOverpayment: true }
-  expect(waysAfter({ choice: 'allowsOverpayment' })).toEqual([
+  expect(waysAfter({ choice: 'allowsOverpayment', state: 'unconfirmed' })).toEqual([
     expect.objectContaining({ text: 'payForInvoice', isMain: true }),
     {
       text: 'insist_allowsOverpayment',
@@ -67,6 +63,15 @@ it('pays the receiver that it shows when a sold invoice has ended meanwhile', ()
     order,
   )
   expect(ways).toMatchObject([
-    { draft: { body: { owner: 'bank' }, terms: { to: 'bank', endsInvoice: false } } },
+    { draft: { body: { to: 'acme' }, terms: { to: 'acme', endsInvoice: false } } },
   ])
+})
+
+it.each([
+  ['possibleCopy', { lostUpTo: 4 }],
+  ['priceAboveInvoice', { allowsOverpayment: true }],
+  ['partlyPaidSale', { paysInFull: true }],
+])('overrules %s by its reason, whatever the message says', (reason, body) => {
+  const ways = waysOn(ORDER, { message: '', reason, values: { lostUpTo: '4' } })
+  expect(ways).toMatchObject([{ isMain: false, draft: { body } }])
 })

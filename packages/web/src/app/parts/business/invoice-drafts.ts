@@ -2,8 +2,15 @@
  * The drafts that pay an invoice, and the ways on after an invoice has stopped an order.
  * @module
  */
-import type { InvoiceChoice, InvoiceStop, Receivable, Terms } from '@bcos-ts/service/internal'
+import type {
+  InvoiceChoice,
+  InvoiceReason,
+  InvoiceStop,
+  Receivable,
+  Terms,
+} from '@bcos-ts/service/internal'
 import type { Draft } from '../../net/orders.ts'
+import { memberOf } from '../../net/server.ts'
 import { differenceOf, isPositive } from '../../state/amounts.ts'
 import type { Refusal } from '../../state/causes.ts'
 import { isOpenState } from './cause-text.ts'
@@ -27,7 +34,14 @@ const CHOICES: Partial<Record<Draft['kind'], readonly InvoiceChoice[]>> = {
   confirmReceivable: ['paysInFull'],
 }
 
-const memberOf = (name: string): string | undefined => name.split('/')[0]
+/** The refusals that have no facts of an invoice, with the button and the choice that overrule each. */
+const OVERRULED: Partial<
+  Record<InvoiceReason, (values: Refusal['values']) => [BusinessText, Terms]>
+> = {
+  possibleCopy: (values) => ['insist_confirm', { lostUpTo: Number(values?.['lostUpTo']) }],
+  priceAboveInvoice: () => ['insist_offer', { allowsOverpayment: true }],
+  partlyPaidSale: () => ['insist_sale', { paysInFull: true }],
+}
 
 export const isWhole = (invoice: Pick<Terms, 'amount'>, { amount = '0' }: Terms): boolean =>
   !isPositive(differenceOf(amount, invoice.amount ?? '0').replace('-', ''))
@@ -42,20 +56,18 @@ export function repaymentOf(
   return { kind: 'repayReceivable', path: 'repayments', body, terms }
 }
 
-/** A payment for an invoice. The service makes it only to the member that its confirmation has named. */
+/** A payment for an invoice, which only its creditor and its number identify. */
 export function paymentFor(invoice: Invoice, { amount, asset, account, reference }: Terms): Draft {
   const { creditor, invoiceNumber, receivable, state } = invoice
-  const owner = (state === 'confirmed' && invoice.owner) || creditor
+  const to = (state === 'confirmed' && invoice.owner) || creditor
   const payment = { amount, asset, account, reference, invoiceNumber }
-  // Only its creditor and its number identify an invoice.
-  const to = memberOf(owner) === memberOf(creditor) ? owner : creditor
   const endsInvoice = asset === invoice.asset && isWhole(invoice, payment)
   const owed = { owedAmount: invoice.amount, owedAsset: invoice.asset }
   return {
     kind: 'pay',
     path: 'payments',
-    body: { ...payment, to, owner },
-    terms: { ...payment, ...owed, to: owner, creditor, receivable, endsInvoice },
+    body: { ...payment, to: endsInvoice ? creditor : to },
+    terms: { ...payment, ...owed, to, creditor, receivable, endsInvoice },
   }
 }
 
@@ -68,28 +80,28 @@ function mainWayOf({ kind, terms }: Draft, stop: InvoiceStop): Omit<Way, 'isMain
     return { text: 'reject', draft: { kind: 'rejectReceivable', path: 'rejections', ...rejection } }
   }
   if (kind !== 'pay' || !isOpenState(state)) return undefined
-  if (reason === 'reference') return { text: 'payForInvoice', draft: paymentFor(stop, terms) }
-  if (reason === 'ownerChanged') return { text: 'payOwner', draft: paymentFor(stop, terms) }
+  const isPayable = state === 'unconfirmed' || isWhole(stop, terms)
+  if (reason === 'reference' && isPayable)
+    return { text: 'payForInvoice', draft: paymentFor(stop, terms) }
   return reason === 'overpaid' && isPositive(amount) && !isPositive(stop.mentionedAmount)
     ? { text: 'payOpenAmount', draft: paymentFor(stop, { ...terms, amount }) }
     : undefined
 }
 
 /** Each way is a new order, with a confirmation of its own. */
-export function waysOn(order: Draft, { message, invoice: stop }: Refusal): readonly Way[] {
-  const { kind, path, decision } = order
+export function waysOn(order: Draft, { reason, values, invoice: stop }: Refusal): readonly Way[] {
+  const { kind, path, body, decision } = order
   if (decision !== undefined) return []
-  // The service then pays only the receiver that the confirmation shows.
-  const isForInvoice = kind === 'pay' && order.terms.invoiceNumber !== undefined
-  const body = isForInvoice ? { ...order.body, owner: order.terms.to } : order.body
-  const terms = stop?.reason === 'ended' ? { ...order.terms, endsInvoice: false } : order.terms
+  // After its end, a payment for an invoice goes to the receiver that the request names.
+  const ended = { endsInvoice: false, to: memberOf(body, 'to') || order.terms.to }
+  const terms = stop?.reason === 'ended' ? { ...order.terms, ...ended } : order.terms
   const insisting = (text: BusinessText, choice: Terms): Way => ({
     text: kind === 'confirmReceivable' ? 'insist_confirm' : text,
     draft: { kind, path, body: { ...body, ...choice }, terms: { ...terms, ...choice } },
     isMain: false,
   })
-  const [, lostUpTo] = /^this may be a copy .*"--lost-up-to (\d+)"/.exec(message) ?? []
-  if (lostUpTo !== undefined) return [insisting('insist_confirm', { lostUpTo: Number(lostUpTo) })]
+  const [, overrule] = Object.entries(OVERRULED).find(([one]) => one === reason) ?? []
+  if (overrule !== undefined) return [insisting(...overrule(values))]
   if (stop === undefined) return []
   const main = mainWayOf(order, stop)
   const choice = CHOICES[kind]?.find((one) => one === stop.choice)

@@ -109,7 +109,36 @@ function Invoices(props: {
         />
       ))}
       <CursorPager label={b('invoices')} {...{ paging, next }} />
+      {view === 'openInvoices' && <Prepayments />}
     </>
+  )
+}
+
+function Prepayments() {
+  const { b, money, party } = useWords()
+  const paging = usePaging(LISTED)
+  const { value, error } = useService('prepayments', paging.query)
+  if (value === undefined) return <Waiting error={error} isQuiet />
+  const { items, next } = value
+  if (items.length === 0 && next === undefined && paging.cursors.length === 0) return null
+  const rows = items.map(({ id, terms }) => ({
+    key: id,
+    cells: [<UserText key="number" text={terms.invoiceNumber} />, party(terms.to), money(terms)],
+  }))
+  return (
+    <div>
+      <h3>{b('prepayments')}</h3>
+      <Table
+        label={b('prepayments')}
+        columns={[
+          { title: b('invoiceNumber') },
+          { title: b('receiver') },
+          { title: b('amount'), kind: 'number' },
+        ]}
+        rows={rows}
+      />
+      <CursorPager label={b('prepayments')} {...{ paging, next }} />
+    </div>
   )
 }
 
@@ -254,7 +283,6 @@ function InvoiceTable(props: {
         ]}
         rows={invoices.map((one) => ({ key: one.number, cells: cellsOf(one) }))}
       />
-      {side === 'owned' && <p class="note">{b('noteReceived')}</p>}
     </div>
   )
 }

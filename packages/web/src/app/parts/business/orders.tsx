@@ -159,7 +159,7 @@ function OrderDialog(props: DialogProps) {
         {refusal !== undefined &&
           waysOn(order, refusal).map(({ text, draft, isMain }) => (
             <DraftButton key={text} {...{ draft, isMain }}>
-              {b(text, { owner: words.party(draft.terms.to) })}
+              {b(text)}
             </DraftButton>
           ))}
         <CloseButton

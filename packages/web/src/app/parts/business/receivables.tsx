@@ -68,6 +68,12 @@ function Decision({ receivable, isReadable }: Props & { readonly isReadable: boo
           {b('confirmDebt')}
         </DraftButton>
       )}
+      {amount !== undefined && (
+        <FormButton
+          text={b('payInParts')}
+          form={(onDone) => <RepaymentForm {...{ receivable, onDone }} />}
+        />
+      )}
       <DraftButton draft={{ kind: 'rejectReceivable', path: 'rejections', body, terms }}>
         {b('reject')}
       </DraftButton>

@@ -25,13 +25,13 @@ const PARTS: ReadonlySet<Way | undefined> = new Set([
 const restOf = ({ openAmount = '0', mentionedAmount = '0' }: Receivable): string =>
   differenceOf(openAmount, mentionedAmount)
 
-/** The usual way comes first. Only a hidden asset has offers. */
+/** The usual way comes first. Only a hidden asset has offers, and only an unconfirmed invoice takes parts. */
 function waysOf(invoice: Receivable, isHidden: boolean): readonly Way[] {
-  const { paidAmount, waitingAmount, mentionedAmount } = invoice
+  const { paidAmount, waitingAmount, mentionedAmount, isConfirmed } = invoice
   if (![paidAmount, waitingAmount, mentionedAmount].some(isPositive))
-    return isHidden ? ['whole', 'instalment', 'rest'] : ['whole', 'instalment']
-  if (!isPositive(restOf(invoice))) return ['inFull']
-  return [isHidden ? 'restOffer' : 'open', 'instalment', 'inFull']
+    return [isConfirmed ? 'whole' : 'instalment', ...(isHidden ? (['rest'] as const) : [])]
+  const other = isConfirmed ? 'inFull' : 'instalment'
+  return isPositive(restOf(invoice)) ? [isHidden ? 'restOffer' : 'open', other] : [other]
 }
 
 function Sums({ invoice }: { readonly invoice: Receivable }) {
@@ -95,7 +95,7 @@ function Ways({
   return (
     <DraftForm {...{ draftOf, onDone }}>
       <Sums invoice={receivable} />
-      {ways[0] === 'inFull' && <p class="notice warning">{b('nothingOpen')}</p>}
+      {!isPositive(restOf(receivable)) && <p class="notice warning">{b('nothingOpen')}</p>}
       <fieldset class="boxes ways">
         <legend>{b('repayWay')}</legend>
         {ways.map((one) => (
