@@ -211,7 +211,7 @@ async function run(setup: Setup): Promise<void> {
   }
   await command('restore', ['--from', backups], /all blocks are valid/)
   await command('archive', ['--before', '3', '--to', join(parent, 'archive')], /blocks 1 to 2/)
-  await command('encrypt', encrypt('').slice(2), /are encrypted/)
+  await command('encrypt', [...encrypt('').slice(2), '--leave-plain-copies'], /are encrypted/)
   await command('verify', [], /blocks 0 to \d+ with \d+ transactions are valid/)
   cpSync(node.folder, copy, { recursive: true })
   await command('difference', ['--with', copy], /No block/)

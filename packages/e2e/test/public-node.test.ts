@@ -284,6 +284,7 @@ describe('a public node', () => {
       .poll(() => httpTransport({ url, ca, token }).request('getGroupList', []))
       .toEqual([1, 2])
     expect(await old.request('getGroupList', [])).toEqual([1, 2])
+    await expect.poll(() => read(keyFile)).toMatch(/^[0-9a-f]+$/)
   })
 
   it.skipIf(NGINX === undefined)(

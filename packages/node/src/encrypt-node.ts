@@ -2,8 +2,8 @@
  * Encrypts the data and the private keys of a stopped node. It can be repeated after an interruption.
  * @module
  */
-import { existsSync, realpathSync, statSync } from 'node:fs'
-import { join, resolve, sep } from 'node:path'
+import { existsSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import {
   assertStopped,
   assertStorage,
@@ -26,10 +26,11 @@ import { parseNodeConfig } from './config/node-config.ts'
 import { documentPlaceOf } from './groups/document-place.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
 import { type NodeFiles, readNodeFiles, readPem, readText } from './node-files.ts'
-import { assertOffered } from './parts/features.ts'
+import { assertNoPlainLog, assertOffered } from './parts/features.ts'
 import { groupPartsOf } from './parts/group-parts.ts'
 import { partsOfNode } from './parts/load-parts.ts'
-import { isEncryptedKey } from './unlock-files.ts'
+import { ownTlsKey } from './port-access.ts'
+import { isEncryptedKey, readableKey } from './unlock-files.ts'
 
 /** A stopped node, and the key manager for its data key. */
 export interface EncryptNodeInit {
@@ -38,6 +39,10 @@ export interface EncryptNodeInit {
   readonly keyManager: string
   readonly suite: CryptoSuite
   readonly random: RandomSource
+  /** Leaves the keys plain that a C++ node cannot decrypt, and decrypts them if they are encrypted. @default false */
+  readonly isForCppNode?: boolean | undefined
+  /** Called after all checks, before the first change. It refuses by throwing. */
+  readonly beforeChanges?: () => void | Promise<void>
   /** Called with the folder of a database and the number of entries that are encrypted. */
   readonly progress?: (folder: string, entries: number) => void
 }
@@ -65,6 +70,7 @@ export async function planNodeEncryption(
     const settings = registry.read(id)
     const ofGroup = groupPartsOf(settings, { parts })
     assertOffered('encrypt', ofGroup, settings)
+    assertNoPlainLog(settings)
     const { dataFolder, genesis } = settings
     return { dataFolder, consensusType: genesis.consensusType, storage: ofGroup.storage }
   })
@@ -73,9 +79,10 @@ export async function planNodeEncryption(
     if (parts?.storage === undefined) assertKnownFiles(databaseOf(group.dataFolder))
     await assertStopped(group.dataFolder)
   }
+  await init.beforeChanges?.()
   return async () => {
     const encryption = await enableEncryption(init)
-    encryptKeys(files, encryption)
+    encryptKeys(files, encryption, init.isForCppNode)
     for (const id of registry.ids())
       await openDocumentKey(documentPlaceOf(registry.read(id), { ...init, encryption }))
     for (const group of groups) {
@@ -142,23 +149,15 @@ export function writeSecurity(configFile: string, values: Readonly<Record<string
 }
 
 /** Encrypts every private key of the node, in the format of protocol/key-files §2. */
-function encryptKeys({ folder, config }: NodeFiles, { files }: DataEncryption): void {
-  const certificates = resolve(folder, config.certificates.path)
-  const { key, encryptionKey = 'gmennode.key' } = config.certificates
-  const names = [key, encryptionKey, 'origin_cert/node.key', 'channel_cert/node.key']
-  for (const file of [
-    ...names.map((name) => join(certificates, name)),
-    ...ownTlsKey(folder, config),
-  ]) {
-    if (!existsSync(file)) continue
-    const text = readPem(file)
-    if (!isEncryptedKey(text)) replaceFile(file, encryptKeyFile(files, text), statSync(file).mode)
+function encryptKeys(node: NodeFiles, { files }: DataEncryption, isForCppNode = false): void {
+  const { path, key, encryptionKey = 'gmennode.key' } = node.config.certificates
+  const place = (name: string): string => join(resolve(node.folder, path), name)
+  const plainInCpp = [encryptionKey, 'channel_cert/node.key'].map(place)
+  for (const file of [place(key), place('origin_cert/node.key'), ...plainInCpp, ownTlsKey(node)]) {
+    if (file === undefined || !existsSync(file)) continue
+    const [text, staysPlain] = [readPem(file), isForCppNode && plainInCpp.includes(file)]
+    if (isEncryptedKey(text) !== staysPlain) continue
+    const next = staysPlain ? readableKey(text, file, files) : encryptKeyFile(files, text)
+    replaceFile(file, next, statSync(file).mode)
   }
-}
-
-/** A key outside of the node's folder belongs to another program, which could no longer read it. */
-function ownTlsKey(folder: string, { rpc: { tls } }: NodeFiles['config']): readonly string[] {
-  if (tls === undefined || !existsSync(resolve(folder, tls.key))) return []
-  const file = realpathSync(resolve(folder, tls.key))
-  return file.startsWith(realpathSync(folder) + sep) ? [file] : []
 }

@@ -8,7 +8,7 @@ export { checkTlsPair, readIssuerKeys } from '@bcos-ts/rpc/internal'
 export { readNodeFolder } from './groups/node-folder.ts'
 export { settingsOfNewGroup } from './groups/file-registry.ts'
 export { writePeers } from './save-peers.ts'
-export { portAccess } from './port-access.ts'
+export { ownTlsKey, portAccess } from './port-access.ts'
 export { passFirstNodeId } from './parts/first-node-id.ts'
 export { documentPlaceOf } from './groups/document-place.ts'
 export {

@@ -1,5 +1,5 @@
-import { rmSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { existsSync, realpathSync, rmSync } from 'node:fs'
+import { resolve, sep } from 'node:path'
 import type { DataEncryption } from '@bcos-ts/chain-data/internal'
 import {
   type Logger,
@@ -8,10 +8,12 @@ import {
   systemRandom,
   toHex,
 } from '@bcos-ts/common/internal'
+import { editFile } from '@bcos-ts/common/internal/files'
+import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import type { HttpServerInit } from '@bcos-ts/rpc/http'
 import { type NodeFiles, readPem } from './node-files.ts'
 import { writeToken } from './token-files.ts'
-import { readableKey } from './unlock-files.ts'
+import { isEncryptedKey, readableKey } from './unlock-files.ts'
 
 type Folder = Pick<NodeFiles, 'folder' | 'config'>
 
@@ -38,6 +40,47 @@ export function portAccess(
         key: readableKey(readPem(place(tls.key)), place(tls.key), encryption?.files),
         cert: readPem(place(tls.certificate)),
       })),
+  }
+}
+
+/** The file with the HTTPS key. A key outside of the node's folder belongs to another program, which must be able to read it. */
+export function ownTlsKey({ folder, config: { rpc } }: Folder): string | undefined {
+  if (rpc.tls === undefined || !existsSync(resolve(folder, rpc.tls.key))) return undefined
+  const file = realpathSync(resolve(folder, rpc.tls.key))
+  return file.startsWith(realpathSync(folder) + sep) ? file : undefined
+}
+
+/** {@link portAccess} for the running node, which encrypts a renewed HTTPS key when it reads it. */
+export function ownPortAccess(
+  files: Folder,
+  encryption: DataEncryption | undefined,
+  logger: Logger,
+): ReturnType<typeof portAccess> {
+  const access = portAccess(files, encryption)
+  const { tls } = access
+  if (tls === undefined || encryption === undefined) return access
+  // The port reads its files every second. A key that cannot be replaced is tried, and logged, once.
+  let lastTried: string | undefined
+  const encrypt = (file: string | undefined): void => {
+    if (file === undefined) return
+    const text = readPem(file)
+    // A key without its last line is still being written.
+    if (text === lastTried || isEncryptedKey(text) || !/-----END .*KEY-----/.test(text)) return
+    lastTried = text
+    editFile(file, (now) => (readPem(file) === text ? encryptKeyFile(encryption.files, text) : now))
+    lastTried = undefined
+  }
+  return {
+    ...access,
+    tls: () => {
+      const pair = tls()
+      try {
+        encrypt(ownTlsKey(files))
+      } catch (error) {
+        logger.error('The HTTPS key cannot be encrypted', { reason: messageOf(error) })
+      }
+      return pair
+    },
   }
 }
 

@@ -47,7 +47,7 @@ import { openKeys } from './open-keys.ts'
 import { assertUsed } from './parts/group-parts.ts'
 import { checkAtStart, partsOfNode } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
-import { localToken, portAccess } from './port-access.ts'
+import { localToken, ownPortAccess } from './port-access.ts'
 import { type NodePorts, withPorts } from './ports.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
@@ -258,7 +258,7 @@ function createServers(
   const http: HttpServer = new HttpServer(
     {
       ...config.rpc.http,
-      ...portAccess(files, encryption),
+      ...ownPortAccess(files, encryption, logger),
       localToken: local.token,
       answers,
       management,

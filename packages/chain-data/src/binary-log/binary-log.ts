@@ -27,8 +27,6 @@ import { encodeRecord } from './log-record.ts'
 export interface BinaryLogInit {
   readonly dataFolder: string
   readonly rules?: VersionRules | undefined
-  /** Whether the node encrypts its other data. The log stays readable, and the start warns. @default false */
-  readonly isEncrypted?: boolean
   /** @default silent */
   readonly logger?: Logger | undefined
   /** Called when a block could not be logged. It is not committed then. */
@@ -98,15 +96,6 @@ class BinaryLog {
 
   /** Removes a partial record, at which Data-Stash would stop. */
   start(): void {
-    if (this.#init.isEncrypted === true) {
-      this.#logger.warn(
-        'The binary log is not encrypted, as in 2.x: it has all data of the group',
-        {
-          folder: this.#path,
-          remedy: 'protect this folder, or set storage.binary_log=false',
-        },
-      )
-    }
     const folder = new LogFolder(this.#path)
     const end = folder.end()
     for (const file of folder.files.filter((one) => one >= (end.file ?? 0))) {

@@ -74,8 +74,9 @@ export function addDoctor({ program, terminal, clock, timers, action }: CommandC
           terminal.print(`${buildInfo().gitBranch} on Node.js ${process.versions.node}`)
           const note = maintenanceNote(process.versions.node, clock.nowMs())
           if (production === true && note !== undefined) terminal.print(note)
-          const isReady = await reportMember(terminal, organisation, findings, clock)
-          return production === true && !isReady ? EXIT_FAILURE : exitCodeFor(findings)
+          const keys = checkKeyFiles(organisation)
+          const isReady = await reportMember(terminal, organisation, { findings, keys }, clock)
+          return production === true && !isReady ? EXIT_FAILURE : exitCodeFor([...findings, keys])
         },
       ),
     )
@@ -117,7 +118,7 @@ function exitCodeFor(findings: readonly Finding[]): number {
 async function reportMember(
   terminal: Terminal,
   folder: string,
-  findings: readonly Finding[],
+  { findings, keys }: { readonly findings: readonly Finding[]; readonly keys: Finding },
   clock: Clock,
 ): Promise<boolean> {
   printFindings(terminal, findings)
@@ -128,11 +129,7 @@ async function reportMember(
     terminal.say(`The metrics of these checks are not renewed: ${messageOf(error)}`)
   }
   const cause = findings.filter(({ state }) => state === 'wrong').slice(0, 1)
-  return reportReadiness(terminal, [
-    ...cause,
-    ...Object.values(conditions).flat(),
-    checkKeyFiles(folder),
-  ])
+  return reportReadiness(terminal, [...cause, ...Object.values(conditions).flat(), keys])
 }
 
 function printFindings(terminal: Terminal, findings: readonly Finding[], first?: Finding): void {

@@ -20,6 +20,8 @@ export interface StorageConfig {
   readonly keptBlocks?: number
   /** Whether the group writes the binary log of 2.x. @default false */
   readonly hasBinaryLog?: boolean
+  /** Whether an encrypted node may write that log, which is never encrypted. @default false */
+  readonly allowsPlainLog?: boolean
   /** Blocks before the latest whose state is kept; `Infinity` for all. @default 1024 */
   readonly historyBlocks?: number | undefined
   /** Of the database inside the node. @default that of the present database, else `leveldb` */
@@ -42,8 +44,11 @@ export function readStorage(ini: IniFile): StorageConfig {
     ini.text('storage.archive', '') === ''
       ? undefined
       : configuredPath(ini, ini.entry('storage.archive'))
-  const log = ini.boolean('storage.binary_log', false) && { hasBinaryLog: true }
-  const shared = { cacheBytes, archive, ...log, ...readRetention(ini, archive) }
+  const log = ini.boolean('storage.binary_log', false) && {
+    hasBinaryLog: true,
+  }
+  const plainLog = ini.boolean('storage.plain_binary_log', false) && { allowsPlainLog: true }
+  const shared = { cacheBytes, archive, ...log, ...plainLog, ...readRetention(ini, archive) }
   const engine = ini.entry('storage.engine')
   if (type === 'rocksdb' || type === 'leveldb' || type === 'scalable') {
     if (!engine?.value) return shared

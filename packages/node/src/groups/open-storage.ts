@@ -82,7 +82,7 @@ export function openStorage(
     readKnownBlock: () =>
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),
   }
-  const log = { ...place, dataFolder, rules: settings.genesis.rules, isEncrypted: !!encryption }
+  const log = { ...place, dataFolder, rules: settings.genesis.rules }
   const { hasBinaryLog, historyBlocks: blocks } = config.storage
   const history = { path: historyOf(dataFolder), blocks, cipher, logger }
   const logged = (storage: TableStorage): StorageWithHistory =>

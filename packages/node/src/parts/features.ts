@@ -117,6 +117,17 @@ export function assertOffered(
   throw new FeatureNotOfferedError(settingsFile, { feature, reason, remedy })
 }
 
+/** The binary log has whole blocks, and Data-Stash reads it only unencrypted. Throws `NODE_FEATURE_NOT_OFFERED`. */
+export function assertNoPlainLog({ config: { storage }, settingsFile }: GroupSettings): void {
+  if (storage.hasBinaryLog !== true || storage.allowsPlainLog === true) return
+  throw new FeatureNotOfferedError(settingsFile, {
+    feature: 'encryption',
+    reason: 'storage.binary_log writes every block unencrypted into BinaryLogs',
+    remedy:
+      'set storage.binary_log=false and remove that folder, or accept it with storage.plain_binary_log=true',
+  })
+}
+
 /**
  * Call it before a group opens. A feature that its file switches on and its parts lack is an error. One that is only on
  * by default is named in the log.
@@ -127,7 +138,10 @@ export function checkFeatures(
   { isEncrypted, logger }: { readonly isEncrypted: boolean; readonly logger: Logger },
 ): void {
   const { execution, sync, storage, requested = [] } = settings.config
-  if (isEncrypted) assertOffered('encryption', parts, settings)
+  if (isEncrypted) {
+    assertOffered('encryption', parts, settings)
+    assertNoPlainLog(settings)
+  }
   const keys: readonly (readonly [key: string, feature: Feature, isOn: boolean])[] = [
     ['tx_execute.lanes', 'lanes', execution.lanes > 1],
     ['tx_execute.inline_calls', 'call threads', execution.hasInlineCalls === false],

@@ -59,7 +59,7 @@ type Stream = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>
 
 /**
  * Encrypts a member's node, keys, journal, uploads and logs of actions. A running agent and managed web console are
- * stopped for the duration. Throws the errors of `encryptNode`, `CLI_…` and `SERVICE_…`.
+ * stopped for the duration. Throws the errors of `encryptNode`, `CLI_…`, `RECOVERY_…` and `SERVICE_…`.
  */
 export async function encryptMember(init: EncryptMemberInit): Promise<void> {
   const { folder, suite } = init
@@ -67,6 +67,8 @@ export async function encryptMember(init: EncryptMemberInit): Promise<void> {
   const encryptNode = await planNodeEncryption({ ...init, configFile })
   // Fail here if the folder is already encrypted with a data key that cannot be loaded. It must not get a second one.
   await unlockMember(folder)
+  // The backups must take the data key, so find out now whether they can be written.
+  await keyBackupOf(folder).backUp()
   const running = [
     ...(existsSync(memberPath(folder, 'consoleLink')) ? [memberPath(folder, 'keptConsole')] : []),
     ...(hasAgentProcess(folder) ? [memberPath(folder, 'agent')] : []),
@@ -75,7 +77,8 @@ export async function encryptMember(init: EncryptMemberInit): Promise<void> {
     for (const place of running) await runScript(join(place, 'stop.sh'))
     const cipher = await unlockWith(suite.name, await encryptNode())
     writeSecurity(configFile, { member_key_id: cipher.id })
-    await backUpDataKey(init)
+    // A recovery learns from this backup that the member is encrypted, and gets the data key from it.
+    await keyBackupOf(folder).backUp()
     await encryptFiles(init, cipher)
   } finally {
     for (const place of running.toReversed())
@@ -83,19 +86,6 @@ export async function encryptMember(init: EncryptMemberInit): Promise<void> {
         init.onWarning(messageOf(error)),
       )
   }
-}
-
-/**
- * Backs up the new data key. A failure is only a warning, because earlier backups contain the keys that it encrypts.
- */
-async function backUpDataKey({ folder, onWarning }: EncryptMemberInit): Promise<void> {
-  if (!existsSync(memberPath(folder, 'backupSettings'))) return
-  await keyBackupOf(folder)
-    .backUp()
-    .catch((error: unknown) => {
-      const reason = messageOf(error instanceof Error ? (error.cause ?? error) : error)
-      onWarning(`The backups lack the data key until the agent reaches them: ${reason}`)
-    })
 }
 
 async function encryptFiles(init: EncryptMemberInit, cipher: MemberCipher): Promise<void> {
