@@ -4,6 +4,7 @@
  * @module
  */
 export * from './organisation.ts'
+export { isLoopback } from './add-node/neighbours.ts'
 export { closePorts, isEveryAddress } from './alliance/close-ports.ts'
 export { knownGroups, resolveGroup } from './alliance/known-groups.ts'
 export { organisationAtUrl } from './alliance/own-accounts.ts'

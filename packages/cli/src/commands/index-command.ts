@@ -4,6 +4,7 @@ import { IndexDraft } from '@bcos-ts/indexer/internal'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node/internal'
 import type { ReportDatabase } from '@bcos-ts/protocol/internal/ports'
+import { isLoopback } from '@bcos-ts/provision/internal/organisation'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   type AccessFiles,
@@ -26,6 +27,17 @@ interface ServeOptions extends AccessFiles {
   readonly host: string
   readonly port: string
   readonly tables?: readonly string[]
+  readonly withoutLogin?: boolean
+}
+
+/** The server has no login, so it must not show more than the node shows to everybody on this machine. */
+function assertLoginNotNeeded({ url, host, tokenFile, withoutLogin }: ServeOptions): void {
+  const hasLogin = tokenFile !== undefined || /^\w+:\/\/[^/]*@|[?&]token=/.test(url)
+  if (withoutLogin === true || (isLoopback(host) && !hasLogin)) return
+  throw new UsageError(
+    'index serve',
+    `it has no login, so every client that reaches ${host} could read the chain${hasLogin ? ' with your credentials' : ''}; to accept that, add --without-login`,
+  )
 }
 
 export function addIndex(context: CommandContext): void {
@@ -46,7 +58,10 @@ export function addIndex(context: CommandContext): void {
       'a group.N.ini: writes tables for reports into its database; can be repeated',
       append,
     )
-    .action(async (folder: string, { url, host, port, tables = [], ...files }: ServeOptions) => {
+    .option('--without-login', 'let every client that reaches the port read the chain')
+    .action(async (folder: string, options: ServeOptions) => {
+      const { url, host, port, tables = [], ...files } = options
+      assertLoginNotNeeded(options)
       const reports = new Map(await Promise.all(tables.map((file) => reportsOfFile(file))))
       const address = { host, port: portOf('--port', port) }
       const node = new FollowedNode({

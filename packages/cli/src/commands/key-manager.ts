@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/internal/key-manager'
 import { fromUtf8, systemRandom, textOfFile, toHex } from '@bcos-ts/common/internal'
+import { isLoopback } from '@bcos-ts/provision/internal/organisation'
 import { readBytes, type Terminal, UsageError, writeNew } from '@bcos-ts/shell/internal'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
@@ -33,10 +34,14 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
     )
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option('-p, --port <number>', 'port to listen on; 0: any free port', '20000')
-    .option('--allow <addresses>', 'only these clients, separated by commas (default: all)')
+    .option(
+      '--allow <addresses>',
+      'the clients, separated by commas, or "all"; needed unless it listens on loopback',
+    )
     .option('--audit <file>', 'log of all requests', 'key-manager.log')
     .option('-g, --guomi', 'for chains with national cryptography')
     .action(async (options: KeyManagerOptions) => {
+      const allowed = allowedClients(options)
       if (options.new === true)
         await writeNew(
           options.superKey,
@@ -53,7 +58,7 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
         host,
         port: portOf('--port', options.port),
         keys,
-        allowed: options.allow?.split(',').map((one) => one.trim()),
+        allowed,
         clock,
         audit: (line) => appendFileSync(audit, line, { mode: OWNER_ONLY }),
       })
@@ -61,6 +66,16 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
       await stopSignal()
       await manager.stop()
     })
+}
+
+/** `undefined` admits every client. Whoever is admitted can decrypt the data key of a stolen disk. */
+function allowedClients({ host, allow }: KeyManagerOptions): readonly string[] | undefined {
+  if (allow === undefined && !isLoopback(host))
+    throw new UsageError(
+      '--allow',
+      `every host that reaches ${host} could decrypt data keys; list the addresses of the nodes, or write "--allow all"`,
+    )
+  return allow === 'all' ? undefined : allow?.split(',').map((one) => one.trim())
 }
 
 /** Always as UTF-8: with another reading of the same file, existing data keys would not open. */
@@ -77,14 +92,7 @@ async function readSuperKey(file: string, terminal: Terminal): Promise<string> {
 
 function printStart(
   terminal: Terminal,
-  {
-    host,
-    port,
-    superKey,
-    new: isNew,
-    allow,
-    audit,
-  }: Omit<KeyManagerOptions, 'port'> & { port: number },
+  { host, port, superKey, new: isNew, audit }: Omit<KeyManagerOptions, 'port'> & { port: number },
 ): void {
   if (isNew === true) {
     terminal.print(`Created ${superKey}. Keep a copy: without it, encrypted data are lost.`)
@@ -92,10 +100,4 @@ function printStart(
   terminal.print(
     `Key manager: ${host}:${port}, requests are logged in ${audit}. Press Ctrl-C to end it.`,
   )
-  const isLocal = host === '127.0.0.1' || host === '::1' || host === 'localhost'
-  if (!isLocal && allow === undefined) {
-    terminal.say(
-      'Every host that reaches this port can decrypt data keys: use --allow or a firewall.',
-    )
-  }
 }
