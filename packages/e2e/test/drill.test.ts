@@ -231,7 +231,8 @@ describe.skipIf(note !== '')(`an alliance under steady payments${note}`, () => {
   })
 
   it('warns a member that leaves about its assets, and lets it read its past', async () => {
-    expect(await d.run('alliance', 'leave')).toMatchObject({
+    expect((await d.run('alliance', 'leave')).err).toContain('move them first, or add --yes')
+    expect(await d.run('alliance', 'leave', '--yes')).toMatchObject({
       exitCode: 0,
       err: expect.stringContaining('777777'),
     })

@@ -254,7 +254,9 @@ describe.skipIf(!hasEarlierRelease).each(['standard', 'guomi'] as const)(
       await site.bank.script('stop_all.sh')
       await site.stopManager()
       rmSync(site.folder, { recursive: true })
-      const said = await site.type('recover ../bank.recovery --passphrase-file ../words')
+      const said = await site.type(
+        'recover ../bank.recovery --passphrase-file ../words --key-manager same-disk',
+      )
       expect(said).toMatch(/restored: \d+ finished operations/)
       await site.ask('v1/groups/business/payments', order)
       expect((await site.type('statement cny')).split('api-order')).toHaveLength(2)

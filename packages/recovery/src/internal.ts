@@ -10,7 +10,7 @@ export {
   takeOverLogins,
   withAccessPolicyFor,
 } from './access-policy.ts'
-export { readBackup } from './open-backup.ts'
+export { hasDataKey, readBackup } from './open-backup.ts'
 export { type ReaderKeys, unlockRecoveryFile } from './recovery-file.ts'
 export {
   findRecoveryFiles,

@@ -136,6 +136,26 @@ export async function readBackup(
 }
 
 /**
+ * Whether the newest backup of a recovery file is that of an encrypted member. It reads only the index, at the place in
+ * the file or else at `otherPlace`. Backups that cannot be reached count as not encrypted.
+ */
+export async function hasDataKey(
+  keys: ReaderKeys,
+  otherPlace: string | undefined,
+  clock: Clock,
+): Promise<boolean> {
+  for (const place of new Set([undefined, otherPlace])) {
+    try {
+      const { repository } = await locate(keys, place, clock)
+      return (await repository.latest())?.dataKey !== undefined
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+    }
+  }
+  return false
+}
+
+/**
  * Collects the signs that newer backups exist than `latest`, so that its access policy may be outdated. The last
  * parameter lists the numbers of all backups in the repository, newest first.
  */

@@ -127,13 +127,16 @@ const isOwnersKey = ({ path, login }: FileEntry): boolean =>
 /**
  * Restores the files in `lost`. A damaged file is kept beside the restored one as `NAME.former`. Restored backup
  * settings are pointed at the place where the backup was found. The empty file `marker` is written first, so that the
- * caller can detect an interrupted run.
+ * caller can detect an interrupted run. `config` is written in place of the backup's `config.ini`.
  */
 export async function restoreFiles(
   folder: string,
   backup: OpenBackup,
   lost: readonly LostFile[],
-  marker?: string,
+  {
+    marker,
+    config,
+  }: { readonly marker?: string | undefined; readonly config?: string | undefined } = {},
 ): Promise<void> {
   if (marker !== undefined) {
     makeFolder(dirname(marker))
@@ -147,7 +150,8 @@ export async function restoreFiles(
   // reads itself and so needs unencrypted.
   const rankOf = (one: LostFile): number => (one.entry.path.endsWith('.ini') ? -1 : isLast(one))
   for (const { entry, file } of lost.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    const plain = await backup.repository.readParts(entry.parts)
+    const given = entry.path === MEMBER_FOLDER.config.path ? config : undefined
+    const plain = given ?? (await backup.repository.readParts(entry.parts))
     const isOfNode = configuredFiles(folder).some(({ path }) => path === entry.path)
     const bytes = isOfNode ? plain : await unlockAndSeal(file, plain)
     makeFolder(dirname(file))
@@ -229,10 +233,16 @@ export async function nodeKeysIn({
   return Promise.all(entries.map(async ({ parts }) => fromUtf8(await repository.readParts(parts))))
 }
 
-/** The data key, if the node was encrypted. Throws `RECOVERY_DAMAGED`. */
+/**
+ * The data key, if the node was encrypted, even if that happened after the chosen backup. Throws `RECOVERY_DAMAGED` if the
+ * chosen backup has a damaged one.
+ */
 export async function dataKeyIn({
   index,
+  latest,
   repository,
 }: OpenBackup): Promise<Uint8Array | undefined> {
-  return index.dataKey && repository.readParts(index.dataKey.parts)
+  if (index.dataKey !== undefined) return repository.readParts(index.dataKey.parts)
+  const [part] = latest.dataKey?.parts ?? []
+  return part && (await repository.isIntact(part)) ? repository.readPart(part) : undefined
 }

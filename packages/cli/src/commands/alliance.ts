@@ -38,9 +38,21 @@ import {
 } from './alliance/backups.ts'
 import { addConsent, consentToNewKey } from './alliance/consent.ts'
 import { addDecisions } from './alliance/decisions.ts'
-import { afterNewRootKey } from './alliance/emergencies.ts'
+import {
+  afterNewRootKey,
+  assertStaysEncrypted,
+  type EncryptionFlags,
+  TOKEN_OPTION,
+} from './alliance/emergencies.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
-import { type FormerFlags, openNamedFile, withFormerFlags } from './alliance/former-file.ts'
+import {
+  type FormerFlags,
+  type OpenedFile,
+  openFoundFile,
+  openNamedFile,
+  type TriedFiles,
+  withFormerFlags,
+} from './alliance/former-file.ts'
 import { addHistory } from './alliance/history.ts'
 import {
   type FoundingFlags,
@@ -51,7 +63,13 @@ import {
   printInvitation,
   withFoundingFlags,
 } from './alliance/invitations.ts'
-import { addNextKey, NODE_KEY_OPTION, ORGANISATION_KEY_OPTION } from './alliance/key-options.ts'
+import {
+  addNextKey,
+  KEY_MANAGER_OPTION,
+  NODE_KEY_OPTION,
+  ORGANISATION_KEY_OPTION,
+  PLAIN_KEYS_OPTION,
+} from './alliance/key-options.ts'
 import {
   addMemberCommands,
   type AllianceParts as Parts,
@@ -78,6 +96,8 @@ interface NetworkFlags extends FolderFlag, BackupFlags, TrusteeFlags {
   readonly organisationKey?: string
   readonly nodeKey?: string
 }
+
+type JoinFlags = NetworkFlags & FormerFlags & EncryptionFlags
 
 interface CreateFlags extends NetworkFlags, EthereumFlags, FoundingFlags {
   readonly title: string
@@ -299,23 +319,40 @@ function addWithdraw({ alliance, terminal }: Parts): void {
 
 async function createCandidate(
   invitation: string,
-  flags: NetworkFlags,
-  { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
+  flags: JoinFlags,
+  {
+    terminal,
+    clock,
+    named,
+    tried,
+  }: Pick<Parts, 'terminal' | 'clock'> & {
+    readonly named: OpenedFile | undefined
+    readonly tried: TriedFiles
+  },
 ): Promise<void> {
   const { name, suite, untilMs } = decodeInvitation(invitation)
   if (untilMs < clock.nowMs()) throw new InvitationError('it has expired')
+  if (flags.keyManager !== undefined && flags.backupTo === undefined)
+    throw new UsageError(
+      '--key-manager',
+      'without backups, all keys would be lost with the super key; add --backup-to',
+    )
   const request = {
     ...(await machineOf(flags)),
     name,
     isGuomi: suite.name === 'guomi',
+    keyManager: flags.keyManager,
     hasClosedPorts: flags.backupTo !== undefined,
     origin: { kind: 'candidate', invitation },
   } as const
-  await create(
-    request,
-    { terminal, clock },
-    { chooseTrustee: (offer) => candidateTrustee(offer, flags, terminal) },
-  )
+  // Only the offer of the inviting member shows that the invitation is for a new root key.
+  const chooseTrustee = async (offer: TrusteeOffer): Promise<TrusteeChoice | undefined> => {
+    terminal.clearStatus()
+    const former = named ?? (offer.kept && (await openFoundFile(flags, { name, tried }, terminal)))
+    await assertStaysEncrypted(flags, former, clock)
+    return candidateTrustee(offer, flags, terminal)
+  }
+  await create(request, { terminal, clock }, { chooseTrustee })
 }
 
 function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['action']): void {
@@ -326,21 +363,25 @@ function addJoin({ alliance, terminal, clock }: Parts, action: CommandContext['a
     .option(...DISPLAY_OPTION)
     .option(...ORGANISATION_KEY_OPTION)
     .option(...NODE_KEY_OPTION)
+    .option(...KEY_MANAGER_OPTION)
+    .option(...PLAIN_KEYS_OPTION)
+    .option(...TOKEN_OPTION)
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
     .action(
-      action(async (first: string, rest: readonly string[], flags: NetworkFlags & FormerFlags) => {
+      action(async (first: string, rest: readonly string[], flags: JoinFlags) => {
         const text = [first, ...rest].join('')
         const { folder } = flags
         const invitation = decodeInvitation(text)
         const { followRequest, hasAskedWith } = await import('@bcos-ts/provision/internal')
         const named = await openNamedFile(flags, invitation.name, terminal)
+        const tried: TriedFiles = new Map()
         if (hasAskedWith(folder, text)) {
           assertSameTrustee(readSettings(folder).trustee, flags)
           await continueBackups(flags, { terminal, clock })
-        } else await createCandidate(text, flags, { terminal, clock })
-        const former = await consentToNewKey(flags, named, terminal)
+        } else await createCandidate(text, flags, { terminal, clock, named, tried })
+        const former = await consentToNewKey(flags, { named, tried }, terminal)
         if (named !== undefined)
           terminal.say(
             'The assets move only while this command runs. If you stop it, repeat it later.',

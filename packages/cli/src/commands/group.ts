@@ -1,14 +1,14 @@
 import { type AllianceControl, type AllianceView, type Role } from '@bcos-ts/alliance/internal'
 import { requestFieldsOf } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/internal/organisation'
-import { askYesNo, isTty, UsageError } from '@bcos-ts/shell/internal'
+import { askYesNo, UsageError } from '@bcos-ts/shell/internal'
 import { APPROVE_HELP } from './alliance/approve-help.ts'
 import { addAssign } from './alliance/assign.ts'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { printGroup } from './alliance/print-group.ts'
 import { printGroups } from './alliance/print-view.ts'
-import { warnOfAssets, warnOfMissingTerms } from './alliance/warnings.ts'
+import { assertCanAsk, warnOfAssets, warnOfMissingTerms } from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
 import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 
@@ -215,7 +215,7 @@ function addRoles({ group, terminal }: Parts): void {
     .command('leave')
     .description('leave groups')
     .argument('<groups...>', 'names of the groups')
-    .option('-y, --yes', 'do not ask for confirmation on a terminal')
+    .option('-y, --yes', 'leave even if assets stay behind')
     .option(...FOLDER_OPTION)
     .action(async (groups: readonly string[], flags: FolderFlag & { readonly yes?: boolean }) => {
       const control = connectAgent(flags.folder)
@@ -223,13 +223,10 @@ function addRoles({ group, terminal }: Parts): void {
       const hasAssets = await warnOfAssets(terminal, control, {
         isConcerned: (one) => groups.some((name) => name.toLowerCase() === one.group.toLowerCase()),
       })
-      if (
-        hasAssets &&
-        flags.yes !== true &&
-        isTty(terminal.input) &&
-        !(await askYesNo(terminal, 'Leave anyway?'))
-      )
-        return terminal.print('You stay.')
+      if (hasAssets && flags.yes !== true) {
+        assertCanAsk(terminal)
+        if (!(await askYesNo(terminal, 'Leave anyway?'))) return terminal.print('You stay.')
+      }
       return change({ member: self, groups, role: 'none' }, flags)
     })
 }

@@ -5,7 +5,8 @@ import { EXIT_OK, isTty, type Terminal, wholeNumber } from '@bcos-ts/shell/inter
 import { Option } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import { askPassphrase } from './alliance/backups.ts'
-import { takeOverFrom } from './alliance/emergencies.ts'
+import { takeOverFrom, TOKEN_OPTION } from './alliance/emergencies.ts'
+import { PLAIN_KEYS_OPTION } from './alliance/key-options.ts'
 import type { CommandContext } from './context.ts'
 import { ENCODING } from './options.ts'
 import { requireOrganisation } from './organisation-folder.ts'
@@ -66,7 +67,12 @@ export function addRecover({ program, terminal, clock, action }: CommandContext)
       '--node-key <address>',
       'PKCS#11 address of the new node key, if the lost one was in an HSM',
     )
-    .option('--key-manager <host:port>', 'with disk encryption: a new key manager')
+    .option(
+      '--key-manager <host:port>',
+      'with disk encryption: a new key manager, or "same-disk" for one whose super key lies beside the folder',
+    )
+    .option(...PLAIN_KEYS_OPTION)
+    .option(...TOKEN_OPTION)
     .action(
       action((file: string, flags: RecoverFlags) => recover(file, flags, { terminal, clock })),
     )
@@ -102,7 +108,11 @@ async function recover(
   if (flags.takeOver === true) {
     const folder = requireOrganisation(flags.folder ?? FOLDER_DEFAULT)
     const { openBackup } = await import('@bcos-ts/recovery')
-    return takeOverFrom(terminal, folder, await openBackup({ ...request, onProgress }, clock))
+    return takeOverFrom(
+      terminal,
+      { ...flags, folder },
+      await openBackup({ ...request, onProgress }, clock),
+    )
   }
   const { recoverMember } = await import('@bcos-ts/provision/internal')
   await recoverMember(request, {

@@ -132,7 +132,8 @@ function testMembers(flags: string): void {
     expect(await recover('bank-b', undefined, 1)).toContain('RECOVERY_DAMAGED')
     expect(readdirSync(members.path('bank-b'))).toEqual([])
     for (const [at, file] of keys.entries()) writeFileSync(file, intact[at]!)
-    expect(await recover('bank-b')).toMatch(
+    const manager = keyManager === undefined ? '' : ' --key-manager same-disk'
+    expect(await recover('bank-b', `../bank-b.words${manager}`)).toMatch(
       /Lost: the whole machine[^]*The node has a new key and its roles/,
     )
     const { sum, pauseMs } = await payments.stop()

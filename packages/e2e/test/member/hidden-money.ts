@@ -55,7 +55,9 @@ export async function recoverHiddenMoney(world: World, said: string): Promise<vo
   const [, command] = /"bcos-ts (account answer [^"]+)"/.exec(said) ?? []
   if (command !== undefined) {
     await authority.must(command, 5)
-    await home.must(`account replace --all --answer ${join(authority.disk, 'home.answer')}`)
+    await home.must(
+      `account replace --all --call-unknown-tokens --answer ${join(authority.disk, 'home.answer')}`,
+    )
   }
   for (const order of model.orders) {
     if (order.payment === undefined || order.payment.asset.token !== undefined) continue

@@ -8,7 +8,13 @@ import { decodeMandate } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, followAgent, readSettings } from '@bcos-ts/provision/internal/organisation'
 import { type Terminal, UsageError, visible } from '@bcos-ts/shell/internal'
 import { ENCODING } from '../options.ts'
-import { type FormerFlags, type OpenedFile, openFoundFile, openNamedFile } from './former-file.ts'
+import {
+  type FormerFlags,
+  type OpenedFile,
+  type TriedFiles,
+  openFoundFile,
+  openNamedFile,
+} from './former-file.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { requestReporter } from './print-view.ts'
 
@@ -18,7 +24,7 @@ import { requestReporter } from './print-view.ts'
  */
 export async function consentToNewKey(
   flags: FormerFlags,
-  named: OpenedFile | undefined,
+  { named, tried }: { readonly named: OpenedFile | undefined; readonly tried: TriedFiles },
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
   const report = requestReporter(terminal)
@@ -36,7 +42,9 @@ export async function consentToNewKey(
       )
     return undefined
   }
-  const former = named ?? (await openFoundFile(flags, consent.formerRecoveryKey, terminal))
+  const former =
+    named ??
+    (await openFoundFile(flags, { recoveryKey: consent.formerRecoveryKey, tried }, terminal))
   if (former !== undefined && named === undefined)
     terminal.print(`Found the former recovery file ${visible(former.path)}.`)
   await passChoiceOn(flags.folder, consent, former)
@@ -215,7 +223,7 @@ export async function prepareNewRecoveryKey(
   if (view.phase !== 'member' || (recoveryKey ?? trustee) === undefined) return async () => {}
   const file =
     named ??
-    (recoveryKey === undefined ? undefined : await openFoundFile(flags, recoveryKey, terminal))
+    (recoveryKey === undefined ? undefined : await openFoundFile(flags, { recoveryKey }, terminal))
   return () =>
     changeMandate({ ...flags, file }, terminal).catch((error: unknown) => {
       if (!isBcosError(error)) throw error
@@ -254,7 +262,8 @@ async function openFileInForce(
   const { recoveryKey } = view.consent
   const named = await openNamedFile(given, view.self, terminal)
   return (
-    named ?? (recoveryKey === undefined ? undefined : openFoundFile(given, recoveryKey, terminal))
+    named ??
+    (recoveryKey === undefined ? undefined : openFoundFile(given, { recoveryKey }, terminal))
   )
 }
 

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
-import { bareHex, isBcosError } from '@bcos-ts/common/internal'
+import { bareHex, type Clock, isBcosError } from '@bcos-ts/common/internal'
 import {
   connectAgent,
   FOLDER_DEFAULT,
@@ -56,7 +56,19 @@ async function retireAccount(
     )
 }
 
-async function emergencyPartsOf(terminal: Terminal, folder: string): Promise<EmergencyParts> {
+export interface TokenFlag {
+  readonly callUnknownTokens?: boolean | undefined
+}
+
+export const TOKEN_OPTION = [
+  '--call-unknown-tokens',
+  'without asking, also move tokens that "asset create" has not made; their code runs as your account',
+] as const
+
+async function emergencyPartsOf(
+  terminal: Terminal,
+  { folder, callUnknownTokens }: FolderFlag & TokenFlag,
+): Promise<EmergencyParts> {
   return {
     init: memberServiceOf(folder),
     replace: (old, by) => retireAccount(terminal, folder, [old, by]),
@@ -67,7 +79,10 @@ async function emergencyPartsOf(terminal: Terminal, folder: string): Promise<Eme
     confirm: async (warning) => {
       terminal.clearStatus()
       terminal.say(warning)
-      return !isTty(terminal.input) || askYesNo(terminal, 'Move these assets?')
+      if (callUnknownTokens === true) return true
+      if (isTty(terminal.input)) return askYesNo(terminal, 'Move these assets?')
+      terminal.say(`If you trust them, repeat this with ${TOKEN_OPTION[0]}.`)
+      return false
     },
     onProgress: (text) => terminal.status(text),
     onReport: (line) => {
@@ -93,16 +108,48 @@ function reportLeft(terminal: Terminal, left: readonly string[]): number {
   return EXIT_OK
 }
 
+export interface EncryptionFlags {
+  readonly keyManager?: string | undefined
+  readonly plainKeys?: boolean | undefined
+}
+
+const wasEncrypted = ({ index, latest }: OpenBackup): boolean =>
+  (index.dataKey ?? latest.dataKey) !== undefined
+
+/**
+ * Refuses a plain folder for the new root key of an encrypted member. The former key manager is not used unasked, because
+ * the thief may reach it, or have written its address. Throws `CLI_USAGE`.
+ */
+export async function assertStaysEncrypted(
+  { keyManager, plainKeys, backupTo }: EncryptionFlags & BackupFlags,
+  former: OpenedFile | undefined,
+  clock: Clock,
+): Promise<void> {
+  if (former === undefined || keyManager !== undefined || plainKeys === true) return
+  const { hasDataKey } = await import('@bcos-ts/recovery/internal')
+  if (await hasDataKey(former.keys, backupTo, clock))
+    throw new UsageError(
+      former.path,
+      'the former folder was encrypted. Name a key manager that the thief cannot reach with --key-manager HOST:PORT, or add --plain-keys',
+    )
+}
+
 /** Resolves with the exit code. */
 export async function takeOverFrom(
   terminal: Terminal,
-  folder: string,
+  flags: FolderFlag & EncryptionFlags & TokenFlag,
   backup: OpenBackup,
 ): Promise<number> {
+  const { folder, plainKeys } = flags
+  if (wasEncrypted(backup) && memberKeyId(folder) === undefined && plainKeys !== true)
+    throw new UsageError(
+      folder,
+      `the former folder was encrypted, and this one is not. Stop the member, run "bcos-ts encrypt ${folder} --key-manager HOST:PORT" and start it, or add --plain-keys`,
+    )
   const { groupsOnServers, readPreviousFolder, replacesLogins, takeOverLogins } =
     await import('@bcos-ts/recovery/internal')
   const { takeOver } = await import('@bcos-ts/service/internal')
-  const parts = await emergencyPartsOf(terminal, folder)
+  const parts = await emergencyPartsOf(terminal, flags)
   const { number, timeMs } = backup.index
   parts.onReport(
     `Taking over from backup ${number} of the former root key, made ${new Date(timeMs).toISOString()}.`,
@@ -132,10 +179,6 @@ export async function takeOverFrom(
     parts.onReport(
       'The relay is not taken over, because the thief knows its keys, and can have changed its partners. Tell your partners, and see "The root key is stolen" in the guide "Send tokens to another alliance".',
     )
-  if (backup.index.dataKey !== undefined && memberKeyId(folder) === undefined)
-    parts.onReport(
-      `The former folder was encrypted, and this one is not. Stop the member, and run "bcos-ts encrypt ${folder} --key-manager HOST:PORT".`,
-    )
   for (const group of await groupsOnServers(backup))
     parts.onReport(
       `The former node kept group ${group} on a database server, whose password the thief knows. The new node keeps it on its own disk until you run "bcos-ts move".`,
@@ -146,9 +189,10 @@ export async function takeOverFrom(
 /** The end of `join`. A script that has not named the former recovery file replaces its accounts itself. Resolves with the exit code. */
 export async function afterNewRootKey(
   { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
-  { folder, formerRecoveryFile, backupTo }: FormerFlags & BackupFlags,
+  flags: FormerFlags & BackupFlags & EncryptionFlags & TokenFlag,
   former: OpenedFile | undefined,
 ): Promise<number> {
+  const { folder, formerRecoveryFile, backupTo } = flags
   const hint = folder === FOLDER_DEFAULT ? '' : ` --folder ${folder}`
   const next = `bcos-ts recover ${visible(former?.path ?? 'OLD_RECOVERY_FILE')} --take-over${hint}`
   const without = `Without its backups, run "bcos-ts account replace --all${hint}" and "bcos-ts operations start-anew${hint}".`
@@ -167,7 +211,7 @@ export async function afterNewRootKey(
       if (backupTo === undefined || !isBcosError(error, 'RECOVERY_DESTINATION')) throw error
       return readBackup(former.keys, { backups: backupTo }, clock)
     })
-    return await takeOverFrom(terminal, folder, backup)
+    return await takeOverFrom(terminal, flags, backup)
   } catch (error) {
     terminal.clearStatus()
     terminal.say(
@@ -183,8 +227,9 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
   const replace = async (
     old: Given,
     by: Given,
-    { folder, all, answer }: FolderFlag & { readonly all?: true; readonly answer?: string },
+    flags: FolderFlag & TokenFlag & { readonly all?: true; readonly answer?: string },
   ): Promise<number> => {
+    const { folder, all, answer } = flags
     if ((old === undefined) !== (all === true))
       throw new UsageError('account replace', 'name either an account or --all')
     if (old !== undefined && by !== undefined && readSettings(folder).furtherNodeOf !== undefined) {
@@ -196,7 +241,7 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
     }
     const { answersIn, replaceAccount, takeOver } = await import('@bcos-ts/service/internal')
     const answers = answer === undefined ? [] : answersIn(await readText(answer), answer)
-    const parts = { ...(await emergencyPartsOf(terminal, folder)), answers }
+    const parts = { ...(await emergencyPartsOf(terminal, flags)), answers }
     const code = reportLeft(
       terminal,
       await (old === undefined ? takeOver(parts, undefined) : replaceAccount(parts, old, by)),
@@ -213,6 +258,7 @@ export function addAccountReplacement({ program, terminal, action }: CommandCont
     .argument('[new]', 'address of its successor (default: a new key)')
     .option('--all', 'after a new root key: every account of the former one')
     .option('--answer <file>', "the regulator's answer, if a viewing key is lost")
+    .option(...TOKEN_OPTION)
     .option(...FOLDER_OPTION)
     .action(action(replace))
 }

@@ -23,6 +23,17 @@ export interface FormerFlags extends FolderFlag {
   readonly formerPassphraseFile?: string | undefined
   readonly passphraseFile?: string | undefined
   readonly encoding?: string | undefined
+  readonly backupTo?: string | undefined
+}
+
+/** The files whose passphrase a command has asked for, by their public keys, so that it asks only once. */
+export type TriedFiles = Map<string, OpenedFile | undefined>
+
+interface Search {
+  readonly recoveryKey?: string | undefined
+  /** The name of the member, if its folder does not exist yet. */
+  readonly name?: string
+  readonly tried?: TriedFiles
 }
 
 /** A recovery file that its passphrase has opened. */
@@ -72,12 +83,17 @@ export async function openNamedFile(
  */
 export async function openFoundFile(
   flags: FormerFlags,
-  recoveryKey: string | undefined,
+  search: Search,
   terminal: Terminal,
 ): Promise<OpenedFile | undefined> {
+  const { tried = new Map<string, OpenedFile | undefined>() } = search
   try {
-    const found = await findFile(flags.folder, recoveryKey)
-    return found && (await open(found, flags, terminal))
+    const found = await findFile(flags, search)
+    if (found === undefined) return undefined
+    const { publicKey } = found.file
+    if (!tried.has(publicKey))
+      tried.set(publicKey, undefined).set(publicKey, await open(found, flags, terminal))
+    return tried.get(publicKey)
   } catch (error) {
     if (!isBcosError(error)) throw error
     terminal.say(`Warning: ${visible(error.message)}`)
@@ -86,14 +102,14 @@ export async function openFoundFile(
 }
 
 async function findFile(
-  folder: string,
-  recoveryKey: string | undefined,
+  { folder, backupTo }: FormerFlags,
+  { recoveryKey, name }: Search,
 ): Promise<FoundRecoveryFile | undefined> {
   const { readBackupSettings } = await import('@bcos-ts/recovery')
   const { findRecoveryFiles, recoveryKeyOf } = await import('@bcos-ts/recovery/internal')
   const own = readBackupSettings(folder)?.file
-  const places = ['.', dirname(folder), own?.destination ?? []].flat()
-  const all = await findRecoveryFiles(readSettings(folder).name, places)
+  const places = ['.', dirname(folder), own?.destination ?? backupTo ?? []].flat()
+  const all = await findRecoveryFiles(name ?? readSettings(folder).name, places)
   if (recoveryKey !== undefined) {
     const copy =
       own === undefined ? [] : [{ path: memberPath(folder, 'backupSettings'), file: own }]

@@ -5,6 +5,14 @@ export const ORGANISATION_KEY_OPTION = [
   '--organisation-key <pkcs11:…>',
   'root key in a PKCS#11 token (default: a new file)',
 ] as const
+export const KEY_MANAGER_OPTION = [
+  '--key-manager <host:port>',
+  'encrypt the new folder with this key manager, before any key is written',
+] as const
+export const PLAIN_KEYS_OPTION = [
+  '--plain-keys',
+  'accept unencrypted keys, although the member has been encrypted',
+] as const
 export const NODE_KEY_OPTION = [
   '--node-key <pkcs11:…>',
   'key of the node in a PKCS#11 token (default: a new file)',

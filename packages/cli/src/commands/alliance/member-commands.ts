@@ -10,7 +10,7 @@ import { askYesNo, isTty } from '@bcos-ts/shell/internal'
 import type { CommandContext } from '../context.ts'
 import { APPROVE_HELP } from './approve-help.ts'
 import { printMembers, printTrouble } from './print-view.ts'
-import { warnOfAssets, warnOfFewSealers, warnOfOnlySealer } from './warnings.ts'
+import { assertCanAsk, warnOfAssets, warnOfFewSealers, warnOfOnlySealer } from './warnings.ts'
 
 export interface FolderFlag {
   readonly folder: string
@@ -134,11 +134,11 @@ function addLeaving({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('leave')
     .description('end the membership of this organisation')
-    .option('-y, --yes', 'do not ask for confirmation on a terminal')
+    .option('-y, --yes', 'do not ask for confirmation, and leave even if assets stay behind')
     .option(...FOLDER_OPTION)
     .action(async ({ folder, yes = false }: FolderFlag & { readonly yes?: boolean }) => {
       const control = connectAgent(folder)
-      await warnOfAssets(terminal, control)
+      if ((await warnOfAssets(terminal, control)) && !yes) assertCanAsk(terminal)
       const question =
         'Leave the alliance and all its groups? Coming back needs an invitation and votes.'
       if (!yes && isTty(terminal.input) && !(await askYesNo(terminal, question))) {

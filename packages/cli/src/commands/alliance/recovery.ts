@@ -3,7 +3,7 @@ import type { RecoverRequest } from '@bcos-ts/provision/internal'
 import { connectAgent, followAgent } from '@bcos-ts/provision/internal/organisation'
 import { Argument } from 'commander'
 import { MAIN_FILE } from '../../main-file.ts'
-import { NODE_KEY_OPTION } from './key-options.ts'
+import { KEY_MANAGER_OPTION, NODE_KEY_OPTION } from './key-options.ts'
 import { type AllianceParts, FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 import { warnOfOnlySealer } from './warnings.ts'
 
@@ -22,6 +22,7 @@ export function addRecovery({ alliance, terminal, clock }: AllianceParts): void 
     )
     .option('-p, --ports <p2p,channel,rpc,reception>', 'for a new folder: its ports')
     .option(...NODE_KEY_OPTION)
+    .option(...KEY_MANAGER_OPTION)
     .option(...FOLDER_OPTION)
     .action(async (request: RecoverRequest) => {
       const { recoverOrganisation } = await import('@bcos-ts/provision/internal')

@@ -16,7 +16,7 @@ import {
   extensionsOfNewGroup,
   isListedExtension,
 } from '@bcos-ts/protocol/internal/groups'
-import { tableOf, type Terminal, visible } from '@bcos-ts/shell/internal'
+import { isTty, tableOf, type Terminal, UsageError, visible } from '@bcos-ts/shell/internal'
 
 export const RIGHTS: Readonly<Record<AccountRight, string>> = {
   write: 'may write',
@@ -98,6 +98,12 @@ export async function warnOfAssets(
   const hasHidden = warnOfHiddenAssets(terminal, found.hidden.filter(isConcerned))
   terminal.say(uncheckedText(unknown))
   return items.length > 0 || hasHidden
+}
+
+/** A script does not leave assets behind unasked. Throws `CLI_USAGE`. */
+export function assertCanAsk(terminal: Terminal): void {
+  if (isTty(terminal.input)) return
+  throw new UsageError('leave', 'these assets would stay behind; move them first, or add --yes')
 }
 
 function uncheckedText(groups: readonly string[]): string {

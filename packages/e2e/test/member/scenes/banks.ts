@@ -149,9 +149,10 @@ export const BANKS = {
     expect(await errorOf(rival, `account replace ${old.address} ${voter.address}`)).toContain(
       'bank owns',
     )
-    expect(await outputOf(bank, `account replace ${old.address} ${fresh.address}`)).toContain(
-      'have moved',
-    )
+    const replace = `account replace ${old.address} ${fresh.address}`
+    expect(await warningOf(bank, replace)).toContain('repeat this with --call-unknown-tokens')
+    expect(await token.call('balanceOf', fresh.address)).toEqual([0n])
+    expect(await outputOf(bank, `${replace} --call-unknown-tokens`)).toContain('have moved')
     expect(await token.call('balanceOf', fresh.address)).toEqual([1000n])
     expect(await token.call('allowance', old.address, voter.address)).toEqual([0n])
     await eventually(async () =>

@@ -235,7 +235,9 @@ export const GUIDE = {
   },
 
   async typeLeaving(): Promise<void> {
-    expect(await new Typed('A member leaves').at(home)).toMatch(/cny[^]*gold|gold[^]*cny/)
+    const leave = new Typed('A member leaves')
+    expect(await leave.at(home, { code: 2 })).toContain('move them first, or add --yes')
+    expect(await leave.at(home, { more: '--yes' })).toMatch(/cny[^]*gold|gold[^]*cny/)
     const reading = 'getHiddenBalance gold alliance/keys/viewing.pem'
     expect(await outputOf(home, inConsole(reading))).toMatch(/available: \d+/)
     expect(untyped()).toEqual([])

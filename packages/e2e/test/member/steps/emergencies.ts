@@ -143,7 +143,7 @@ export const EMERGENCIES: Moves = {
     isHeavy: true,
     draw: () => ({}),
     async take(world) {
-      await world.machine('ally').must('alliance leave')
+      await world.machine('ally').must('alliance leave --yes')
     },
   }),
 }

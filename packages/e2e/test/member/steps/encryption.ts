@@ -33,6 +33,10 @@ function startKeyManager({ features }: World): Promise<void> {
   return startServer(PLACE, `key-manager ${files} --port ${KEY_MANAGER_PORT} ${flags}`)
 }
 
+/** The option with which the new root key of an encrypted member gets an encrypted folder. */
+export const keyManagerOption = ({ home }: World): string =>
+  memberKeyId(home.folder) === undefined ? '' : ` --key-manager 127.0.0.1:${KEY_MANAGER_PORT}`
+
 const assertEncrypted = ({ home }: World): unknown => memberKeyId(home.folder) ?? skip()
 
 /** Searches the folder of the stopped member for its keys, and for what its staff has paid with hidden money. */

@@ -14,6 +14,7 @@ import { within } from '../system.ts'
 import { move, type Moves, skip, type World } from '../world.ts'
 import { openAccount } from './business.ts'
 import { awaitBackup } from './emergencies.ts'
+import { keyManagerOption } from './encryption.ts'
 import { handOutSecrets, resetRule } from './staff.ts'
 import { completeMandate } from './stolen-keys.ts'
 
@@ -264,13 +265,15 @@ export const GUARDS: Moves = {
       await awaitBackup()
       await home.stop()
       const [invitation] = invitationsIn(await rival.must('alliance invite home --new-key'))
-      const line = `${invitation} --former-recovery-file ${old}`
+      const line = `${invitation} --former-recovery-file ${old}${keyManagerOption(world)} --call-unknown-tokens`
       await admit(spare, { name: 'home', invitation: line }, world.otherBanks)
       office.machine = spare
       await office.open()
       handOutSecrets(world)
       await given.abuse()
-      await spare.must(`recover ${home.recoveryFile} --take-over ${PASSPHRASE}`)
+      await spare.must(
+        `recover ${home.recoveryFile} --take-over --call-unknown-tokens ${PASSPHRASE}`,
+      )
       handOutSecrets(world)
       await resetRule(world)
     },

@@ -15,6 +15,7 @@ import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 import { awaitBackup } from './emergencies.ts'
+import { keyManagerOption } from './encryption.ts'
 import { handOutSecrets, resetRule } from './staff.ts'
 
 /** A thief copies the key of an account, and gives itself an allowance. It uses both only later. */
@@ -76,7 +77,7 @@ async function abuseRootKey(world: World): Promise<void> {
 
 async function startAnew(world: World): Promise<void> {
   const { home, model, office } = world
-  await recoverHiddenMoney(world, await home.must('account replace --all'))
+  await recoverHiddenMoney(world, await home.must('account replace --all --call-unknown-tokens'))
   await home.must('operations start-anew')
   await office.addUsers()
   model.rule = undefined
@@ -106,7 +107,9 @@ export const STOLEN_KEYS: Moves = {
       if (world.model.money.length === 0) skip()
       await copyKey(world, party)
       const old = await addressOf(world, party)
-      await world.home.must(`account replace ${party.split('/')[1] ?? 'main'}`)
+      await world.home.must(
+        `account replace ${party.split('/')[1] ?? 'main'} --call-unknown-tokens`,
+      )
       if (!(await within(6, async () => (await addressOf(world, party)) !== old)))
         world.report('truth', 'the list of parties shows a retired account', party)
     },
@@ -130,7 +133,7 @@ export const STOLEN_KEYS: Moves = {
       if (!hasFile) rmSync(join(SITE, 'backups'), { recursive: true })
       const [invitation = ''] = invitationsIn(await rival.must('alliance invite home --new-key'))
       const line = hasFile
-        ? `${invitation} --former-recovery-file ${home.recoveryFile}`
+        ? `${invitation} --former-recovery-file ${home.recoveryFile}${keyManagerOption(world)} --call-unknown-tokens`
         : invitation
       const approvers = [...world.otherBanks, ...(hasFile ? [] : [world.machine('authority')])]
       await admit(spare, { name: 'home', invitation: line }, approvers)

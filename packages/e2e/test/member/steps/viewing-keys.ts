@@ -86,7 +86,7 @@ export const VIEWING_KEYS: Moves = {
         demand(world, 'pay a name that has a new key', {
           payment: { asset, from: 'home', to: 'rival', amount: model.unique() },
         })
-      const replacing = rival.begin('account replace main')
+      const replacing = rival.begin('account replace main --call-unknown-tokens')
       while (!replacing.hasEnded) await pay()
       await rival.finish(replacing)
       await pay()
@@ -106,7 +106,9 @@ export const VIEWING_KEYS: Moves = {
       const [{ home, model }, authority] = [world, world.machine('authority')]
       await holdHiddenMoney(world, issuer)
       if (isIssuerReplaced)
-        await (issuer === 'home' ? home : world.rival).must('account replace main')
+        await (issuer === 'home' ? home : world.rival).must(
+          'account replace main --call-unknown-tokens',
+        )
       const keyFile = join(authority.folder, 'keys/viewing.pem')
       rmSync(keyFile)
       const said = await inConsole(authority, `newViewingKey ${keyFile}`)

@@ -26,8 +26,8 @@ import type { BackupRequest } from '@bcos-ts/recovery/internal'
 import { MEMBER_FOLDER, OutputExistsError, UsageError } from '@bcos-ts/shell/internal'
 import { startScript } from '../../add-node/join-groups.ts'
 import type { PlannedFile } from '../../build-chain/planned-file.ts'
-import { writeChain } from '../../build-chain/write-chain.ts'
 import { closePorts } from '../close-ports.ts'
+import { writeMember } from '../encrypt/write-member.ts'
 import { followAgent } from '../follow-agent.ts'
 import { issueNodeCertificates } from '../keys/node-certificates.ts'
 import { nodeCredentials } from '../keys/node-credentials.ts'
@@ -59,6 +59,8 @@ export interface OrganisationRequest extends Pick<
    * Where to keep backups. If set, the organisation gets a recovery file, and its keys are backed up before it starts.
    */
   readonly backups?: BackupRequest | undefined
+  /** `HOST:PORT` of a key manager. With it, the folder is encrypted before any key is written. */
+  readonly keyManager?: string | undefined
   /** Whether the organisation's node serves only authenticated clients. @default false */
   readonly hasClosedPorts?: boolean | undefined
 }
@@ -112,7 +114,7 @@ export async function createOrganisation(
     origin.kind === 'founder'
       ? request.trustee
       : await askInviter({ ...settings, ...origin, trustee: request.trustee }, files, parts)
-  await writeChain({ files }, folder)
+  await writeMember(files, folder, { isGuomi, keyManager: request.keyManager })
   if (trustee !== undefined) saveTrusteeChoice(folder, trustee)
   if (request.hasClosedPorts === true) closePorts(folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs })

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { endpointOf, isHost, type MemberView, nodeDigest } from '@bcos-ts/alliance/internal'
 import type { AgentMemory } from '@bcos-ts/alliance/internal/agent'
-import { isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { isBcosError, toHex } from '@bcos-ts/common'
 import { replaceFile } from '@bcos-ts/common/internal/files'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
@@ -17,11 +17,10 @@ import { MEMBER_FOLDER, OutputExistsError, UsageError } from '@bcos-ts/shell/int
 import { startScript } from '../../add-node/join-groups.ts'
 import { isThisMachine } from '../../add-node/neighbours.ts'
 import { readGivenAuthority } from '../../build-chain/given-authority.ts'
-import { writeChain } from '../../build-chain/write-chain.ts'
 import { writeNetworkFiles } from '../agent/network-files.ts'
 import { closePorts, hasClosedPorts } from '../close-ports.ts'
 import { connectAgent } from '../connect-agent.ts'
-import { writeEncrypted } from '../encrypt/write-encrypted.ts'
+import { writeMember } from '../encrypt/write-member.ts'
 import { openTokenKeys } from '../keys/token-keys.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from '../settings.ts'
 import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
@@ -84,9 +83,7 @@ export async function addFurtherNode(
   const suite = isGuomi ? guomiSuite : standardSuite
   const { encryption } = readNodeFiles(filesOf(folder).config).config
   const keyManager = encryption && endpointOf(encryption.keyManager)
-  await (keyManager === undefined
-    ? writeChain({ files }, output)
-    : writeEncrypted(files, output, { keyManager, suite, random: systemRandom }))
+  await writeMember(files, output, { isGuomi, keyManager })
   if (hasClosedPorts(folder)) closePorts(output)
   const keys = openPrivateKey((await openNodeFolder(filesOf(output).config)).files.node.key)
   const nodeId = toHex(keys.publicKey)

@@ -2,21 +2,29 @@
  * Gives the data key in a backup to a key manager, so that a recovered node stays encrypted.
  * @module
  */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance/internal'
 import { requestCipher, requestDataKey } from '@bcos-ts/chain-data/internal'
 import { equalBytes, fromUtf8, isBcosError, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { makeFolder, replaceFile } from '@bcos-ts/common/internal/files'
 import { parseNodeConfig, writeSecurity } from '@bcos-ts/node/internal'
-import { parseEndpointText, UsageError } from '@bcos-ts/shell/internal'
+import { withKeys } from '@bcos-ts/protocol/internal/ini'
+import { dataKeyIn, newestTextIn, type OpenBackup } from '@bcos-ts/recovery/internal'
+import { MEMBER_FOLDER, parseEndpointText, UsageError } from '@bcos-ts/shell/internal'
+import { isSealed } from '@bcos-ts/shell/internal/secrets'
 import { isLoopback } from '../../add-node/neighbours.ts'
 import { quote } from '../../build-chain/scripts.ts'
 import { startProcessScript, stopProcessScript } from '../../process-scripts.ts'
 import { runScript } from '../keys/next-node.ts'
+import { rootFileOf } from '../keys/root-key.ts'
 import { filesOf } from '../settings.ts'
+import type { Losses } from './losses.ts'
 
 const MANAGER = { name: 'key-manager', pidFile: 'key-manager.pid', file: 'key-manager.log' }
+
+/** The value of `--key-manager` for a key manager whose super key lies beside the member's folder. */
+const SAME_DISK = 'same-disk'
 
 type Address = { readonly host: string; readonly port: number }
 
@@ -25,9 +33,46 @@ interface Request {
   /** The text of `config.ini`. */
   readonly config: string
   readonly dataKey: Uint8Array | undefined
-  /** `HOST:PORT` of a key manager that the user has named. */
+  /** `HOST:PORT` of a key manager that the user has named, or {@link SAME_DISK}. */
   readonly keyManager: string | undefined
-  readonly isNewMachine: boolean
+}
+
+const encryptionOf = (config: string) => parseNodeConfig(config, 'config.ini').encryption
+
+/**
+ * The text for a lost `config.ini` whose backup is older than the encryption: it gets the data key of the newest backup,
+ * so that no key is restored plain. `undefined` if the backup's text will do. Throws `CLI_USAGE` if that key is lost.
+ */
+export async function laterEncryptedConfig(run: {
+  readonly folder: string
+  readonly backup: OpenBackup
+  readonly losses: Losses
+  readonly request: { readonly plainKeys?: boolean | undefined }
+}): Promise<string | undefined> {
+  const { folder, backup, losses } = run
+  const { path } = MEMBER_FOLDER.config
+  const isLost = losses.files.some(({ entry }) => entry.path === path)
+  const chosen = encryptionOf(losses.config)
+  if (!isLost || chosen?.memberKeyId !== undefined) return undefined
+  const newest = encryptionOf((await newestTextIn(backup, path)) ?? losses.config)
+  if (newest !== undefined && (await dataKeyIn(backup)) !== undefined) {
+    const section = /^\s*\[data_secure\]/m.test(losses.config) ? 'data_secure' : 'storage_security'
+    return withKeys(losses.config, section, {
+      enable: 'true',
+      key_manager_ip: newest.keyManager.host,
+      key_manager_port: String(newest.keyManager.port),
+      cipher_data_key: newest.cipherDataKey,
+      ...(newest.memberKeyId !== undefined && { member_key_id: newest.memberKeyId }),
+    })
+  }
+  const root = rootFileOf(folder, losses.settings, 'key')
+  const wasEncrypted =
+    backup.latest.dataKey !== undefined || (existsSync(root) && isSealed(readFileSync(root)))
+  if (!wasEncrypted || run.request.plainKeys === true) return undefined
+  throw new UsageError(
+    `backup ${backup.index.number}`,
+    'it is older than the encryption of the member, and no later one here has the data key intact. Name another copy with --backups, or add --plain-keys and then run "bcos-ts encrypt"',
+  )
 }
 
 /**
@@ -35,7 +80,8 @@ interface Request {
  * files are restored. It resolves with a note for the user, if any. Throws `CLI_USAGE` and `NODE_KEY_MANAGER`.
  */
 export async function planEncryption(request: Request): Promise<() => Promise<string | undefined>> {
-  const { folder, dataKey, keyManager: given } = request
+  const { folder, dataKey } = request
+  const given = request.keyManager === SAME_DISK ? undefined : request.keyManager
   const { encryption, chain } = parseNodeConfig(request.config, 'config.ini')
   if (encryption === undefined || dataKey === undefined) return () => Promise.resolve(undefined)
   const address =
@@ -65,11 +111,11 @@ export async function planEncryption(request: Request): Promise<() => Promise<st
   const cipher =
     given === undefined ? (isHere ? await wrap().catch(ifRefused) : undefined) : await wrap()
   if (cipher !== undefined) return () => use(cipher)
-  if (!isHere || !(request.isNewMachine || existsSync(join(folder, MANAGER.name)))) {
+  if (!isHere || !(request.keyManager === SAME_DISK || existsSync(join(folder, MANAGER.name)))) {
     const start = `bcos-ts key-manager --super-key FILE --new${chain.isGuomi ? ' --guomi' : ''}`
     throw new UsageError(
       '--key-manager',
-      `the node is encrypted, and the key manager at ${endpointOf(address)} does not return its key. Start it. If it is lost, start a new one with "${start}", and name its address with this option`,
+      `the node is encrypted, and the key manager at ${endpointOf(address)} does not return its key. Start it. If it is lost, start a new one with "${start}", and name its address with this option${isHere ? `. With the value ${SAME_DISK}, this command starts one, whose super key lies beside the folder and does not protect a stolen disk` : ''}`,
     )
   }
   return async () => {

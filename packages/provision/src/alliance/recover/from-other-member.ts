@@ -11,10 +11,10 @@ import { ecSigner, parseCertificate } from '@bcos-ts/crypto/internal/certificate
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { writeMemberFile } from '@bcos-ts/shell/internal'
-import { writeChain } from '../../build-chain/write-chain.ts'
 import { writeNetworkFiles } from '../agent/network-files.ts'
 import { type OrganisationParts, placeOnThisMachine } from '../create/create-organisation.ts'
 import { newAuthority, planOrganisation } from '../create/plan-organisation.ts'
+import { writeMember } from '../encrypt/write-member.ts'
 import { decryptNodeKey } from '../keys/key-copy.ts'
 import { nameNextKey, prepareNodeKeys, restoreNodeKey, usePreparedKeys } from '../keys/next-node.ts'
 import { openTokenKeys } from '../keys/token-keys.ts'
@@ -29,6 +29,8 @@ interface Request {
   readonly from: string
   /** If the folder must be created: the PKCS#11 address of the new node key in an HSM. */
   readonly nodeKey?: string | undefined
+  /** If the folder must be created: the key manager with which it is encrypted. */
+  readonly keyManager?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
   /** Node keys from a backup. They are the fallback if the alliance log has no encrypted copy of the node key. */
@@ -122,10 +124,8 @@ async function createFolder(
   const authorities = isGuomi
     ? { standard: newAuthority(name, 'secp256k1', nowMs), guomi: own }
     : { standard: own, guomi: undefined }
-  await writeChain(
-    { files: await planOrganisation({ settings, command, nowMs }, authorities) },
-    folder,
-  )
+  const files = await planOrganisation({ settings, command, nowMs }, authorities)
+  await writeMember(files, folder, { isGuomi, keyManager: request.keyManager })
   replaceFile(join(filesOf(folder).conf, 'group.1.genesis'), genesis)
   if (request.nodeKey !== undefined) nameNextKey(folder, request.nodeKey)
   writeMemberFile(folder, 'memory', `${JSON.stringify(memory)}\n`)

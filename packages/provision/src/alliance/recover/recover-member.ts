@@ -16,7 +16,6 @@ import {
   isJournalLost,
   isNodeKey,
   type LostFile,
-  newestTextIn,
   nodeKeysIn,
   openBackup,
   type OpenBackup,
@@ -35,14 +34,13 @@ import {
   memberPath,
   UsageError,
 } from '@bcos-ts/shell/internal'
-import { keyIdIn, memberKeyId } from '@bcos-ts/shell/internal/secrets'
 import { type OrganisationParts, startOrganisation } from '../create/create-organisation.ts'
 import { decryptNodeKey, keyCopyFile } from '../keys/key-copy.ts'
 import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node.ts'
 import { rootFileOf } from '../keys/root-key.ts'
 import { FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 import { openNodeData } from './backups.ts'
-import { planEncryption } from './encryption.ts'
+import { laterEncryptedConfig, planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
 import { storedGroups } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
@@ -66,6 +64,8 @@ export interface RecoverMemberRequest extends BackupChoice, BlockChoice {
   readonly ports?: string | undefined
   readonly nodeKey?: string | undefined
   readonly keyManager?: string | undefined
+  /** Accepts plain keys from a backup that is older than the encryption of the member. */
+  readonly plainKeys?: boolean | undefined
   /** Confirms that every member has lost its machine, so the recovery may continue although none answers. */
   readonly allLost?: boolean | undefined
   /**
@@ -226,32 +226,25 @@ async function restoreFolder(run: Run): Promise<boolean> {
       'the node key was in an HSM, and is in no backup; name a new key in an HSM, or the word "file"',
     )
   const place = isMoved ? await placeAfter(settings, request) : undefined
-  const { config } = losses
+  const config = await laterEncryptedConfig(run)
   const encrypt = await planEncryption({
     folder,
-    config,
+    config: config ?? losses.config,
     dataKey: await dataKeyIn(backup),
     keyManager: request.keyManager,
-    isNewMachine: isMoved,
   })
   for (const line of describeLosses(folder, losses)) onReport(line)
   for (const path of inHardware)
     onReport(`Not in the backup: the key of ${path}, which is in an HSM.`)
-  await restoreFiles(folder, backup, files, isMachineLost ? unfinishedFileOf(folder) : undefined)
+  await restoreFiles(folder, backup, files, {
+    marker: isMachineLost ? unfinishedFileOf(folder) : undefined,
+    config,
+  })
   useKeyCopy(run)
   if (place !== undefined) moveFolder(folder, place, run.command)
   const note = await encrypt()
   if (note !== undefined) onReport(note)
-  await warnIfPlainAgain(run)
   return isMoved
-}
-
-async function warnIfPlainAgain({ folder, backup, onReport }: Run): Promise<void> {
-  const newest = (await newestTextIn(backup, MEMBER_FOLDER.config.path)) ?? ''
-  if (keyIdIn(newest) !== undefined && memberKeyId(folder) === undefined)
-    onReport(
-      `Warning: this backup is older than the encryption, so the keys are plain files. Stop the member, and repeat "bcos-ts encrypt ${folder}".`,
-    )
 }
 
 /**

@@ -57,6 +57,8 @@ export interface RecoverRequest {
   readonly nodeKey?: string | undefined
   /** The address of another member, from which the alliance log is read. */
   readonly from?: string | undefined
+  /** The key manager with which a new folder is encrypted. */
+  readonly keyManager?: string | undefined
   readonly host?: string | undefined
   readonly ports?: string | undefined
 }
@@ -223,6 +225,8 @@ async function recoverKey(
   const isAdditional = settings.furtherNodeOf !== undefined
   if (request.host !== undefined || request.ports !== undefined)
     throw new UsageError('--host and --ports', `they are for a new folder, and ${folder} exists`)
+  if (request.keyManager !== undefined)
+    throw new UsageError('--key-manager', `it is for a new folder; run "bcos-ts encrypt ${folder}"`)
   if (isAdditional && (request.key === undefined || from !== undefined)) {
     throw new UsageError(
       folder,
