@@ -55,9 +55,9 @@ async function startBank() {
     await node.stop()
     rmSync(folder, { recursive: true })
   })
-  const whileStopped = async (command: string, option: string) => {
+  const whileStopped = async (command: string, ...options: readonly string[]) => {
     await node.stop()
-    const result = await bcosTs([command, path, option, join(folder, 'backups')])
+    const result = await bcosTs([command, path, ...options, join(folder, 'backups')])
     expect(result).toMatchObject({ exitCode: 0 })
     node = await startNode(join(path, 'config.ini'))
     return result
@@ -72,7 +72,7 @@ async function startBank() {
     },
     file: join(folder, 'relay.json'),
     backUp: () => whileStopped('backup', '--to'),
-    restore: () => whileStopped('restore', '--from'),
+    restore: () => whileStopped('restore', '--abandon-later-blocks', '--from'),
   }
 }
 

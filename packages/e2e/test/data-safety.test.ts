@@ -131,7 +131,9 @@ describe('a restored group of one node', () => {
     await backup('backups')
     await node.create('mistake1', 'mistake2')
     await backup('backups')
-    const restored = await node.command('restore', '--from', node.at('backups'), '--height', '1')
+    const restore = ['restore', '--from', node.at('backups'), '--height', '1'] as const
+    expect((await node.command(...restore)).err).toMatch(/blocks 2 to 3.*--abandon-later-blocks/)
+    const restored = await node.command(...restore, '--abandon-later-blocks')
     expect(restored.out).toContain('blocks 2 to 3 are abandoned')
     expect(await backup('backups')).toMatchObject(failure(/does not have block 3/))
     expect(await node.create('b', 'c', 'd')).toBe(4)
@@ -221,7 +223,12 @@ describe('an archive that has the blocks of the database', () => {
     await node.command('backup', '--to', node.at('backups'))
     await node.create('mistake1', 'mistake2')
     await node.command('archive', '--before', '3', '--to', node.at('archive'))
-    const restored = await node.command('restore', '--from', node.at('backups'))
+    const restored = await node.command(
+      'restore',
+      '--from',
+      node.at('backups'),
+      '--abandon-later-blocks',
+    )
     expect(restored.err).toContain('has abandoned blocks of group 1')
     node.setStorage({ keep_blocks: '1' })
     await node.create('b', 'c')

@@ -153,7 +153,9 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
         setKeys(settingsOf(node), { 'storage.db_name': 'restored' })
         expect(await refusal('restore', node, '--from', backups())).toMatch(/stop the node first/)
         await node.stop()
-        expect(await run('restore', node, '--from', backups())).toMatch(/are abandoned/)
+        expect(await run('restore', node, '--from', backups(), '--abandon-later-blocks')).toMatch(
+          /are abandoned/,
+        )
         expect(await rowsOf(node, canonicalRows)).toEqual(rows)
         // That database has the abandoned block.
         expect(await refusal('move', node, ...toServer(engine, 'first'))).toMatch(

@@ -22,6 +22,8 @@ export interface LaterBlocksInit extends Omit<RestoreInit, 'series' | 'progress'
   readonly self: NodeId
   /** The operator knows that no member has later blocks. */
   readonly isAbandoning: boolean
+  /** Without `isAbandoning`, the only member of a group keeps waiting for blocks on which it has voted. @default false */
+  readonly needsDecision?: boolean
 }
 
 /** What a node does about the blocks after its restored backup. */
@@ -30,11 +32,13 @@ export interface LaterBlocks {
   readonly votedUpTo: number
   /** The group continues directly after the backup. */
   readonly isAbandoned: boolean
+  /** No other member can have the later blocks, so the node waits until its operator abandons them. */
+  readonly isUndecided?: boolean
   /** The folders that now have the abandoned blocks of the binary log and of a C++ node. */
   readonly movedTo?: readonly string[]
 }
 
-/** Call it after `restoreGroup`. The only member of a group abandons later blocks without being asked. */
+/** Call it after `restoreGroup`. The only member of a group abandons later blocks, unless `needsDecision` is set. */
 export async function settleLaterBlocks(init: LaterBlocksInit): Promise<LaterBlocks> {
   return withData(init, (storage) => settle(init, storage))
 }
@@ -49,7 +53,11 @@ async function settle(init: LaterBlocksInit, storage: EngineStorage): Promise<La
   const known = storage.votes?.replace === undefined ? 0 : (storage.knownBlock?.() ?? 0)
   const { sealers, observers } = chain.membership()
   const members = [...sealers, ...observers, ...voted.flatMap((block) => block.sealers ?? [])]
-  const isAbandoned = init.isAbandoning || members.every((id) => id === self)
+  const isAlone = members.every((id) => id === self)
+  const votedUpTo = Math.max(known, ...voted.map(({ height }) => height))
+  if (isAlone && !init.isAbandoning && init.needsDecision === true && votedUpTo > chain.height())
+    return { votedUpTo, isAbandoned: false, isUndecided: true }
+  const isAbandoned = init.isAbandoning || isAlone
   const movedTo = isAbandoned ? abandonFormerBlocks(init, chain) : []
   if (isAbandoned) {
     rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
@@ -61,6 +69,5 @@ async function settle(init: LaterBlocksInit, storage: EngineStorage): Promise<La
     syncFolder(dataFolder)
     await storage.votes?.replace?.({ record: undefined, knownBlock: chain.height(), isLost: false })
   }
-  const votedUpTo = Math.max(known, ...voted.map(({ height }) => height))
   return { votedUpTo, isAbandoned, ...(movedTo.length > 0 && { movedTo }) }
 }

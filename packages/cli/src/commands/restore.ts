@@ -10,7 +10,13 @@ import { nodeIdOfPem } from '@bcos-ts/doctor/internal'
 import { archivePlaceOf, type StoredGroup } from '@bcos-ts/node/internal'
 import { messengerIn } from '@bcos-ts/relay'
 import { managedRelayFiles } from '@bcos-ts/relay/internal/partners'
-import { hasLinkAccount, LINK_ADVICE, type Terminal, wholeNumber } from '@bcos-ts/shell/internal'
+import {
+  hasLinkAccount,
+  LINK_ADVICE,
+  type Terminal,
+  UsageError,
+  wholeNumber,
+} from '@bcos-ts/shell/internal'
 import { copyDocuments } from '../node-data/copy-documents.ts'
 import { isLinkCode } from '../node-data/link-code.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
@@ -34,7 +40,10 @@ export function addRestore({ program, terminal }: CommandContext): void {
     .requiredOption('-f, --from <folder>', 'folder with the backups')
     .option('-g, --group <id>', 'only this group')
     .option('-n, --height <number>', 'the backup that ends with this block (default: the latest)')
-    .option('--abandon-later-blocks', 'continue after the backup; only when all members do this')
+    .option(
+      '--abandon-later-blocks',
+      'undo the blocks after the backup; only when all members do this',
+    )
     .action(async (folder: string, options: RestoreOptions) => {
       const { from, group, height, abandonLaterBlocks: isAbandoning = false } = options
       const node = await openNode(folder)
@@ -73,7 +82,12 @@ export function addRestore({ program, terminal }: CommandContext): void {
         if (hasLinks)
           terminal.say(`Warning: group ${groupId} has links to other groups. ${LINK_ADVICE}`)
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
-        const later = await settleLaterBlocks({ ...data, self, isAbandoning })
+        const later = await settleLaterBlocks({ ...data, self, isAbandoning, needsDecision: true })
+        if (later.isUndecided === true)
+          throw new UsageError(
+            `group ${groupId}`,
+            `no other node has blocks ${restored + 1} to ${later.votedUpTo}, so this one makes no block. To undo their transactions, repeat this with --abandon-later-blocks. To keep them, put the former database back, which is not deleted`,
+          )
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
         if (later.isAbandoned && hasChannels)
           terminal.print(`group ${groupId}: check its channels with "bcos-ts relay status"`)

@@ -47,6 +47,7 @@ export async function namesIn(folder: string): Promise<string[]> {
   return names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
 }
 
+/** Whether a host name or an address always means this machine. */
 export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
 }
