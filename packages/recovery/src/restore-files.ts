@@ -150,8 +150,10 @@ export async function restoreFiles(
   // reads itself and so needs unencrypted.
   const rankOf = (one: LostFile): number => (one.entry.path.endsWith('.ini') ? -1 : isLast(one))
   for (const { entry, file } of lost.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    const given = entry.path === MEMBER_FOLDER.config.path ? config : undefined
-    const plain = given ?? (await backup.repository.readParts(entry.parts))
+    const stored = await backup.repository.readParts(entry.parts)
+    // The stored bytes are kept if they have that text, because they may be in another encoding than UTF-8.
+    const isEdited = entry.path === MEMBER_FOLDER.config.path && config !== fromUtf8(stored)
+    const plain = isEdited ? (config ?? stored) : stored
     const isOfNode = configuredFiles(folder).some(({ path }) => path === entry.path)
     const bytes = isOfNode ? plain : await unlockAndSeal(file, plain)
     makeFolder(dirname(file))

@@ -1,4 +1,4 @@
-import { realpathSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { plainDataOf } from '@bcos-ts/chain-data/internal'
 import { systemRandom } from '@bcos-ts/common'
@@ -158,6 +158,7 @@ function plainCopiesOf(files: NodeFiles): readonly string[] {
   const registry = groupRegistryOf(files)
   return registry.ids().flatMap((groupId) => {
     const { dataFolder, config } = registry.read(groupId)
+    if (!existsSync(dataFolder)) return []
     const { archive, allowsPlainLog = false } = config.storage
     const { names, stopsFormerNode } = plainDataOf(dataFolder)
     const remark = (name: string): string =>

@@ -83,11 +83,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
           terminal.say(`Warning: group ${groupId} has links to other groups. ${LINK_ADVICE}`)
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
         const later = await settleLaterBlocks({ ...data, self, isAbandoning, needsDecision: true })
-        if (later.isUndecided === true)
-          throw new UsageError(
-            `group ${groupId}`,
-            `no other node has blocks ${restored + 1} to ${later.votedUpTo}, so this one makes no block. To undo their transactions, repeat this with --abandon-later-blocks. To keep them, put the former database back, which is not deleted`,
-          )
+        assertDecided(groupId, restored, later)
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
         if (later.isAbandoned && hasChannels)
           terminal.print(`group ${groupId}: check its channels with "bcos-ts relay status"`)
@@ -97,6 +93,14 @@ export function addRestore({ program, terminal }: CommandContext): void {
         await copyDocuments(terminal, 'restore', data, from)
       }
     })
+}
+
+function assertDecided(groupId: number, restored: number, later: LaterBlocks): void {
+  if (later.isUndecided !== true) return
+  throw new UsageError(
+    `group ${groupId}`,
+    `no other node has blocks ${restored + 1} to ${later.votedUpTo}, so this one makes no block. To undo their transactions, repeat this with --abandon-later-blocks. To keep them, put the former database back, which is not deleted`,
+  )
 }
 
 async function warnOfArchive(

@@ -40,20 +40,20 @@ interface Request {
 const encryptionOf = (config: string) => parseNodeConfig(config, 'config.ini').encryption
 
 /**
- * The text for a lost `config.ini` whose backup is older than the encryption: it gets the data key of the newest backup,
- * so that no key is restored plain. `undefined` if the backup's text will do. Throws `CLI_USAGE` if that key is lost.
+ * The text of `config.ini` after the recovery. A lost one whose backup is older than the encryption gets the data key of
+ * the newest backup, so that no key is restored plain. Throws `CLI_USAGE` if that key is lost.
  */
-export async function laterEncryptedConfig(run: {
+export async function configToRestore(run: {
   readonly folder: string
   readonly backup: OpenBackup
   readonly losses: Losses
   readonly request: { readonly plainKeys?: boolean | undefined }
-}): Promise<string | undefined> {
+}): Promise<string> {
   const { folder, backup, losses } = run
   const { path } = MEMBER_FOLDER.config
   const isLost = losses.files.some(({ entry }) => entry.path === path)
   const chosen = encryptionOf(losses.config)
-  if (!isLost || chosen?.memberKeyId !== undefined) return undefined
+  if (!isLost || chosen?.memberKeyId !== undefined) return losses.config
   const newest = encryptionOf((await newestTextIn(backup, path)) ?? losses.config)
   if (newest !== undefined && (await dataKeyIn(backup)) !== undefined) {
     const section = /^\s*\[data_secure\]/m.test(losses.config) ? 'data_secure' : 'storage_security'
@@ -68,7 +68,7 @@ export async function laterEncryptedConfig(run: {
   const root = rootFileOf(folder, losses.settings, 'key')
   const wasEncrypted =
     backup.latest.dataKey !== undefined || (existsSync(root) && isSealed(readFileSync(root)))
-  if (!wasEncrypted || run.request.plainKeys === true) return undefined
+  if (!wasEncrypted || run.request.plainKeys === true) return losses.config
   throw new UsageError(
     `backup ${backup.index.number}`,
     'it is older than the encryption of the member, and no later one here has the data key intact. Name another copy with --backups, or add --plain-keys and then run "bcos-ts encrypt"',

@@ -40,7 +40,7 @@ import { nameNextKey, restoreNodeKey, stopNodeAndAgent } from '../keys/next-node
 import { rootFileOf } from '../keys/root-key.ts'
 import { FOLDER_DEFAULT, isOrganisation } from '../settings.ts'
 import { openNodeData } from './backups.ts'
-import { laterEncryptedConfig, planEncryption } from './encryption.ts'
+import { configToRestore, planEncryption } from './encryption.ts'
 import { recoverFromMember } from './from-other-member.ts'
 import { storedGroups } from './held-votes.ts'
 import { findLosses, type Losses, unfinishedFileOf } from './losses.ts'
@@ -226,10 +226,10 @@ async function restoreFolder(run: Run): Promise<boolean> {
       'the node key was in an HSM, and is in no backup; name a new key in an HSM, or the word "file"',
     )
   const place = isMoved ? await placeAfter(settings, request) : undefined
-  const config = await laterEncryptedConfig(run)
+  const config = await configToRestore(run)
   const encrypt = await planEncryption({
     folder,
-    config: config ?? losses.config,
+    config,
     dataKey: await dataKeyIn(backup),
     keyManager: request.keyManager,
   })
