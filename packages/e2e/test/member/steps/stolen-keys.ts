@@ -15,6 +15,7 @@ import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
 import { addressOf, rivalKey, steal } from './cheats.ts'
 import { awaitBackup } from './emergencies.ts'
+import { keyManagerOption } from './encryption.ts'
 import { handOutSecrets, resetRule } from './staff.ts'
 
 /** A thief copies the key of an account, and gives itself an allowance. It uses both only later. */
@@ -130,7 +131,7 @@ export const STOLEN_KEYS: Moves = {
       if (!hasFile) rmSync(join(SITE, 'backups'), { recursive: true })
       const [invitation = ''] = invitationsIn(await rival.must('alliance invite home --new-key'))
       const line = hasFile
-        ? `${invitation} --former-recovery-file ${home.recoveryFile}`
+        ? `${invitation} --former-recovery-file ${home.recoveryFile}${keyManagerOption(world)} --call-unknown-tokens`
         : invitation
       const approvers = [...world.otherBanks, ...(hasFile ? [] : [world.machine('authority')])]
       const said = await admit(spare, { name: 'home', invitation: line }, approvers)

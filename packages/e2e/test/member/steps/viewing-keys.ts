@@ -86,7 +86,7 @@ export const VIEWING_KEYS: Moves = {
         demand(world, 'pay a name that has a new key', {
           payment: { asset, from: 'home', to: 'rival', amount: model.unique() },
         })
-      const replacing = rival.begin('account replace main')
+      const replacing = rival.begin('account replace main --call-unknown-tokens')
       while (!replacing.hasEnded) await pay()
       await rival.rescue('account replace main', (await rival.finish(replacing)).text)
       await pay()
