@@ -36,6 +36,8 @@ await build({
     modulePreload: { polyfill: false },
     // What the first page needs anyway compresses better as one file.
     rolldownOptions: {
+      // No page uses a private topic, so the SDK never loads their cipher.
+      external: /\/private-messages\.js$/,
       checks: { bundlerTimings: false, ineffectiveChunkOptimization: false },
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },

@@ -29,7 +29,14 @@ it('lists tables and all their rows, page by page', async () => {
   const first = await request<TableList>('getTables', '', 2)
   expect(first.tables.map(({ name }) => name)).toEqual(['t_a', 't_b'])
   expect(await request('getTables', first.next, 2)).toEqual({
-    tables: [{ name: 't_c', keyField: 'k', valueFields: ['v', 'w'] }],
+    tables: [
+      {
+        name: 't_c',
+        keyField: 'k',
+        valueFields: ['v', 'w'],
+        owner: expect.stringMatching(/^0x[\da-f]{40}$/),
+      },
+    ],
     next: null,
   })
 

@@ -1,18 +1,11 @@
 import { fromHex, type RandomSource, systemRandom, toHex, utf8 } from '@bcos-ts/common'
-import { bytesArgument, concatBytes, copyOfArgument, equalBytes } from '@bcos-ts/common/internal'
-import {
-  decryptInTopic,
-  encryptInTopic,
-  newTopicKey,
-  openTopicKey,
-  standardSuite,
-  topicHeaderOf,
-  type TopicKey,
-} from '@bcos-ts/crypto/internal'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import { standardSuite } from '@bcos-ts/crypto'
 import { PrivateTopic } from '@bcos-ts/protocol/internal/channel'
 import { PrivateTopicError } from '../errors.ts'
 import type { PushTransport, TopicMessage } from '../transport.ts'
 import { isChallenge } from './challenge.ts'
+import type { Encrypter } from './private-messages.ts'
 
 /** A received message. */
 export interface AmopMessage {
@@ -55,8 +48,8 @@ const SUFFIX_BYTES = 16
 export class AmopClient {
   readonly #push: PushTransport
   readonly #random: RandomSource
-  /** The keys of the private topics that this client publishes. The latest call counts. */
-  readonly #topicKeys = new Map<string, TopicKey>()
+  /** For each private topic that this client publishes. The latest call counts. */
+  readonly #encrypters = new Map<string, () => Promise<Encrypter>>()
 
   constructor(
     push: PushTransport,
@@ -93,9 +86,15 @@ export class AmopClient {
     const keys = standardSuite.keyPair(copyOfArgument(secretKey, 'secretKey'))
     const name = PrivateTopic.message + topic
     const suffix = toHex(this.#random.bytes(SUFFIX_BYTES))
-    const decrypted = decrypter(topic, keys.secretKey)
+    const decrypting = import('./private-messages.ts').then(({ decrypter }) =>
+      decrypter(topic, keys.secretKey),
+    )
     const stops = [
-      this.#push.listen(name, (message) => void handle(topic, decrypted(message), handler)),
+      this.#push.listen(
+        name,
+        (message) =>
+          void decrypting.then((decrypted) => handle(topic, decrypted(message), handler)),
+      ),
       this.#push.listen(`${PrivateTopic.verify}${name}_${suffix}`, ({ payload, answer }) => {
         if (isChallenge(payload)) answer?.(standardSuite.sign(standardSuite.hash(payload), keys))
       }),
@@ -109,9 +108,11 @@ export class AmopClient {
    * called.
    */
   publishPrivate(topic: string, publicKeys: readonly (Uint8Array | string)[]): () => void {
-    const points = publicKeys.map(pointOf)
-    const known = new Set(points.map((point) => toHex(point)))
-    const key = newTopicKey(topic, points)
+    const known = new Set(publicKeys.map(keyText))
+    const points = Array.from(known, (key) => fromHex(key))
+    let made: Promise<Encrypter> | undefined
+    const encrypting = () =>
+      (made ??= import('./private-messages.ts').then(({ encrypter }) => encrypter(topic, points)))
     const stop = this.#push.verifySubscribers(
       PrivateTopic.message + topic,
       (challenge, signature) => {
@@ -119,10 +120,10 @@ export class AmopClient {
         return publicKey !== undefined && known.has(toHex(publicKey))
       },
     )
-    this.#topicKeys.set(topic, key)
+    this.#encrypters.set(topic, encrypting)
     return () => {
       stop()
-      if (this.#topicKeys.get(topic) === key) this.#topicKeys.delete(topic)
+      if (this.#encrypters.get(topic) === encrypting) this.#encrypters.delete(topic)
     }
   }
 
@@ -137,10 +138,8 @@ export class AmopClient {
   ): Promise<Uint8Array> {
     const name = PrivateTopic.message + topic
     if (options.isEncrypted === false) return this.send(name, payload, options)
-    const key = this.#keyOf(topic)
-    const request = encryptInTopic(key, bytesOf(payload))
-    const answer = await this.send(name, concatBytes(key.header, request), options)
-    const plain = decryptInTopic(key, answer, request)
+    const { message, decryptAnswer } = await this.#encrypt(topic, bytesOf(payload))
+    const plain = decryptAnswer(await this.send(name, message, options))
     if (plain !== undefined) return plain
     throw new PrivateTopicError(
       topic,
@@ -156,42 +155,16 @@ export class AmopClient {
   ): Promise<void> {
     const name = PrivateTopic.message + topic
     if (!isEncrypted) return this.broadcast(name, payload)
-    const key = this.#keyOf(topic)
-    return this.broadcast(name, concatBytes(key.header, encryptInTopic(key, bytesOf(payload))))
+    return this.broadcast(name, (await this.#encrypt(topic, bytesOf(payload))).message)
   }
 
-  #keyOf(topic: string): TopicKey {
-    const key = this.#topicKeys.get(topic)
-    if (key !== undefined) return key
+  async #encrypt(topic: string, payload: Uint8Array): Promise<ReturnType<Encrypter>> {
+    const encrypting = this.#encrypters.get(topic)
+    if (encrypting !== undefined) return (await encrypting())(payload)
     throw new PrivateTopicError(
       topic,
       'call publishPrivate first, which names the keys of its subscribers',
     )
-  }
-}
-
-/** Returns a function that decrypts a message and encrypts its answer. A message for other keys gives `undefined`. */
-function decrypter(
-  topic: string,
-  secretKey: Uint8Array,
-): (message: TopicMessage) => TopicMessage | undefined {
-  let latest: TopicKey | undefined
-  return (message) => {
-    const header = topicHeaderOf(message.payload)
-    // The official SDKs send plain messages.
-    if (header === undefined) return message
-    const key =
-      latest && equalBytes(latest.header, header) ? latest : openTopicKey(topic, header, secretKey)
-    const request = message.payload.subarray(header.length)
-    const payload = key && decryptInTopic(key, request)
-    if (key === undefined || payload === undefined) return undefined
-    latest = key
-    const { answer } = message
-    return {
-      ...message,
-      payload,
-      ...(answer && { answer: (reply) => answer(encryptInTopic(key, reply, request)) }),
-    }
   }
 }
 
@@ -216,8 +189,8 @@ function bytesOf(payload: Uint8Array | string): Uint8Array {
 
 const POINT_BYTES = 64
 
-function pointOf(key: Uint8Array | string): Uint8Array {
+function keyText(key: Uint8Array | string): string {
   const bytes = typeof key === 'string' ? fromHex(key) : bytesArgument(key, 'each public key')
   const point = bytes.length === POINT_BYTES + 1 ? bytes.subarray(1) : bytes
-  return bytesArgument(point, 'each public key', POINT_BYTES)
+  return toHex(bytesArgument(point, 'each public key', POINT_BYTES))
 }
