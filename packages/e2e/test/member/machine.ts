@@ -99,7 +99,8 @@ export class Machine {
   }
 
   /** Runs a command that moves money to a new key. If it has left money under a new auditor, accepts that one and repeats it. */
-  async rescue(line: string, earlierOutput?: string): Promise<string> {
+  async rescue(command: string, earlierOutput?: string): Promise<string> {
+    const line = `${command} --call-unknown-tokens`
     const said = earlierOutput ?? (await this.must(line))
     const consents = new Set(said.match(/asset accept-auditor \S+ 0x\w+ -g \d+/g))
     for (const consent of consents) await this.must(consent)
