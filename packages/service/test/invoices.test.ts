@@ -397,7 +397,7 @@ describe('a payment that names an open invoice', () => {
       await expect(pay(reference, { amount: '100' })).rejects.toThrow('names the open invoice')
   })
 
-  it('can be an instalment, after which the owner accepts the rest', async () => {
+  it('can be paid all the same, after which the owner accepts the rest', async () => {
     const receivable = await shownInvoice('A-32')
     const part = await pay('A-32', { amount: '40', asset: 'cny', keepsInvoiceOpen: true })
     expect(part.text).toBe(`Pay 40 cny to seller, and keep receivable ${receivable} open`)
@@ -430,7 +430,7 @@ describe('a payment that names an open invoice', () => {
     const receivable = await shownInvoice('A-33', token)
     await pay('interest on A-33', { keepsInvoiceOpen: true })
     const rest = { receivable, amount: '99', asset: 'eur', isRepayment: true }
-    await expect(write(buyer.service, 'makeOffer', rest)).rejects.toThrow('invoice cancel')
+    await expect(write(buyer.service, 'makeOffer', rest)).rejects.toThrow('owner to cancel it')
     await write(buyer.service, 'repayReceivable', { receivable, paysInFull: true })
   })
 
@@ -462,12 +462,13 @@ describe('a payment that names an open invoice', () => {
     })
     const check = (text: string, more = {}) => buyer.service.call('checkList', uploadOf(text, more))
 
-    it('is refused, unless a column repays it or the list pays an instalment', async () => {
+    it('is refused, unless a column repays it', async () => {
       await shownInvoice('L-41', token)
       for (const [list, cause] of [
         ['seller,100,,goods L-41', 'names the open invoice'],
         ['to,amount,reference,Description\nseller,100,March,L-41', 'names the open invoice'],
-        ['to,amount,Invoice No\nseller,140,L-41', 'more than the open 100 eur'],
+        ['to,amount,Invoice No\nseller,140,L-41', 'takes no part'],
+        ['to,amount,memo,invoice\nseller,40,part,L-41', 'takes no part'],
         ['to,amount,Invoice No\nseller,100,L-41\nseller,100,l41', '100 eur to seller in line 2'],
         ['to,amount,Invoice No\nseller,100,L-14', 'resembles one for'],
       ] as const)
@@ -478,8 +479,6 @@ describe('a payment that names an open invoice', () => {
         'digest',
         expect.any(String),
       )
-      const { rows } = await check('to,amount,memo,invoice\nseller,40,part,L-41')
-      expect(rows).toMatchObject([{ reference: 'L-41 part', isInstalment: true, owner: 'seller' }])
     })
 
     it('repays the present owner, and no other list pays it again', async () => {

@@ -8,6 +8,7 @@ import { AMOUNT, APPROVE, ASSET, CONFIRM, CONTINUE, DONE, type Month, WAITS } fr
 import { dialog, follow, sees } from './pages.ts'
 
 const REPAY = ['Repay', '还款'] as const
+const IN_PARTS = ['Pay in parts', '分期支付'] as const
 const INVOICE_NUMBER = ['Invoice number', '发票号码'] as const
 
 async function enterPayment(month: Month, amount: string, named: Record<string, string>) {
@@ -43,7 +44,7 @@ async function confirmDebt(month: Month, number: string): Promise<void> {
 /** The clerk offers the open amount, which the page has filled in, and the owner accepts it. */
 async function payRest(month: Month, number: string, rest: string, owner: Page): Promise<void> {
   const { clerk } = month.people
-  await month.press(month.invoice(clerk, number), REPAY)
+  await month.press(month.invoice(clerk, number), IN_PARTS)
   expect(await dialog(clerk).locator('[name=amount]').inputValue()).toBe(rest)
   await month.check(clerk, 'web-rest')
   await month.press(dialog(clerk), CONTINUE)
@@ -58,7 +59,7 @@ export async function confirmInvoices(month: Month): Promise<void> {
   const { clerk } = month.people
   await month.sendInvoice(month.listed, month.say(['64,000', '46,000']))
   await month.sendInvoice(month.split, '5,000')
-  for (const number of [month.listed, month.split]) await confirmDebt(month, number)
+  await confirmDebt(month, month.listed)
   const owed = clerk.getByRole('listitem').filter({ hasText: month.say(['You owe', '应付合计']) })
   await month.sees(owed, ['69,000.00', '51,000.00'])
   expect(await clerk.getByRole('button', { name: `${month.split}.txt` }).count()).toBe(1)
@@ -130,27 +131,22 @@ export async function paySoldInvoice(month: Month): Promise<void> {
 
   await enterPayment(month, '1,100,000', { invoiceNumber: number })
   await month.press(dialog(clerk), CONFIRM)
-  await month.sees(dialog(clerk), ['It now belongs to River Motors', '现由 River Motors'])
+  await month.sees(dialog(clerk), ['so it takes no part', '不能分期支付'])
   await month.check(clerk, 'web-sold')
-  await month.press(dialog(clerk), ['Pay River Motors', '付给 River Motors'])
+  await month.press(dialog(clerk), ['Cancel', '取消'])
+  await month.press(invoice, REPAY)
+  await month.press(dialog(clerk), CONTINUE)
+  await sees(dialog(clerk), 'River Motors')
   await month.confirm(clerk, WAITS)
   await sees(month.panel(approver, ['Waiting for a second person', '等待复核']), 'River Motors')
   await sees(approver.locator('nav.pages a .badge'), '1')
   expect(await approver.locator('main h2').first().textContent()).toBe(
     month.say(['Waiting for a second person', '等待复核']),
   )
-  await sees(month.invoice(approver, number), /1,100,000.00/)
+  await sees(month.invoice(approver, number), /1,600,000.00/)
   await month.check(approver, 'web-clerk')
   await month.press(approver, APPROVE)
   await month.confirm(approver, DONE, APPROVE)
-  await sees(month.panel(financier, ['Recent payments', '最近的转账']), /^1,100,000.00/)
-
-  await month.press(invoice, REPAY)
-  await month.field(clerk, ['An instalment', '分期付款']).check()
-  await dialog(clerk).locator('[name=amount]').fill('100,000')
-  await month.press(dialog(clerk), CONTINUE)
-  await sees(dialog(clerk).locator('h2'), 'River Motors')
-  await month.confirm(clerk)
-  await seesSums(month, invoice, '1,200,000.00', '400,000.00')
-  await payRest(month, number, '400,000.00', financier)
+  await sees(month.panel(financier, ['Recent payments', '最近的转账']), /^1,600,000.00/)
+  await invoice.waitFor({ state: 'detached' })
 }

@@ -22,6 +22,7 @@ export const PROCEDURES: Readonly<Record<string, string>> = {
 export const NOT_IN_TOUR: readonly string[] = [
   'awaitKeyManager',
   'bribeEmployee',
+  'buyFromCreditor',
   'changeTrustee',
   'leave',
   'loseAuditorKey',

@@ -9,10 +9,18 @@ import type {
   Problem,
 } from '@bcos-ts/service/internal'
 import { type Order, LIMIT } from '../model.ts'
-import { approve, demand, listOf, perform, request } from '../orders.ts'
+import { approve, demand, listOf, request } from '../orders.ts'
 import { within } from '../system.ts'
 import { drawRecent, move, type Moves, recent, skip, type World } from '../world.ts'
-import { end, expectListed, invoices, offerAndAccept, send } from './invoices.ts'
+import {
+  end,
+  expectListed,
+  hiddenMoney,
+  invoices,
+  offerAndAccept,
+  send,
+  TRIES,
+} from './invoices.ts'
 
 async function expectRefusal(
   world: World,
@@ -30,6 +38,7 @@ async function expectRefusal(
   return problem
 }
 
+const INSTALMENTS = ['none', 'beforeConfirmation', 'beforeSale'] as const
 const PLACES = ['field', 'reference', 'column', 'furtherColumn'] as const
 
 /** Two honest people pay a list of one row, unless the service stops them. */
@@ -82,7 +91,7 @@ export const DEBTS: Moves = {
     },
   }),
 
-  /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment confirms and repays it. */
+  /** The member pays in advance. The invoice arrives later, and a clerk who does not know of that payment confirms it. */
   prepay: move({
     weights: { orders: 1, losses: 1 },
     draw: (random) => ({ isDeposit: random.chance(0.5) }),
@@ -100,51 +109,99 @@ export const DEBTS: Moves = {
       const terms = `--number P-${amount} --amount ${owed.amount} --asset ${asset.name}`
       const receivable = await send(rival, `Prepaid ${amount}`, terms)
       await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
-      const confirmation = { receivable, ...owed }
-      if (!isDeposit) await expectRefusal(world, 'confirmations', confirmation, 'was not confirmed')
-      const insisting = !isDeposit && { paysInFull: true }
-      await perform(world, 'business/confirmations', { ...confirmation, ...insisting })
-      await expectRefusal(world, 'repayments', { receivable }, 'may be paid already')
+      await expectRefusal(world, 'confirmations', { receivable, ...owed }, 'was not confirmed')
       const invoice = (await invoices(world)).find(({ number }) => number === receivable)
       await end(world, invoice!, true)
     },
   }),
 
-  /** A clerk pays an invoice by its number, and is stopped. The member then pays an instalment, and the owner accepts the rest. */
+  /** A confirmed invoice takes no instalment. The member pays one for an unconfirmed invoice, and the creditor accepts the rest. */
   payInParts: move({
     needs: ['bill'],
     weights: { orders: 2, rules: 1, losses: 2 },
     draw: (random) => ({ which: drawRecent(random) }),
     async take(world, { which }) {
-      const { model } = world
+      const { model, rival } = world
       const owed = (await invoices(world, 'open=true')).filter(
         ({ number, debtor, owner }) => debtor.isOwn && !owner.isOwn && model.debts.has(number),
       )
-      const invoice = recent(owed, which) ?? skip()
-      const receivable = invoice.number
-      const { asset, amount: total } = model.debts.get(receivable)!
-      const reference = `货款 ${invoice.invoiceNumber}`
-      const body = { to: 'rival', amount: String(total), asset: asset.name, reference }
-      const problem = await expectRefusal(world, 'payments', body, 'names the open invoice')
-      if (problem.receivable === undefined) world.report('truth', 'a refusal lacks its invoice')
-
+      const confirmed = recent(owed, which) ?? skip()
+      const { asset, amount: whole } = model.debts.get(confirmed.number)!
       const amount = model.unique(LIMIT)
+      const body = { to: 'rival', amount: String(amount), asset: asset.name }
+      const named = { ...body, amount: String(whole), reference: `货款 ${confirmed.invoiceNumber}` }
+      const problem = await expectRefusal(world, 'payments', named, 'names the open invoice')
+      if (problem.receivable === undefined) world.report('truth', 'a refusal lacks its invoice')
+      const forced = { ...body, invoiceNumber: confirmed.invoiceNumber, allowsOverpayment: true }
+      await expectRefusal(world, 'payments', forced, '"reason":"confirmed"')
+
+      const total = model.unique(4 * LIMIT)
+      const invoiceNumber = `T-${total}`
+      const terms = `--number ${invoiceNumber} --amount ${total} --asset ${asset.name}`
+      const receivable = await send(rival, `In parts ${total}`, terms)
+      await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
       await demand(world, 'pay an instalment', {
-        payment: { asset, from: 'home', to: 'rival', amount, reference },
-        request: ['payments', { ...body, amount: String(amount), keepsInvoiceOpen: true }],
-        debt: receivable,
+        payment: { asset, from: 'home', to: 'rival', amount, reference: invoiceNumber },
+        request: ['payments', { ...body, invoiceNumber }],
       })
-      await expectRefusal(world, 'repayments', { receivable }, 'other payments name')
-      if (asset.token !== undefined) return end(world, invoice, true)
+      const confirmation = { receivable, amount: String(total), asset: asset.name }
+      await expectRefusal(world, 'confirmations', confirmation, 'was not confirmed')
+      if (asset.token !== undefined) {
+        const invoice = (await invoices(world)).find(({ number }) => number === receivable)
+        return end(world, invoice!, true)
+      }
 
       await offerAndAccept(world, receivable, true, model.unique(LIMIT / 2))
       model.endedInvoices.add(receivable)
       const isNamed = async () =>
         (await listOf<ShownPayment>(world, 'business/payments')).some(
-          (one) => one.kind === 'repayment' && one.invoice?.invoiceNumber === invoice.invoiceNumber,
+          (one) => one.kind === 'repayment' && one.invoice?.invoiceNumber === invoiceNumber,
         )
       if (!(await within(20, isNamed))) world.report('truth', 'a repayment names no invoice')
       return undefined
+    },
+  }),
+
+  /** The member buys what `ally` owes `rival`. The debtor has tried an instalment, of which only the other two know. */
+  buyFromCreditor: move({
+    shapes: ['guide'],
+    weights: { orders: 2, losses: 1 },
+    draw: (random) => ({ instalment: random.pick(INSTALMENTS) }),
+    async take(world, { instalment }) {
+      const { model, rival } = world
+      const [ally, asset] = [world.machine('ally'), await hiddenMoney(world)]
+      const amount = model.unique(4 * LIMIT)
+      const isDone = async (line: string) => (await ally.run(`${line} -g business`)).code === 0
+      if (!(await isDone('account open main hkd'))) skip()
+      await rival.must(`pay ally ${2 * amount} hkd -g business`, TRIES)
+      const terms = `--also home --number S-${amount} --amount ${amount} --asset hkd`
+      const receivable = await send(rival, `For sale ${amount}`, terms, 'ally')
+      const isRead = async () =>
+        (await ally.run('invoice list -g business')).text.includes(`S-${amount}`)
+      if (!(await within(20, isRead))) skip()
+
+      const payPart = () => isDone(`pay rival ${LIMIT} hkd --invoice S-${amount}`)
+      if (instalment === 'beforeConfirmation') await payPart()
+      if (!(await isDone(`invoice confirm ${receivable} ${amount} hkd`))) {
+        if (instalment !== 'beforeConfirmation') world.report('access', 'a debtor cannot confirm')
+        return void (await rival.must(`invoice cancel ${receivable} -g business`, TRIES))
+      }
+      if (instalment === 'beforeSale') await payPart()
+      await expectListed(world, '', receivable, 'confirmed')
+      const shown = Number(
+        (await invoices(world)).find((one) => one.number === receivable)?.amount ?? skip(),
+      )
+      await offerAndAccept(world, receivable, false)
+
+      const repayment = await ally.run(`invoice repay ${receivable} -g business`)
+      if (repayment.code !== 0) {
+        world.report('truth', 'a buyer does not collect what it was shown', repayment.text)
+        return
+      }
+      // The check of the balances finds a repayment of another amount.
+      const payment = { asset, from: 'ally', to: 'home', amount: shown }
+      model.order('rival', { payment }).isReported = true
+      await expectListed(world, '', receivable, 'repaid')
     },
   }),
 }

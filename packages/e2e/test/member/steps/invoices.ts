@@ -14,7 +14,7 @@ import { createRivalAsset, receive } from './business.ts'
 
 const DUE = '2027-03-31'
 /** The other member's node may lack the last block, or the document. */
-const TRIES = 10
+export const TRIES = 10
 
 const isOpen = ({ state }: Receivable): boolean => state === 'confirmed' || state === 'unconfirmed'
 export const invoices = (world: World, filter = ''): Promise<readonly Receivable[]> =>
@@ -42,8 +42,13 @@ export async function hiddenMoney(world: World): Promise<Asset> {
   return asset
 }
 
-export async function send(creditor: Machine, content: string, terms: string): Promise<number> {
-  const [file, debtor] = [join(SITE, 'invoice.txt'), creditor.name === 'rival' ? 'home' : 'rival']
+export async function send(
+  creditor: Machine,
+  content: string,
+  terms: string,
+  debtor: string = creditor.name === 'rival' ? 'home' : 'rival',
+): Promise<number> {
+  const file = join(SITE, 'invoice.txt')
   writeFileSync(file, content)
   const line = `invoice send ${file} ${debtor} ${terms} --due ${DUE} -g business`
   return (await creditor.json<Operation>(line)).result!.receivable!
