@@ -10,7 +10,6 @@ import { zh as businessZh } from '../src/app/texts/business-zh.ts'
 import { en as businessEn } from '../src/app/texts/business.ts'
 import { CAUSE_TEXTS } from '../src/app/texts/causes.ts'
 import { codeText } from '../src/app/texts/code-causes.ts'
-import { INVOICE_CAUSES } from '../src/app/texts/invoice-causes.ts'
 import * as invoices from '../src/app/texts/invoices.ts'
 import { LIST_CAUSES } from '../src/app/texts/list-causes.ts'
 import { zh as listsZh } from '../src/app/texts/lists-zh.ts'
@@ -113,7 +112,7 @@ describe.each(LANGUAGES)('in the language %s', (language) => {
       ...{ en: statement.en, zh: statement.zh }[language],
       example: '',
     }
-    const patterns = [...INVOICE_CAUSES, ...LIST_CAUSES].map(([, en, zh]) => [en, zh] as const)
+    const patterns = [...LIST_CAUSES].map(([, en, zh]) => [en, zh] as const)
     const causes = [...Object.values(CAUSE_TEXTS), ...patterns].map(
       ([en, zh]) => ({ en, zh })[language],
     )
