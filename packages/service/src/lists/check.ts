@@ -17,12 +17,14 @@ import { meaningsOf } from './invoice-rows.ts'
 import { type ListedFile, listedFileOf } from './listed-file.ts'
 import { planOf, shownRow } from './plan.ts'
 import type { Reading } from './reading/payments.ts'
+import type { RecentParts } from './recent-payments.ts'
 import { assetsOf, balanceOf, type ListedAsset, totalOf, unitsIn } from './totals.ts'
 
 export interface CheckParts
   extends
     Omit<ActionScope, 'store'>,
     Pick<HistoryParts, 'store' | 'operations' | 'batches' | 'nowMs'> {
+  otherScope(group: string): Promise<(ActionScope & RecentParts) | undefined>
   /** The id that the batch (the stored order to pay this file) would get. */
   readonly batchId: string
   /** The payment lists that are still being paid or await approval, for all accounts of the service. */

@@ -34,12 +34,14 @@ import { inspect, PAY_AGAIN } from './inspection.ts'
 import { batchWithSameRows, consentOf, newBatch, renumberedRows } from './new-batch.ts'
 import { resultOf } from './plan.ts'
 import { ListReader } from './reading/reader.ts'
+import type { RecentParts } from './recent-payments.ts'
 import { refuseList } from './refusal.ts'
 
 /** The most rows that one caller can have in payment lists that are still being paid. The service keeps those rows in memory. */
 const UNFINISHED_ROWS_MAX = 100_000
 
 export interface ListsParts extends ActionScope {
+  otherScope(group: string): Promise<(ActionScope & RecentParts) | undefined>
   readonly store: OperationStore
   readonly operations: Operations
   readonly journal: Journal
