@@ -1,6 +1,6 @@
 // @module-tag system
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ import { viewRunningNode } from '@bcos-ts/doctor/internal'
 import { readNodeFiles } from '@bcos-ts/node'
 import { NodeProcess, parseHostFile, until, writeChain } from '@bcos-ts/provision/internal'
 import { accountOf, Consensus } from '@bcos-ts/sdk'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
 import { checkPeers } from '../../doctor/src/peers.ts'
 import { fastTime } from '../../node/test/fast-time.ts'
@@ -292,6 +292,21 @@ describe('bcos-ts doctor, when nodes have stopped', () => {
     expect(verdict(outcome)).toMatch(/^1 WRONG peer localhost:\d+: TCP: nothing listens there/)
     expect(outcome.out).toMatch(/WRONG .*group 1: sealers.*1 of 2 connected, 2 needed/)
     expect(outcome.out).toMatch(/WRONG .*group 1: progress.*stands still/)
+  })
+
+  it('finds a member that runs a separate chain', async () => {
+    const [data, kept] = [file(1, 'data'), file(1, 'data.kept')]
+    renameSync(data, kept)
+    onTestFinished(async () => {
+      await nodes[1]!.stop()
+      rmSync(data, { recursive: true })
+      renameSync(kept, data)
+    })
+    change(file(1, 'conf/group.1.genesis'), (text) => text.replace(/timestamp=\d+/, 'timestamp=7'))
+    nodes[1]!.start()
+    await expect
+      .poll(async () => (await examine(0)).out)
+      .toMatch(/WRONG .*group 1: height.*1 members have another genesis/)
   })
 
   it('finds data of another genesis, and a port that something else has taken', async () => {

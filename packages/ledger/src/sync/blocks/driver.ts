@@ -214,7 +214,7 @@ export class BlockSyncDriver {
   }
 
   status(): SyncStatus {
-    const { peers, genesisHash, claims, view } = this.#state
+    const { peers, genesisHash, otherGenesis, claims, view } = this.#state
     const cppSealers = this.#host.cppSealers()
     const nextHash = [...claims].findLast(([id]) => view.sealers.includes(id))?.[1]
     const known = this.#credibleBlock(this.#host.clock.nowMs())
@@ -229,7 +229,7 @@ export class BlockSyncDriver {
       peers: [...peers].map(([nodeId, { latest }]) => ({
         nodeId,
         blockNumber: latest.number,
-        genesisHash: fromHex(genesisHash),
+        genesisHash: fromHex(otherGenesis.get(nodeId) ?? genesisHash),
         latestHash: fromHex(latest.hash),
       })),
     }
@@ -410,10 +410,10 @@ export class BlockSyncDriver {
           },
         )
       case 'otherGenesis':
-        return logger.warn('peer with another genesis', {
-          peer: report.peer,
-          theirs: report.theirs,
-        })
+        return logger.warn(
+          'peer with another genesis is on a separate chain: its group.N.genesis differs, or it is a C++ node in a group with an owner or an extension. The node that differs needs the file of the group, bcos-ts, and an empty data folder for this group',
+          { peer: report.peer, theirs: report.theirs },
+        )
       case 'avoided': {
         const { peer, reason, isLie, forMs } = report
         return logger.log(isLie ? 'warn' : 'info', 'peer is excluded temporarily', {

@@ -202,6 +202,8 @@ export interface BlockSyncState {
   readonly view: GroupView
   readonly head: ChainPoint
   readonly peers: ReadonlyMap<NodeId, PeerState>
+  /** The connected nodes whose last status has named another block 0, with its hash. */
+  readonly otherGenesis: ReadonlyMap<NodeId, HashText>
   readonly distrust: ReadonlyMap<NodeId, Distrust>
   /**
    * Nodes that a block removed from the group, with that block. They are notified and may request it. Otherwise a node
@@ -374,6 +376,7 @@ export function startBlockSync({
     view: { self, consensusNodes: [], sealers: [], members: [], connected: new Set() },
     head,
     peers: new Map(),
+    otherGenesis: new Map(),
     distrust: new Map(),
     removed: new Map(),
     shards: [],

@@ -337,6 +337,17 @@ describe('a block with another result here', () => {
   })
 })
 
+describe('a peer with another genesis', () => {
+  it('is reported once, and again only after it has been on this chain', () => {
+    const machine = new Machine()
+    const status = { number: 0, genesisHash: 'ff'.repeat(32), latestHash: GENESIS, timeMs: 0 }
+    const hear = () => reports(machine.feed({ type: 'status', from: 'b', status }), 'otherGenesis')
+    expect([hear().length, hear().length]).toEqual([1, 0])
+    machine.claim('b', 0)
+    expect(hear()).toHaveLength(1)
+  })
+})
+
 describe('what is believed', () => {
   it('is what more sealers claim than may lie', () => {
     const machine = new Machine()

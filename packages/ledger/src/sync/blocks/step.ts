@@ -3,7 +3,7 @@
  * orders the received blocks, and announces new ones (protocol/synchronisation).
  * @module
  */
-import type { NodeId } from '@bcos-ts/protocol'
+import type { HashText, NodeId } from '@bcos-ts/protocol'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import type { NodeStatus } from '../packet.ts'
 import { claimsOfStatuses, noteClaim } from './claims.ts'
@@ -108,6 +108,7 @@ function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
     ...state,
     view,
     peers,
+    otherGenesis: new Map([...state.otherGenesis].filter(([peer]) => view.connected.has(peer))),
     removed,
     shards: state.shards.filter(isPeer),
     expired: state.expired.filter(isPeer),
@@ -122,9 +123,11 @@ function onView(state: BlockSyncState, view: GroupView): BlockSyncTransition {
 }
 
 function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): BlockSyncTransition {
-  if (status.genesisHash !== state.genesisHash) {
-    const theirs = status.genesisHash
-    return { state, effects: [reported({ type: 'otherGenesis', peer: from, theirs })] }
+  if (status.genesisHash !== state.genesisHash)
+    return onOtherGenesis(state, from, status.genesisHash)
+  if (state.otherGenesis.has(from)) {
+    const otherGenesis = new Map([...state.otherGenesis].filter(([peer]) => peer !== from))
+    return onStatus({ ...state, otherGenesis }, from, status)
   }
   const removed = withoutNotified(state.removed, from, status.number)
   const known = state.peers.get(from)
@@ -137,6 +140,19 @@ function onStatus(state: BlockSyncState, from: NodeId, status: NodeStatus): Bloc
     pace: known?.pace,
   })
   return stay(noteClaim({ ...state, removed, peers }, from, latest))
+}
+
+/** Reports a node with another block 0 once per connection, because its status arrives every second. */
+function onOtherGenesis(
+  state: BlockSyncState,
+  peer: NodeId,
+  theirs: HashText,
+): BlockSyncTransition {
+  if (state.otherGenesis.has(peer) || !state.view.connected.has(peer)) return stay(state)
+  return {
+    state: { ...state, otherGenesis: new Map(state.otherGenesis).set(peer, theirs) },
+    effects: [reported({ type: 'otherGenesis', peer, theirs })],
+  }
 }
 
 /**
