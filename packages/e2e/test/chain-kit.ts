@@ -62,7 +62,7 @@ export async function startTestChain(setup: TestChainSetup = {}): Promise<TestCh
   })
   for (const { folder } of hasRulesOf2x ? chain.nodes : []) {
     const file = join(folder, 'conf', 'group.1.genesis')
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/^ *owner=.*\n/m, ''))
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^ *(?:owner|consensus)=.*\n/gm, ''))
   }
   if (hasRulesOf2x) rmSync(join(chain.folder, 'owner.pem'))
   for (const { folder } of chain.nodes) shortenBlocks(folder)

@@ -33,7 +33,12 @@ export { encryptNode, type EncryptNodeInit, renewCipher } from './encrypt-node.t
 export { type ErrorHelp, helpOf, nodeErrorHelp } from './error-help.ts'
 export { ConfigUnreadableError } from './errors.ts'
 export { archiveOf, archivePlaceOf } from './groups/archive-of.ts'
-export { genesisText, settingsText, type StorageType } from '@bcos-ts/protocol/internal/templates'
+export {
+  genesisText,
+  settingsText,
+  type StorageType,
+  withCppGuard,
+} from '@bcos-ts/protocol/internal/templates'
 export { memoryNodes, type MemoryNodesInit } from './memory-nodes.ts'
 export {
   type NodeFolder,

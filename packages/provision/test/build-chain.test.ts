@@ -96,6 +96,7 @@ describe('the configuration of a chain', () => {
     expect(genesis).toEqual({
       ...reference['group.1.genesis'],
       'group.timestamp': genesis['group.timestamp'],
+      '.consensus': 'only with bcos-ts',
       'group.owner': plan.owner,
       'tx.direct_calls': 'true',
       'tx.ownership': 'true',
@@ -115,6 +116,19 @@ describe('the configuration of a chain', () => {
       expect(entriesOf(settings)).toMatchObject({ 'sync.cpp_members': 'true' })
     },
   )
+
+  it.each([
+    [{}, true],
+    [{ extensions: ['hidden_transfers'] }, true],
+    [{ hasCppMembers: true }, false],
+  ] as const)('stops C++ nodes with %o: %s, and keeps block 0', async (options, isGuarded) => {
+    const text = textOf(await planChain(options), `${NODE0}/conf/group.1.genesis`)
+    const start = text.indexOf('[consensus]')
+    expect(text.slice(0, start).match(/^consensus=/gm)?.length).toBe(isGuarded ? 1 : undefined)
+    expect(parseGenesisFile(text, 'g').genesis).toEqual(
+      parseGenesisFile(text.slice(start), 'g').genesis,
+    )
+  })
 
   it('listens on the address that is given', async () => {
     const plan = await planChain({ listenAddress: '10.1.2.3' })

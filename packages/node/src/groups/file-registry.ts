@@ -5,7 +5,7 @@ import { keepPrivate, makeFolder, replaceFile } from '@bcos-ts/common/internal/f
 import type { VersionRules } from '@bcos-ts/protocol'
 import { parseGenesisFile, parseIni, withKeys } from '@bcos-ts/protocol/internal/ini'
 import type { NewGroup } from '@bcos-ts/protocol/internal/ports'
-import { genesisText, settingsText } from '@bcos-ts/protocol/internal/templates'
+import { genesisText, settingsText, withCppGuard } from '@bcos-ts/protocol/internal/templates'
 import { parseGroupConfig } from '../config/group-config.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { ConfigUnreadableError, InvalidGroupFileError } from '../errors.ts'
@@ -103,7 +103,10 @@ export class FileGroupRegistry implements GroupRegistry {
       (first !== undefined && this.read(first).genesis.extensions?.includes('safe_rules') === true)
     makeFolder(this.#configFolder)
     replaceFile(settings, settingsOfNewGroup(this.#configFolder))
-    replaceFile(genesis, isSafe ? withKeys(text, 'extensions', { safe_rules: 'true' }) : text)
+    replaceFile(
+      genesis,
+      withCppGuard(isSafe ? withKeys(text, 'extensions', { safe_rules: 'true' }) : text),
+    )
   }
 
   read(groupId: number): GroupSettings {

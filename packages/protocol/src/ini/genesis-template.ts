@@ -5,6 +5,18 @@ import type { Address, NodeId } from '../primitives.ts'
 const ABOUT_OWNER =
   '    ; administers the group until it founds a committee; with it the group has safe_rules, which C++ nodes cannot run\n'
 
+/** For a C++ node, a key before the first section is a section too. It refuses the second `consensus` as a duplicate. */
+const CPP_GUARD = `; C++ nodes cannot run this group, and would start a separate chain. The next line makes them refuse this file
+; with "duplicate section name". It changes no hash. Run bcos-ts instead of removing it.
+consensus=only with bcos-ts
+
+`
+
+/** Adds the line that stops a C++ node to a new genesis file, if the file has an owner or extensions. */
+export function withCppGuard(genesis: string): string {
+  return /^(?: *owner=|\[extensions\])/m.test(genesis) ? CPP_GUARD + genesis : genesis
+}
+
 /** Variable values of a genesis. The others have the defaults of 2.x. */
 export interface GenesisChoices extends NewGroup {
   readonly sealers: readonly NodeId[]

@@ -2,7 +2,7 @@
  * Plans a complete chain: all files and their content. Does not access the disk.
  * @module
  */
-import { genesisText } from '@bcos-ts/node/internal'
+import { genesisText, withCppGuard } from '@bcos-ts/node/internal'
 import type { Address } from '@bcos-ts/protocol'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
@@ -146,7 +146,7 @@ function memberFiles(
       isFreeStorage: settings.isFreeStorage,
       owner: settings.owner,
     })
-    return [groupId, text + sectionOfChain(settings, groupId, owners)]
+    return [groupId, withCppGuard(text + sectionOfChain(settings, groupId, owners))]
   })
   const all = members.map((member) => member.place)
   const contents = {

@@ -12,7 +12,12 @@ import type {
 import { isBcosError, systemClock } from '@bcos-ts/common'
 import { textOfSettings } from '@bcos-ts/common/internal'
 import { replaceFile } from '@bcos-ts/common/internal/files'
-import { encryptNewKeys, genesisText, settingsOfNewGroup } from '@bcos-ts/node/internal'
+import {
+  encryptNewKeys,
+  genesisText,
+  settingsOfNewGroup,
+  withCppGuard,
+} from '@bcos-ts/node/internal'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { backUpNewKey } from '@bcos-ts/recovery'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
@@ -108,7 +113,7 @@ export class FileNodeHost implements NodeHost {
       })
       // Add no defaults of this release to what the log names: members on all releases must derive the same block 0.
       const section = extensionsSection(extensionsOf(genesis), settingsOfAllianceGroup(genesis))
-      await this.#startGroup(number, text + section)
+      await this.#startGroup(number, withCppGuard(text + section))
     }
     for (const number of ended) if (this.hasGroup(number)) await this.#end(number)
   }

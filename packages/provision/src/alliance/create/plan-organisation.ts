@@ -1,7 +1,3 @@
-/**
- * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
- * @module
- */
 import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
@@ -11,6 +7,11 @@ import {
   issueLeaf,
 } from '@bcos-ts/crypto/certificate'
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
+/**
+ * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
+ * @module
+ */
+import { withCppGuard } from '@bcos-ts/node/internal'
 import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
 import { buildChainWithoutOwner, type ChainPlan } from '../../build-chain/build-chain.ts'
@@ -78,7 +79,7 @@ export async function planOrganisation(
     if (path === `${host}/${MEMBER_FOLDER.startAll.path}`)
       return programFile(MEMBER_FOLDER.startAll.path, startMemberScript())
     const whole = path.endsWith('.genesis')
-      ? textOf(content) + section
+      ? withCppGuard(textOf(content) + section)
       : withSettings(path, content)
     return { path: path.replace(`${host}/`, ''), content: whole, mode }
   })
