@@ -4,3 +4,4 @@
  */
 export * from './index.ts'
 export type { DocumentPlace } from './files/document-folder.ts'
+export { backUpKey, restoreKey } from './files/key-backup.ts'

@@ -46,7 +46,8 @@ export function addBackup({ program, terminal, clock }: CommandContext): void {
       for (const { genesis } of groups) {
         await backUp(terminal, { node, clock, to, groupId: genesis.groupId, full })
       }
-      for (const one of groups) await copyDocuments(terminal, 'backup', one, to)
+      const nodeKey = node.files.node.key
+      for (const one of groups) await copyDocuments(terminal, 'backup', { group: one, nodeKey }, to)
       if (isOrganisation(folder)) terminal.say(whatIsLacking(folder))
     })
 }

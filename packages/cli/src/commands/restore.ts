@@ -90,7 +90,12 @@ export function addRestore({ program, terminal }: CommandContext): void {
         for (const path of later.movedTo ?? [])
           terminal.print(`group ${groupId}: data with abandoned blocks are now in ${path}`)
         if (later.isAbandoned) await warnOfArchive(terminal, data, restored)
-        await copyDocuments(terminal, 'restore', data, from)
+        await copyDocuments(
+          terminal,
+          'restore',
+          { group: data, nodeKey: node.files.node.key },
+          from,
+        )
       }
     })
 }
