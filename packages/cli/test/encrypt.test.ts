@@ -111,3 +111,16 @@ it('index serve shows nothing that needs a login, unless an option names it', as
       refusal(/--without-login/),
     )
 })
+
+it('query-server serves other machines only with access rules, unless an option names it', async () => {
+  const node = await newNode()
+  const serve = (...words: readonly string[]) =>
+    bcosTs(['query-server', node.at('.'), '--host', '0.0.0.0', ...words])
+  // This node has no database server, which is the next reason for a refusal.
+  const next = refusal(/NODE_NOTHING_TO_SERVE/)
+  expect(await serve()).toMatchObject(refusal(/anonymous_methods=none.*--without-login/))
+  expect(await serve('--without-login')).toMatchObject(next)
+  const closed = withKeys(node.read('config.ini'), 'rpc', { anonymous_methods: 'none' })
+  writeFileSync(node.at('config.ini'), closed)
+  expect(await serve()).toMatchObject(next)
+})
