@@ -23,6 +23,9 @@ static U sign_init(U a, U b, U c, U d, U e, U f) {
   if (HAS("crashing")) _exit(1);
   return HAS("locked") ? 0x101 : real.at[42](a, b, c, d, e, f);
 }
+static U generate(U a, U b, U c, U d, U e, U f, U g, U h) {
+  return HAS("no-new-keys") ? 0x70 : ((U (*)(U, U, U, U, U, U, U, U))real.at[59])(a, b, c, d, e, f, g, h);
+}
 static U derive(U a, U b, U c, U template, U count, U f) {
   for (Attribute *one = (Attribute *)template; one < (Attribute *)template + count; one++)
     if (HAS("strict") && one->type == SENSITIVE && !*one->value) return 0xd1;
@@ -33,7 +36,7 @@ U C_GetFunctionList(struct list **result) {
   struct list *list;
   ((U (*)(struct list **))dlsym(dlopen(REAL, RTLD_NOW), "C_GetFunctionList"))(&list);
   own = real = *list;
-  own.at[18] = login, own.at[42] = sign_init, own.at[62] = derive;
+  own.at[18] = login, own.at[42] = sign_init, own.at[59] = (F)generate, own.at[62] = derive;
   *result = &own;
   return 0;
 }

@@ -52,7 +52,7 @@ export interface SoftToken {
   wideModule(): string
   /** The same for `faulty-module.c`. */
   faultyModule(): string
-  setFault(fault: 'silent' | 'crashing' | 'locked' | 'strict', isOn: boolean): void
+  setFault(fault: 'silent' | 'crashing' | 'locked' | 'strict' | 'no-new-keys', isOn: boolean): void
   dispose(): void
 }
 

@@ -12,6 +12,9 @@ import { readText } from '@bcos-ts/shell'
 import { memberPath } from '@bcos-ts/shell/internal'
 import { fail } from '../errors.ts'
 
+/** The option in the root key's URI with which a member accepts key files from an HSM that creates no keys. */
+const ACCEPTS_FILES = /[?&]x-account-keys=files(?:&|$)/
+
 export interface NewKey {
   /** The content of the key file: a private key, or a PKCS#11 URI. */
   readonly text: string
@@ -39,8 +42,8 @@ export async function newAccountKey(
 }
 
 /**
- * Creates a key in the HSM of the root key, and returns its URI. Returns `undefined` for an HSM that works but cannot create keys,
- * such as a smart card, so that its member can still pay with a key file.
+ * Creates a key in the HSM of the root key, and returns its URI. For an HSM that works but cannot create keys, such as a smart card,
+ * it throws `SERVICE_REFUSED`, or returns `undefined` if the member accepts key files.
  */
 function generateInHsm(root: string): string | undefined {
   for (let isFirst = true; ; isFirst = false) {
@@ -52,8 +55,11 @@ function generateInHsm(root: string): string | undefined {
       // Creating the key has failed, but the HSM can sign now. It may have been down only briefly, so try once more before
       // giving up on it.
       if (isFirst) continue
-      process.emitWarning(`The HSM of the root key creates no key for an account: ${error.message}`)
-      return undefined
+      if (ACCEPTS_FILES.test(root)) return undefined
+      return fail(
+        'SERVICE_REFUSED',
+        `the HSM of the root key creates no key for an account: ${error.message}. Let it generate keys. To accept key files instead, append "&x-account-keys=files" to the URI in the file of the root key`,
+      )
     }
   }
 }
