@@ -11,6 +11,8 @@ member:
   invitationSecret: ''
   # Where other members reach the Service for peers. Default: its name inside the cluster.
   host: ''
+  # Needed with --backup-to. The key "passphrase" of this Secret protects the recovery file.
+  passphraseSecret: ''
   # Further options of "alliance create" or "alliance join", such as --guomi, --backup-to=/backups or --trustee=NAME.
   options: []
 

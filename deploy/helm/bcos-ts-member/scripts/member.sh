@@ -4,6 +4,9 @@
 # A failed start does not end the container, because "kubectl exec" needs it for the repair.
 set -uf
 config=alliance/node0/config.ini
+# A release that was installed without member.passphraseSecret must not print generated words into the log.
+passphrase_option=--passphrase-to=passphrase
+[ -z "$PASSPHRASE_FILE" ] || passphrase_option=--passphrase-file=$PASSPHRASE_FILE
 retry_seconds=30
 job=
 helpers=
@@ -43,14 +46,14 @@ found() {
         until [ -d alliance ] || [ -e found ]; do run sleep 1; done
     fi
     ! is_in_maintenance || return
-    [ -d alliance ] || run bcos-ts alliance create --passphrase-to=passphrase "$@" -- "$MEMBER_NAME"
+    [ -d alliance ] || run bcos-ts alliance create "$passphrase_option" "$@" -- "$MEMBER_NAME"
 }
 
 join() {
     [ ! -d alliance ] || [ -e joining ] || return 0
     invitation=$(sed 's/.*alliance join //' "$INVITATION_FILE") && touch joining || return
     [ ! -d alliance ] || start || return
-    run bcos-ts alliance join --passphrase-to=passphrase "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')" && rm joining
+    run bcos-ts alliance join "$passphrase_option" "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')" && rm joining
 }
 
 recover() {

@@ -8,6 +8,11 @@
 {{- if and (empty $recover.secret) (ne (empty $recover.keySecret) (empty $recover.from)) -}}
 {{- fail "set both recover.keySecret, the Secret with the root key, and recover.from, the address of another member" -}}
 {{- end -}}
+{{- $options := $member.options | default list | join " " -}}
+{{- if and .Release.IsInstall (contains "--backup-to" $options) (empty $member.passphraseSecret) (empty $recover.secret) (empty $recover.keySecret) (not (contains "--passphrase-" $options)) -}}
+{{- fail "backups need a passphrase that outlives the volume: put it into a Secret as the key passphrase, and set member.passphraseSecret" -}}
+{{- end -}}
+{{- $hasSecrets := or $member.invitationSecret $member.passphraseSecret $web.passwordSecret -}}
 {{- $hasWeb := or $web.passwordSecret $web.oidcSecret -}}
 {{- $hasCores := false -}}
 {{- range .Values.env }}{{ if eq .name "BCOS_TS_CORES" }}{{ $hasCores = true }}{{ end }}{{ end -}}
@@ -60,6 +65,7 @@ spec:
           env:
             - { name: MEMBER_NAME, value: {{ quote $member.name }} }
             - { name: INVITATION_FILE, value: /secrets/invitation }
+            - { name: PASSPHRASE_FILE, value: "{{ if $member.passphraseSecret }}/secrets/passphrase{{ end }}" }
             - { name: POD_NAME, value: {{ printf "%s-0" .Release.Name | quote }} }
             - { name: MAINTENANCE, value: {{ .Values.maintenance | default false | quote }} }
             - { name: RECOVER_FOLDER, value: /secrets-recover }
@@ -105,7 +111,7 @@ spec:
           resources: {{ if $hasWeb }}{{ include "member.resourcesWithWeb" . }}{{ else }}{{ toJson .Values.resources }}{{ end }}
           volumeMounts:
             {{- include "member.mounts" . | nindent 12 }}
-            {{- if or $member.invitationSecret $web.passwordSecret }}
+            {{- if $hasSecrets }}
             - { name: member-secrets, mountPath: /secrets, readOnly: true }
             {{- end }}
             {{- if $web.oidcSecret }}
@@ -121,13 +127,17 @@ spec:
       volumes:
         - { name: tmp, emptyDir: {} }
         - { name: scripts, configMap: { name: {{ .Release.Name }}-scripts } }
-        {{- if or $member.invitationSecret $web.passwordSecret }}
+        {{- if $hasSecrets }}
         - name: member-secrets
           projected:
             sources:
               {{- with $member.invitationSecret }}
               # It can be deleted after the admission.
               - secret: { name: {{ quote . }}, optional: true, items: [{ key: invitation, path: invitation }] }
+              {{- end }}
+              {{- with $member.passphraseSecret }}
+              # It can be deleted once the member has its recovery file.
+              - secret: { name: {{ quote . }}, optional: true, items: [{ key: passphrase, path: passphrase }] }
               {{- end }}
               {{- with $web.passwordSecret }}
               - secret: { name: {{ quote . }}, items: [{ key: password, path: password }] }

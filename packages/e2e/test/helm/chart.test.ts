@@ -71,6 +71,22 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     expect(() => render('recover.from=b:30400')).toThrow('set both recover.keySecret')
   })
 
+  it('keeps the passphrase of backups off the volume', async () => {
+    const values = 'member.name=a,member.options={--backup-to=backups}'
+    expect(() => runTool('helm', 'template', CHART, '--set', values)).toThrow(
+      'set member.passphraseSecret',
+    )
+    const pod = await install(
+      { name: 'bank-a', options: ['--backup-to=backups'], passphraseSecret: 'words' },
+      { passphrase: 'a passphrase that is long enough for backups\n' },
+    )
+    await pod.exec('touch', 'found')
+    await expect.poll(() => pod.output, SOON).toContain('Recovery file:')
+    const names = (await pod.exec('ls')).split('\n')
+    expect(names).toContain('bank-a.recovery')
+    expect(names).not.toContain('passphrase')
+  })
+
   it('starts nothing in maintenance', async () => {
     const pod = await install({ name: 'bank-a' }, {}, { maintenance: true })
     await expect.poll(() => pod.output, SOON).toContain('Nothing starts')
