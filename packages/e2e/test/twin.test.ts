@@ -200,7 +200,7 @@ describe.skipIf(note !== '')(`twins${note}`, () => {
     await payments.stop()
     const client = clientOf(PARTNER)
     const height = await client.getBlockNumber()
-    await b.do('group', 'leave', 'payments')
+    await b.do('group', 'leave', 'payments', '--yes')
     await until(
       'the group is closed',
       async () => (await client.node.queryGroupStatus(2)).status === 'DELETED',
