@@ -19,7 +19,7 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol/internal'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
-import { InvalidEvidenceError } from '../errors.ts'
+import { InvalidEvidenceError } from './errors.ts'
 import {
   canonicalJson,
   type Evidence,

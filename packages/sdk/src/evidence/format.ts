@@ -6,7 +6,7 @@ import { isBcosError, parseJsonText } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { Outcome } from '@bcos-ts/protocol/internal'
-import { InvalidEvidenceError } from '../errors.ts'
+import { InvalidEvidenceError } from './errors.ts'
 
 export const EVIDENCE_FORMAT = 'bcos-ts-evidence-1'
 

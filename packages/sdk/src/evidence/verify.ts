@@ -12,11 +12,7 @@ import {
   hashHeader,
   type NodeId,
 } from '@bcos-ts/protocol'
-import {
-  InconclusiveEvidenceError,
-  InvalidEvidenceError,
-  UntrustedEvidenceError,
-} from '../errors.ts'
+import { InconclusiveEvidenceError, InvalidEvidenceError, UntrustedEvidenceError } from './errors.ts'
 import {
   checksumOf,
   headerOf,

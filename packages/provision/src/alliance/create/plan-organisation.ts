@@ -1,3 +1,7 @@
+/**
+ * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
+ * @module
+ */
 import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
@@ -7,10 +11,6 @@ import {
   issueLeaf,
 } from '@bcos-ts/crypto/certificate'
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
-/**
- * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
- * @module
- */
 import { withCppGuard } from '@bcos-ts/node/internal'
 import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import { MEMBER_FOLDER } from '@bcos-ts/shell/internal'
