@@ -66,7 +66,10 @@ export class Promises {
   async #compareGroup(group: GroupName): Promise<void> {
     const world = this.#world
     const orders = world.model.orders.filter(
-      (one) => one.payment?.asset.group === group && !one.isUnreadable,
+      ({ payment, isUnreadable }) =>
+        payment?.asset.group === group &&
+        !isUnreadable &&
+        [payment.from, payment.to].some(isOfHome),
     )
     if (orders.length === 0) return
     const moved = await this.#readLedger(group)

@@ -135,23 +135,27 @@ export const DEBTS: Moves = {
       const forced = { ...body, invoiceNumber: confirmed.invoiceNumber, allowsOverpayment: true }
       await expectRefusal(world, 'payments', forced, '"reason":"confirmed"')
 
-      const total = model.unique(4 * LIMIT)
+      const rest = model.unique(LIMIT / 2)
+      const total = amount + rest
       const invoiceNumber = `T-${total}`
       const terms = `--number ${invoiceNumber} --amount ${total} --asset ${asset.name}`
       const receivable = await send(rival, `In parts ${total}`, terms)
       await expectListed(world, 'awaiting=true', receivable, 'unconfirmed')
-      await demand(world, 'pay an instalment', {
-        payment: { asset, from: 'home', to: 'rival', amount, reference: invoiceNumber },
-        request: ['payments', { ...body, invoiceNumber }],
-      })
+      const payPart = (part: number) =>
+        demand(world, 'pay an instalment', {
+          payment: { asset, from: 'home', to: 'rival', amount: part, reference: invoiceNumber },
+          request: ['payments', { ...body, amount: String(part), invoiceNumber }],
+        })
+      await payPart(amount)
       const confirmation = { receivable, amount: String(total), asset: asset.name }
       await expectRefusal(world, 'confirmations', confirmation, 'was not confirmed')
       if (asset.token !== undefined) {
+        await payPart(rest)
         const invoice = (await invoices(world)).find(({ number }) => number === receivable)
-        return end(world, invoice!, true)
+        return end(world, invoice!)
       }
 
-      await offerAndAccept(world, receivable, true, model.unique(LIMIT / 2))
+      await offerAndAccept(world, receivable, true, rest)
       model.endedInvoices.add(receivable)
       const isNamed = async () =>
         (await listOf<ShownPayment>(world, 'business/payments')).some(
@@ -170,38 +174,45 @@ export const DEBTS: Moves = {
     async take(world, { instalment }) {
       const { model, rival } = world
       const [ally, asset] = [world.machine('ally'), await hiddenMoney(world)]
-      const amount = model.unique(4 * LIMIT)
+      const [part, rest] = [model.unique(3 * LIMIT), model.unique(4 * LIMIT)]
+      const amount = part + rest
+      let funds = amount + model.unique(5 * LIMIT)
       const isDone = async (line: string) => (await ally.run(`${line} -g business`)).code === 0
+      const book = (from: string, to: string, paid: number, reference?: string): void => {
+        const payment = { asset, from, to, amount: paid, ...(reference && { reference }) }
+        Object.assign(model.order('rival', { payment }), { isReported: true, effects: 1 })
+        if (from === 'ally') funds -= paid
+      }
       if (!(await isDone('account open main hkd'))) skip()
-      await rival.must(`pay ally ${2 * amount} hkd -g business`, TRIES)
+      await rival.must(`pay ally ${funds} hkd -g business`, TRIES)
+      book('rival', 'ally', funds)
       const terms = `--also home --number S-${amount} --amount ${amount} --asset hkd`
       const receivable = await send(rival, `For sale ${amount}`, terms, 'ally')
-      const isRead = async () =>
-        (await ally.run('invoice list -g business')).text.includes(`S-${amount}`)
-      if (!(await within(20, isRead))) skip()
-
-      const payPart = () => isDone(`pay rival ${LIMIT} hkd --invoice S-${amount}`)
-      if (instalment === 'beforeConfirmation') await payPart()
-      if (!(await isDone(`invoice confirm ${receivable} ${amount} hkd`))) {
-        if (instalment !== 'beforeConfirmation') world.report('access', 'a debtor cannot confirm')
-        return void (await rival.must(`invoice cancel ${receivable} -g business`, TRIES))
-      }
-      if (instalment === 'beforeSale') await payPart()
-      await expectListed(world, '', receivable, 'confirmed')
-      const shown = Number(
-        (await invoices(world)).find((one) => one.number === receivable)?.amount ?? skip(),
+      await within(20, async () =>
+        (await ally.run('invoice list -g business')).text.includes(`S-${amount}`),
       )
-      await offerAndAccept(world, receivable, false)
 
-      const repayment = await ally.run(`invoice repay ${receivable} -g business`)
-      if (repayment.code !== 0) {
-        world.report('truth', 'a buyer does not collect what it was shown', repayment.text)
-        return
+      const tryPart = async (time: (typeof INSTALMENTS)[number]): Promise<void> => {
+        if (instalment === time && (await isDone(`pay rival ${part} hkd --invoice S-${amount}`)))
+          book('ally', 'rival', part, `S-${amount}`)
       }
-      // The check of the balances finds a repayment of another amount.
-      const payment = { asset, from: 'ally', to: 'home', amount: shown }
-      model.order('rival', { payment }).isReported = true
-      await expectListed(world, '', receivable, 'repaid')
+      await tryPart('beforeConfirmation')
+      if (await isDone(`invoice confirm ${receivable} ${amount} hkd`)) {
+        await tryPart('beforeSale')
+        await expectListed(world, '', receivable, 'confirmed')
+        const shown = (await invoices(world)).find((one) => one.number === receivable)?.amount
+        await offerAndAccept(world, receivable, false)
+        // The check of the balances finds a repayment of another amount.
+        if (await isDone(`invoice repay ${receivable}`)) book('ally', 'home', Number(shown))
+        else world.report('truth', 'a buyer does not collect what it was shown', shown)
+      } else {
+        if (instalment !== 'beforeConfirmation') world.report('access', 'a debtor cannot confirm')
+        await ally.must(`invoice repay ${receivable} ${rest} hkd --rest -g business`, TRIES)
+        await rival.must(`offer accept ${receivable} ${rest} hkd -g business`, TRIES)
+        book('ally', 'rival', rest)
+      }
+      await ally.must(`pay rival ${funds} hkd -g business`, TRIES)
+      book('ally', 'rival', funds)
     },
   }),
 }
