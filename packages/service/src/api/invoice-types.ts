@@ -28,8 +28,10 @@ export type InvoiceStopReason =
   | 'repeated'
   | 'similar'
 
-/** The option of a request with which a caller overrides a refusal because of an invoice. */
-export type InvoiceChoice = 'keepsInvoiceOpen' | 'allowsOverpayment' | 'paysInFull'
+/** The options with which a payment overrides a refusal because of an invoice. */
+export type InvoiceChoices = Optional<{ keepsInvoiceOpen: boolean; allowsOverpayment: boolean }>
+/** One of these options, or the one of a repayment, a confirmation or a sale. */
+export type InvoiceChoice = keyof InvoiceChoices | 'paysInFull'
 
 /**
  * The details of why an operation was refused because of an invoice. If the creditor has not yet sent that invoice to

@@ -3,26 +3,14 @@
  * @module
  */
 import type { Cause, GapCauses, Optional, Party, Problem } from './basic-types.ts'
-import type { InvoiceSums } from './invoice-types.ts'
-import type {
-  BatchSummary,
-  ListBatch,
-  ListCheck,
-  ListPlace,
-  ListRequest,
-  ListRow,
-} from './list-types.ts'
-import type {
-  AssetLink,
-  Transfer,
-  TransferPart,
-  TransferRequests,
-  TransferTerms,
-} from './transfer-types.ts'
+import type { InvoiceChoices, InvoiceSums } from './invoice-types.ts'
+import type { ListBatch, ListCheck, ListRequest, ListRow } from './list-types.ts'
+import type { ApprovalRule, Terms } from './terms.ts'
+import type { AssetLink, Transfer, TransferPart, TransferRequests } from './transfer-types.ts'
 
 export type * from './invoice-types.ts'
 export type * from './transfer-types.ts'
-export type { Cause, Party, Problem }
+export type { ApprovalRule, Cause, Party, Problem, Terms }
 
 /** The permission that a route requires. The web console gives each role some of them. */
 export type Right = 'read' | 'pay' | 'contracts' | 'manage'
@@ -175,7 +163,7 @@ export interface Document extends Optional<{ name: string; size: number; number:
   readonly time: string
 }
 
-type InvoiceTerms = Optional<{
+type ShownTerms = Optional<{
   invoiceNumber: string
   amount: string
   asset: string
@@ -193,7 +181,7 @@ export type ReceivableFilter = Optional<{
 /** A claim to the payment of an invoice. */
 export interface Receivable
   extends
-    InvoiceTerms,
+    ShownTerms,
     Optional<InvoiceSums>,
     Optional<{
       documentName: string
@@ -227,14 +215,6 @@ export interface Offer extends Optional<{
   readonly expiresAt: string
 }
 
-/** An approval rule, which says which operations need a second person's approval. If `people` is empty, none does. */
-export interface ApprovalRule extends Optional<{ exemptAccounts: readonly string[] }> {
-  readonly people: readonly string[]
-  readonly limits: readonly ({ readonly asset: string; readonly amount: string } & Optional<{
-    perDay: string
-  }>)[]
-}
-
 type ByAccount = Optional<{ account: string; reference: string }>
 interface Money {
   readonly amount: string
@@ -257,14 +237,11 @@ export interface Requests extends TransferRequests {
   readonly redeem: ByAccount & Money
   readonly issue: ByAccount & Money & Optional<{ to: string }>
   readonly pay: ByAccount &
-    Money & { readonly to: string } & Optional<{
-      invoiceNumber: string
-      keepsInvoiceOpen: boolean
-      allowsOverpayment: boolean
-    }>
+    Money &
+    InvoiceChoices & { readonly to: string } & Optional<{ invoiceNumber: string }>
   readonly sendDocument: ByAccount & { readonly name: string; readonly to: string }
   readonly createReceivable: ByAccount &
-    InvoiceTerms & { readonly document: string; readonly debtor: string }
+    ShownTerms & { readonly document: string; readonly debtor: string }
   readonly confirmReceivable: OfReceivable &
     Optional<Money & { lostUpTo: number; paysInFull: boolean }>
   readonly shareReceivable: OfReceivable & { readonly to: string }
@@ -297,67 +274,6 @@ export interface PaymentBatch {
 
 /** The kind of an operation, such as `pay`. */
 export type Kind = keyof Requests
-
-/** The validated request of an operation, with names and amounts in their normalised form. */
-export type Terms = Optional<{
-  account: string
-  reference: string
-  isReferenceShared: boolean
-  to: string
-  amount: string
-  asset: string
-  issuer: string
-  auditor: string
-  notice: string
-  noticeCause: Cause
-  name: string
-  decimals: number
-  isPublic: boolean
-  document: string
-  debtor: string
-  receivable: number
-  invoiceNumber: string
-  dueDate: string
-  /** The amount of the invoice, in an operation that trades or cancels it, or pays a part of it. */
-  owedAmount: string
-  owedAsset: string
-  /** The member whose invoice a payment names in `invoiceNumber`. */
-  creditor: string
-  /** Whether the payment repays the invoice in full, and so closes the receivable with the number `receivable`. */
-  endsInvoice: boolean
-  allowsOverpayment: boolean
-  keepsInvoiceOpen: boolean
-  /** The receivables of the invoices that a payment mentions, but that stay open after it. */
-  keptInvoices: readonly number[]
-  paysInFull: boolean
-  lostUpTo: number
-  isRepayment: boolean
-  minutes: number
-  buyer: string
-  offer: string
-  contract: string
-  address: string
-  function: string
-  arguments: readonly unknown[]
-  toGroup: string
-  /** The largest total that the issuer pays out per day for transfers between the two linked groups. */
-  limit: string
-  isCorrected: boolean
-  transfer: TransferTerms
-  list: ListPlace
-  /** The payment list whose payment this operation asks a second person to approve. */
-  batch: BatchSummary
-  rule: ApprovalRule
-  /** In a change of the approval rule: the people who stay in the rule, but whose password or API token has changed. */
-  renewed: readonly string[]
-  /** Whether the owner of the member's folder has set the approval rule by a local command, without a second person. */
-  isReset: boolean
-  /**
-   * What this operation asks a second person to approve: the text of a vote in the alliance, or the summary of a
-   * payment list.
-   */
-  vote: string
-}>
 
 /** What a successful operation has created or returned. */
 export type Result = Optional<{

@@ -4,6 +4,7 @@
  * @module
  */
 import type { SigningAccount, TransactionReceipt } from '@bcos-ts/sdk'
+import type { TermsOf } from '../api/terms.ts'
 import type { Kind, Requests, Result, State, Terms } from '../api/types.ts'
 import type { NumberStore } from '../invoices/number-index.ts'
 import type { Group, Unsigned } from './group.ts'
@@ -112,9 +113,9 @@ export interface ActionScope extends ScopeWithStore {
   readonly operation?: Pick<InvoicePayment, 'key' | 'timeMs'>
 }
 
-/** An operation that is about to be signed. */
-export interface Step extends ActionScope {
-  readonly terms: Terms
+/** An operation of one of these kinds that is about to be signed. */
+export interface Step<TKind extends Kind = Kind> extends ActionScope {
+  readonly terms: TermsOf<TKind>
   readonly payload: Payload
   readonly account: SigningAccount
   /** The number of the current attempt, from 0: how many of the operation's transactions have already failed in a block. */
@@ -149,12 +150,12 @@ export interface Action<TKind extends Kind = Kind> {
    */
   readonly spendsOwnBalance?: true
   /** Validates a request, and resolves its names and amounts, before the operation is stored. Changes nothing on the chain. */
-  check(request: Requests[TKind], scope: ActionScope): Promise<Terms> | Terms
+  check(request: Requests[TKind], scope: ActionScope): Promise<TermsOf<TKind>> | TermsOf<TKind>
   /**
    * Sends any preparing transactions, such as opening an account, and returns the operation's own transaction unsigned.
    * It can run any number of times, so each preparing step must first read from the chain whether it is still needed.
    */
-  plan(step: Step): Promise<Plan | undefined>
+  plan(step: Step<TKind>): Promise<Plan | undefined>
   /**
    * Extracts the result from the receipt of a successful transaction. Throws `SERVICE_FAILED` if the receipt shows that nothing has
    * happened.
@@ -164,7 +165,7 @@ export interface Action<TKind extends Kind = Kind> {
     terms: Terms,
     scope: Scope,
   ): Promise<Result | undefined> | Result | undefined
-  /** Describes the operation in one sentence. */
+  /** Describes the operation in one sentence. An operation that was read back from the chain can lack any of its terms. */
   text(terms: Terms): string
 }
 

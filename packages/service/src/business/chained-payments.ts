@@ -9,7 +9,8 @@ import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import { type LinkOrder, OwnAccount } from '@bcos-ts/privacy/internal'
 import type { NativeCall } from '@bcos-ts/sdk'
 import type { Plan, Step } from './action.ts'
-import { assertStillDue, moneyOf } from './money.ts'
+import { moneyOf } from './money.ts'
+import { assertStillDue } from './pay.ts'
 import { ReaderKeys } from './reader-keys.ts'
 import { sharedReferenceOf, withReference } from './references.ts'
 
@@ -19,7 +20,7 @@ import { sharedReferenceOf, withReference } from './references.ts'
  * `undefined` if the payment must run alone.
  */
 export async function planLink(
-  step: Step,
+  step: Step<'pay'>,
   chain: object,
 ): Promise<{ readonly order: LinkOrder; planOf(call: NativeCall): Promise<Plan> } | undefined> {
   const { group, terms, account } = step
@@ -32,7 +33,7 @@ export async function planLink(
   const ownKey = await keys.present({ asset: asset.id, owner: `0x${account.address}` })
   const viewingKey = keys.owned.get(ownKey?.slice(2) ?? '')
   if (viewingKey === undefined) return undefined
-  const to = await group.parties.address(terms.to ?? '', asset.id)
+  const to = await group.parties.address(terms.to, asset.id)
   const auditor = terms.auditor === undefined ? undefined : fromHex(terms.auditor)
   const own = new OwnAccount({ ...group.walletInit(asset.id, account, viewingKey), auditor })
   const reference = { asset, to, text: sharedReferenceOf(terms), keys }

@@ -89,7 +89,7 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
       await assertTimeUnitsFit(group.client, { ...artifact, name: request.name, code })
       return { name: request.name, contract: `0x${toHex(group.suite.hash(data))}` }
     },
-    plan: async ({ group, terms, payload }) => planDeployment(group, terms.name ?? '', payload),
+    plan: async ({ group, terms, payload }) => planDeployment(group, terms.name, payload),
     resultOf: async (receipt, { name = '' }, { names }) => {
       await names.noteDeployment(name, receipt)
       return { address: receipt.contractAddress }
@@ -103,7 +103,7 @@ export const CONTRACTS: Actions<'deploy' | 'call'> = {
       const { signature } = await encodeCall(group, address, request.function, request)
       return { contract: request.contract, address, function: signature }
     },
-    plan: async ({ group, terms: { address = '', function: name = '' }, payload, account }) => {
+    plan: async ({ group, terms: { address, function: name }, payload, account }) => {
       const { abi, data } = await encodeCall(group, address, name, payload)
       await assertPayableCall(group.client, name, argumentsIn(payload))
       // Simulate the call before sending it. A node silently drops a transaction that exceeds the limit on execution time

@@ -149,7 +149,7 @@ export const DOCUMENTS: Actions<'sendDocument'> = {
       if (self !== undefined) refuse('sentToSelf', { name: self.name })
       return { name, to: [...new Set(members.map((one) => one.name))].join(',') }
     },
-    plan: async ({ group, terms: { name = '', to = '' }, payload: { upload = '' }, account }) => {
+    plan: async ({ group, terms: { name, to }, payload: { upload = '' }, account }) => {
       const members = await Promise.all(to.split(',').map((one) => group.parties.member(one)))
       const content = await openPieces(upload).catch(() => refuse('uploadGone'))
       const contract = async () => group.contract(account, DOCUMENTS_ADDRESS)

@@ -1,29 +1,21 @@
 /**
- * The actions that open accounts, and create and issue assets, with the helpers for all payments.
+ * The helpers of all operations that move money: amounts, auditors, balances and signers.
  * @module
  */
-import { EMPTY_BYTES, fromHex } from '@bcos-ts/common/internal'
-import { HIDDEN_ASSET_ADDRESS, type HiddenWallet, requiredHiddenAuditors } from '@bcos-ts/privacy'
-import { type AuditorCheck, checkAuditor, findVault, fund } from '@bcos-ts/privacy/internal'
+import { fromHex } from '@bcos-ts/common/internal'
+import { HIDDEN_ASSET_ADDRESS, type HiddenWallet } from '@bcos-ts/privacy'
+import { type AuditorCheck, checkAuditor, fund } from '@bcos-ts/privacy/internal'
 import { SUCCESSORS_ADDRESS } from '@bcos-ts/protocol/internal/contracts'
-import { GroupSignature, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import { accountOfSuccessor, publishedData, type SigningAccount } from '@bcos-ts/sdk/internal'
-import { foldedName } from '@bcos-ts/sdk/internal/audit'
-import type { Terms } from '../api/types.ts'
-import { refuse, ServiceError, unlessOutage, unlessRefused } from '../errors.ts'
-import { assertStillPayable } from '../invoices/check.ts'
-import { explain, type Explanation } from '../refusals/reasons.ts'
-import { REASONS } from '../transfers/texts.ts'
-import type { Actions, Plan, Scope, Step } from './action.ts'
+import { GroupSignature } from '@bcos-ts/protocol/internal/hidden'
+import { accountOfSuccessor, type SigningAccount } from '@bcos-ts/sdk/internal'
+import type { MoneyTerms, Terms } from '../api/terms.ts'
+import { refuse, ServiceError, unlessRefused } from '../errors.ts'
+import type { Explanation } from '../refusals/reasons.ts'
+import type { Scope, Step } from './action.ts'
 import { amountText, moneyText, unitsOf } from './amounts.ts'
-import { freeEntryOf, issuerOf } from './asset-claims.ts'
 import type { Group, Unsigned } from './group.ts'
-import { type KnownAsset, shortNameIn } from './names.ts'
+import type { KnownAsset } from './names.ts'
 import { partyText } from './parties.ts'
-import { referenceTerms, sharedReferenceOf, withReference } from './references.ts'
-import { abiOf, creationOf } from './shipped.ts'
-
-const ACCOUNTS_MAX = 100
 
 interface Money {
   readonly amount?: string | undefined
@@ -44,7 +36,7 @@ export async function moneyOf(
  * Validates the amount and asset of a request, and returns them in normalised form with the asset's issuer, as fields
  * of the operation.
  */
-export async function checkMoney(scope: Scope, money: Money): Promise<Terms> {
+export async function checkMoney(scope: Scope, money: Money): Promise<MoneyTerms> {
   const { asset, units } = await moneyOf(scope, money)
   return { amount: amountText(units, asset), asset: asset.name, issuer: partyText(asset.issuer) }
 }
@@ -72,7 +64,7 @@ export function assertAuditorIsAccepted(
  * operation. Throws `SERVICE_REFUSED` if the balance is too low.
  */
 export async function fundedWallet(
-  { group, account, terms }: Step,
+  { group, account, terms }: Step & { readonly terms: Terms },
   asset: KnownAsset,
   units: bigint,
 ): Promise<{ readonly wallet: HiddenWallet<Unsigned>; readonly viewingKey: Uint8Array }> {
@@ -102,114 +94,6 @@ function refuseAmount(balance: bigint, asset: KnownAsset): never {
 }
 
 /**
- * Checks a payment again just before it is signed, because an invoice that it concerns can have arrived while it was
- * waiting. Throws `SERVICE_REFUSED` if the payment must no longer be made.
- */
-export async function assertStillDue(step: Step): Promise<void> {
-  const { role, reason } = step.terms.transfer ?? {}
-  if (role === 'delivery' && reason !== undefined)
-    refuse('notDelivered', { message: REASONS[reason] })
-  // Skip the invoice check when this member, as issuer, delivers or refunds a transfer between groups. The reference text of
-  // such a payment concerns the original payer's invoices, and not this member's.
-  if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
-}
-
-/**
- * Builds the unsigned transaction of a payment. If the payment starts a transfer between groups, pass the issuer's
- * account as `receiver`.
- */
-export async function planPayment(
-  step: Step,
-  receiver: string = step.terms.to ?? '',
-): Promise<Plan> {
-  const { group, terms, round } = step
-  await assertStillDue(step)
-  const { asset, units } = await moneyOf(step, terms)
-  const to = await group.parties.address(receiver, asset.isHidden ? asset.id : undefined)
-  const reference = { asset, to, text: sharedReferenceOf(terms) }
-  if (asset.isHidden) {
-    const { wallet, viewingKey } = await fundedWallet(step, asset, units)
-    return withReference(step, { ...(await wallet.pay(to, units)), viewingKey }, reference)
-  }
-  // The token contract rejects a payment above the balance anyway. So read the balance, for a helpful error, only after an
-  // attempt has failed.
-  if (round > 0) await assertTokens(step, asset, units)
-  const call = { signature: 'transfer(address,uint256)', values: [to, units] }
-  return withReference(step, group.unsigned(asset.id, call), reference)
-}
-
-/**
- * Throws `SERVICE_REFUSED` unless this member can create an asset of this name. `given` is `NAME`, or `MEMBER/NAME` with this
- * member's name.
- */
-async function assertFree({ group, names }: Scope, given: string): Promise<void> {
-  const name = shortNameIn(given)
-  const full = `${foldedName((await group.parties.self()).name)}/${name}`
-  if (given !== name && given !== full) refuse('foreignAssetName', { name: full })
-  const taken =
-    (await names.asset(given).catch(unlessOutage))?.issuer ?? (await names.claims(given))[0]?.by
-  if (taken !== undefined)
-    refuse('assetExists', {
-      asset: given,
-      issuer: partyText(taken),
-      hint: taken.isOwn ? '' : `; create your own as ${full}`,
-    })
-}
-
-async function planAsset({ group, names, terms }: Step): Promise<Plan> {
-  const { name: given = '', decimals = 0, isPublic } = terms
-  const name = shortNameIn(given)
-  await assertFree({ group, names }, given)
-  const hasHiddenAssets =
-    (await group
-      .read(HIDDEN_ASSET_ADDRESS, HiddenSignature.versionOf, 'uint256', '')
-      .catch(unlessRefused)) !== undefined
-  if (!hasHiddenAssets && isPublic !== true) refuse('noHiddenAssets')
-  const [auditor = EMPTY_BYTES] =
-    (hasHiddenAssets ? await requiredHiddenAuditors(group.hidden) : []) ?? []
-  const contract = isPublic === true ? 'RedeemableAsset' : 'HiddenIssuer'
-  const entry = given === name ? name : freeEntryOf(name)
-  const values = [entry, decimals, auditor, ...(isPublic === true ? [hasHiddenAssets] : [])]
-  return {
-    data: creationOf(group, contract, values),
-    description: publishedData({ name }, abiOf(contract)),
-  }
-}
-
-async function planIssue(step: Step): Promise<Plan> {
-  const { group, terms, account } = step
-  const { asset, units } = await moneyOf(step, terms)
-  const hidden = asset.isHidden ? asset.id : undefined
-  const viewingKey =
-    hidden === undefined || terms.to !== undefined ? undefined : await group.open(hidden, account)
-  const backing = hidden === undefined ? undefined : await findVault(group.hidden, hidden)
-  if (backing !== undefined) {
-    if (viewingKey === undefined) refuse('backedAsset', { asset: asset.name })
-    return group.wallet(asset.id, account, viewingKey).deposit(backing.token, units)
-  }
-  const to =
-    terms.to === undefined ? `0x${account.address}` : await group.parties.address(terms.to, hidden)
-  const issuer = hidden === undefined ? asset.id : ((await issuerOf(group, hidden)) ?? '')
-  const isContract = await group.hidden.at(issuer).hasCode()
-  const owner = isContract
-    ? await group.read(issuer, 'issuer()', 'address').catch(unlessRefused)
-    : issuer
-  const signer = await actingFor(
-    group,
-    account,
-    owner ?? issuer,
-    explain('notIssuer', { issuer: partyText(asset.issuer), asset: asset.name }),
-  )
-  const unsigned = isContract
-    ? group.unsigned(issuer, { signature: 'issue(address,uint256)', values: [to, units] })
-    : group.unsigned(HIDDEN_ASSET_ADDRESS, {
-        signature: HiddenSignature.issue,
-        values: [asset.id, to, units],
-      })
-  return withReference(step, { ...unsigned, signer }, { asset, to, text: sharedReferenceOf(terms) })
-}
-
-/**
  * Returns a signer that acts as `address`: the account itself, or the account as the successor of that retired address. Otherwise
  * throws `SERVICE_REFUSED`.
  */
@@ -217,7 +101,7 @@ export async function actingFor(
   group: Group,
   account: SigningAccount,
   address: string,
-  cause: string | Explanation,
+  cause: Explanation,
 ): Promise<SigningAccount> {
   if (address === `0x${account.address}`) return account
   const acting = await group
@@ -225,42 +109,4 @@ export async function actingFor(
     .catch(unlessRefused)
   if (acting === `0x${account.address}`) return accountOfSuccessor(account, address)
   throw new ServiceError('SERVICE_REFUSED', cause)
-}
-
-export const MONEY: Actions<'openAccount' | 'createAsset' | 'issue'> = {
-  openAccount: {
-    approval: 'never',
-    check: async ({ name, asset }, { group, names }) => {
-      const known = group.accountNames()
-      if (known.length >= ACCOUNTS_MAX && !known.includes(name))
-        refuse('tooManyAccounts', { count: ACCOUNTS_MAX })
-      return { account: name, asset: asset && (await names.asset(asset)).name }
-    },
-    plan: async ({ group, names, terms, account }) => {
-      const asset = terms.asset === undefined ? undefined : await names.asset(terms.asset)
-      if (asset?.isHidden === true) await group.open(asset.id, account)
-      return undefined
-    },
-    text: ({ account, asset }) =>
-      `Open the account ${account}${asset === undefined ? '' : ` in ${asset}`}`,
-  },
-  createAsset: {
-    approval: 'never',
-    check: ({ name, decimals, isPublic }) => ({ name, decimals, isPublic }),
-    plan: planAsset,
-    resultOf: ({ contractAddress: address }) => ({ address }),
-    text: ({ name, decimals, isPublic }) =>
-      `Create the ${isPublic === true ? 'public' : 'hidden'} asset ${name} with ${decimals} decimals`,
-  },
-  issue: {
-    approval: 'byAmount',
-    check: async (request, scope) => ({
-      ...(await checkMoney(scope, request)),
-      ...referenceTerms(request),
-      to: request.to && (await scope.group.parties.checked(request.to)),
-    }),
-    plan: planIssue,
-    text: ({ amount, asset, to }) =>
-      `Issue ${moneyText(amount, asset)}${to === undefined ? '' : ` to ${to}`}`,
-  },
 }

@@ -13,7 +13,8 @@ import {
   type StoredOffer,
 } from '@bcos-ts/privacy/internal'
 import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
-import type { Offer, Page, Terms } from '../api/types.ts'
+import type { TermsOf } from '../api/terms.ts'
+import type { Cause, Offer, Page, Requests, Terms } from '../api/types.ts'
 import { refuse, unlessOutage } from '../errors.ts'
 import { checkTerms } from '../invoices/agreed-terms.ts'
 import { assertWithinOpenAmount } from '../invoices/check.ts'
@@ -80,7 +81,8 @@ export async function listOffers(scope: Scope): Promise<Page<Offer>> {
   const { group } = scope
   const items = new Map<string, Offer>()
   const gaps: string[] = []
-  for (const [, { address }] of await group.accounts(gaps))
+  const gapCauses: Record<string, Cause> = {}
+  for (const [, { address }] of await group.accounts(gaps, gapCauses))
     for (const asset of await hiddenAssetsOf(group, address))
       for (const stored of [
         ...(await madeOffers(group, asset, address)),
@@ -88,11 +90,11 @@ export async function listOffers(scope: Scope): Promise<Page<Offer>> {
       ])
         items.set(stored.offer.id, await shownOffer(scope, stored))
   const shown = [...items.values()].filter((one) => one.from.isOwn || !isSettledByPayer(one))
-  return { items: shown, ...(gaps.length > 0 && { gaps }) }
+  return { items: shown, ...(gaps.length > 0 && { gaps, gapCauses }) }
 }
 
-async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
-  const { receivable = 0 } = request
+async function checkPrice(scope: Scope, request: Requests['acceptOffer']) {
+  const { receivable } = request
   const { asset } = await moneyOf(scope, request)
   if (!asset.isHidden)
     refuse('publicOffer', {
@@ -105,8 +107,8 @@ async function checkPrice(scope: Scope, request: Terms): Promise<Terms> {
   }
 }
 
-async function checkOffer(request: Terms, scope: ActionScope): Promise<Terms> {
-  const { receivable = 0, isRepayment, allowsOverpayment, minutes = MINUTES_DEFAULT } = request
+async function checkOffer(request: Requests['makeOffer'], scope: ActionScope) {
+  const { receivable, isRepayment, allowsOverpayment, minutes = MINUTES_DEFAULT } = request
   const claim = await claimOf(scope.group, receivable)
   // If the invoice has encrypted terms, its debtor can settle it by paying the amount in those terms, whatever the invoice
   // document says. So a buyer must be able to read the terms before it offers a price.
@@ -144,7 +146,7 @@ async function assertPriceWithinInvoice(scope: Scope, terms: Terms): Promise<voi
 /** Refuses to sell an invoice for which its debtor has paid this member something, because the buyer expects all of it. */
 async function assertOwedInFull(
   scope: ActionScope,
-  { receivable = 0, paysInFull }: Terms,
+  { receivable, paysInFull }: TermsOf<'acceptOffer'>,
 ): Promise<void> {
   if (paysInFull === true) return
   const parts = await partsReceivedFor(scope, await getReceivable(scope, receivable))
@@ -152,9 +154,9 @@ async function assertOwedInFull(
     refuse('partlyPaidSale', { receivable, parts: parts.slice(0, 5).join(', ') })
 }
 
-async function planOffer(step: Step): Promise<Plan> {
+async function planOffer(step: Step<'makeOffer'>): Promise<Plan> {
   const { group, terms, account } = step
-  const { receivable = 0, minutes = MINUTES_DEFAULT, isRepayment = false } = terms
+  const { receivable, minutes, isRepayment = false } = terms
   const { asset, units } = await moneyOf(step, terms)
   const claim = await openClaim(group, receivable)
   const shown = await shownClaim(step, claim)
@@ -200,14 +202,14 @@ async function offersFor(
  * Validates a request to accept an offer for a receivable. The result says whether the offer is a repayment or a
  * purchase, so that an approver sees it.
  */
-async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
+async function checkAcceptance(request: Requests['acceptOffer'], scope: Scope) {
   const terms = {
     ...(await checkPrice(scope, request)),
     buyer: request.buyer && (await scope.group.parties.checked(request.buyer)),
     paysInFull: request.paysInFull,
   }
   if (request.isRepayment !== undefined) return { ...terms, isRepayment: request.isRepayment }
-  const { owner } = await claimOf(scope.group, terms.receivable ?? 0)
+  const { owner } = await claimOf(scope.group, terms.receivable)
   if (!(await scope.group.parties.ownAddresses()).includes(owner)) return terms
   const { asset } = await moneyOf(scope, terms)
   const offers = await offersFor(scope, terms, asset, bareHex(owner))
@@ -224,9 +226,9 @@ async function checkAcceptance(request: Terms, scope: Scope): Promise<Terms> {
 const isAgreed = ({ isRepayment = false }: Offer, terms: Terms, claim: Claim): boolean =>
   isRepayment === (terms.isRepayment ?? (isRepayment && claim.debt === undefined))
 
-async function planAcceptance(step: Step): Promise<Plan> {
+async function planAcceptance(step: Step<'acceptOffer'>): Promise<Plan> {
   const { group, terms, account } = step
-  const { receivable = 0 } = terms
+  const { receivable } = terms
   const { asset, units } = await moneyOf(step, terms)
   const claim = await openClaim(group, receivable)
   const open = await offersFor(step, terms, asset, account.address)
@@ -283,7 +285,7 @@ export const OFFERS: Actions<'makeOffer' | 'acceptOffer' | 'releaseOffer'> = {
       const { from, id } = (await readOffer(group.hidden, offer)).offer
       return { offer: id, to: (await group.parties.ofAddress(from)).name }
     },
-    plan: async ({ group, terms: { offer = '' }, account }) => {
+    plan: async ({ group, terms: { offer }, account }) => {
       const { state, to, expiresAt } = (await readOffer(group.hidden, offer)).offer
       // If the offer is already released, nothing is left to do. The agent releases expired offers too, and may have been
       // first.

@@ -6,14 +6,51 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import type { Terms } from '../api/types.ts'
 import { refuse } from '../errors.ts'
-import { checkPayment } from '../invoices/check.ts'
+import { assertStillPayable, checkPayment } from '../invoices/check.ts'
 import { planRepayment } from '../invoices/endings.ts'
 import { hasLostDigits } from '../invoices/numbers.ts'
-import { payoutText } from '../transfers/texts.ts'
-import type { Actions } from './action.ts'
+import { payoutText, REASONS } from '../transfers/texts.ts'
+import type { Actions, Plan, Step } from './action.ts'
 import { moneyText } from './amounts.ts'
-import { assertStillDue, auditorOf, checkMoney, planPayment } from './money.ts'
-import { referenceTerms } from './references.ts'
+import { assertTokens, auditorOf, checkMoney, fundedWallet, moneyOf } from './money.ts'
+import { referenceTerms, sharedReferenceOf, withReference } from './references.ts'
+
+/**
+ * Checks a payment again just before it is signed, because an invoice that it concerns can have arrived while it was
+ * waiting. Throws `SERVICE_REFUSED` if the payment must no longer be made.
+ */
+export async function assertStillDue(step: Step<'pay'>): Promise<void> {
+  const { role, reason } = step.terms.transfer ?? {}
+  if (role === 'delivery' && reason !== undefined)
+    refuse('notDelivered', { message: REASONS[reason] })
+  // Skip the invoice check when this member, as issuer, delivers or refunds a transfer between groups. The reference text of
+  // such a payment concerns the original payer's invoices, and not this member's.
+  if (role === undefined || role === 'order') await assertStillPayable(step, step.terms)
+}
+
+/**
+ * Builds the unsigned transaction of a payment. If the payment starts a transfer between groups, pass the issuer's
+ * account as `receiver`.
+ */
+export async function planPayment(
+  step: Step<'pay'>,
+  receiver: string = step.terms.to,
+): Promise<Plan> {
+  const { group, terms, round } = step
+  await assertStillDue(step)
+  const { asset, units } = await moneyOf(step, terms)
+  const to = await group.parties.address(receiver, asset.isHidden ? asset.id : undefined)
+  const reference = { asset, to, text: sharedReferenceOf(terms) }
+  if (asset.isHidden) {
+    const { wallet, viewingKey } = await fundedWallet(step, asset, units)
+    return withReference(step, { ...(await wallet.pay(to, units)), viewingKey }, reference)
+  }
+  // The token contract rejects a payment above the balance anyway. So read the balance, for a helpful error, only after an
+  // attempt has failed.
+  if (round > 0) await assertTokens(step, asset, units)
+  const call = { signature: 'transfer(address,uint256)', values: [to, units] }
+  return withReference(step, group.unsigned(asset.id, call), reference)
+}
 
 function invoiceText(terms: Terms): string {
   const { invoiceNumber, creditor, receivable, keepsInvoiceOpen, keptInvoices = [] } = terms
@@ -50,9 +87,10 @@ export const PAY: Actions<'pay'> = {
       }
     },
     plan: async (step) => {
-      if (step.terms.endsInvoice !== true) return planPayment(step)
+      const { endsInvoice, receivable } = step.terms
+      if (endsInvoice !== true || receivable === undefined) return planPayment(step)
       await assertStillDue(step)
-      return planRepayment(step)
+      return planRepayment({ ...step, terms: { ...step.terms, receivable } })
     },
     resultOf: ({ output, logs }) => {
       const isFalse = output.length === 32 && bytesToBigInt(output) === 0n

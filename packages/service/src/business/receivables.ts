@@ -14,6 +14,7 @@ import { assertFirstConfirmation } from '../invoices/confirmed-once.ts'
 import { shownClaim } from '../invoices/lists.ts'
 import { keptKey, sealTerms } from '../invoices/sealed-terms.ts'
 import { termsText } from '../invoices/terms-text.ts'
+import { explain } from '../refusals/reasons.ts'
 import type { Actions, Plan, Scope, Step } from './action.ts'
 import { assetIdOf, hiddenAssetsOf, hiddenNameIn } from './asset-claims.ts'
 import { findContent, findDocument, shownDocument } from './documents.ts'
@@ -24,7 +25,7 @@ import { ensureShared } from './shipped.ts'
 const TERMS = ['invoiceNumber', 'amount', 'asset', 'dueDate'] as const
 const SHARE = 'share(uint256,address,bytes)'
 
-async function checkNewTerms(scope: Scope, request: Terms): Promise<Terms> {
+async function checkNewTerms(scope: Scope, request: Terms) {
   const missing = TERMS.filter((name) => request[name] === undefined)
   if (missing.length === TERMS.length) return {}
   if (missing.length > 0) refuse('incompleteTerms', { missing: missing.join(', ') })
@@ -32,11 +33,11 @@ async function checkNewTerms(scope: Scope, request: Terms): Promise<Terms> {
   return { invoiceNumber, dueDate, ...(await checkMoney(scope, request)) }
 }
 
-async function planCreation(step: Step): Promise<Plan> {
+async function planCreation(step: Step<'createReceivable'>): Promise<Plan> {
   const { group, terms, account } = step
-  const { document = '', invoiceNumber, dueDate = '' } = terms
+  const { document, invoiceNumber, dueDate = '' } = terms
   const register = await ensureShared(group, 'Receivables', account)
-  const debtor = await group.parties.address(terms.debtor ?? '')
+  const debtor = await group.parties.address(terms.debtor)
   if (invoiceNumber === undefined)
     return group.unsigned(register, {
       signature: 'issue(address,bytes32)',
@@ -60,7 +61,7 @@ async function planCreation(step: Step): Promise<Plan> {
  * that is unaware of these on-chain terms has seen only the invoice document, and must not confirm an amount that it
  * has not seen.
  */
-async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): Promise<Terms> {
+async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms) {
   const given = [request.amount, request.asset].filter((one) => one !== undefined)
   if (claim.debt === undefined)
     return given.length === 0 ? {} : refuse('noTermsToConfirm', { receivable: claim.number })
@@ -73,11 +74,11 @@ async function checkConfirmedTerms(scope: Scope, claim: Claim, request: Terms): 
  * Plans the confirmation of a receivable. Several members can create receivables for one document, and the contracts would let a
  * debtor confirm them all, so the service refuses duplicates.
  */
-async function planConfirmation(step: Step): Promise<Plan> {
+async function planConfirmation(step: Step<'confirmReceivable'>): Promise<Plan> {
   const { group, account, terms } = step
-  const claim = await openClaim(group, terms.receivable ?? 0)
+  const claim = await openClaim(group, terms.receivable)
   const { number, debtor, creditor, document, isConfirmed } = await shownClaim(step, claim)
-  const refusal = `only ${debtor.name} confirms receivable ${number}`
+  const refusal = explain('otherParty', { name: debtor.name, does: 'confirms', receivable: number })
   const signer = await actingFor(group, account, debtor.address, refusal)
   if (isConfirmed) refuse('confirmedAlready', { receivable: number })
   const { sender } = await shownDocument(group, await findDocument(group, document))
@@ -115,12 +116,12 @@ export async function prepareToOwn({ group, account }: Step, claim: Claim): Prom
 async function planSharing({
   group,
   account,
-  terms: { receivable = 0, to = '' },
-}: Step): Promise<Plan> {
+  terms: { receivable, to },
+}: Step<'shareReceivable'>): Promise<Plan> {
   const claim = await openClaim(group, receivable)
   if (claim.debt === undefined) refuse('noTermsToShare', { receivable })
   const { name } = await group.parties.ofAddress(claim.owner)
-  const refusal = `only ${name} shares the terms of receivable ${receivable}`
+  const refusal = explain('otherParty', { name, does: 'shares the terms of', receivable })
   const signer = await actingFor(group, account, claim.owner, refusal)
   const reader = await group.parties.address(to)
   const { key, assetId } = await readTerms(group, claim)

@@ -23,7 +23,7 @@ import { shippedAssetAt } from './shipped-assets.ts'
  * Builds the transaction of a redemption. The contract `PublicAsset` cannot burn tokens, so the tokens
  * are paid to the token contract's own address instead, from where nobody can move them.
  */
-async function planRedemption(step: Step): Promise<Plan> {
+async function planRedemption(step: Step<'redeem'>): Promise<Plan> {
   const { group, terms } = step
   const { asset, units } = await moneyOf(step, terms)
   const reference = { asset, to: NO_PARTY, text: terms.reference }

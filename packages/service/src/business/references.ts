@@ -1,8 +1,3 @@
-/**
- * Encrypts the reference of a payment, which is the payer's free text, and decrypts it as payer, receiver or regulator
- * (protocol/service §5).
- * @module
- */
 import { bareHex, equalBytes, fromHex, fromUtf8, sleep, utf8 } from '@bcos-ts/common/internal'
 import {
   type ReferenceParties,
@@ -15,6 +10,12 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol/internal'
 import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer } from '@bcos-ts/protocol/internal/ports'
 import { transactionOf } from '@bcos-ts/sdk/internal'
+/**
+ * Encrypts the reference of a payment, which is the payer's free text, and decrypts it as payer, receiver or regulator
+ * (protocol/service §5).
+ * @module
+ */
+import type { CommonTerms } from '../api/terms.ts'
 import type { Terms } from '../api/types.ts'
 import { Cache } from '../cache.ts'
 import { refuse, unlessOutage } from '../errors.ts'
@@ -39,10 +40,10 @@ const KEY_PAUSE_MS = 250
  * Flags the reference text of a new payment request as one to send to the receiver. In a stored request
  * without this flag, the reference is a private note of the payer, and is not sent.
  */
-export const referenceTerms = ({ reference }: Pick<Terms, 'reference'>): Terms =>
+export const referenceTerms = ({ reference }: CommonTerms): CommonTerms =>
   reference === undefined ? {} : { isReferenceShared: true }
 
-export const sharedReferenceOf = (terms: Terms): string | undefined =>
+export const sharedReferenceOf = (terms: CommonTerms): string | undefined =>
   terms.isReferenceShared === true ? terms.reference : undefined
 
 /**
@@ -107,7 +108,7 @@ interface NewReference {
  * transfer between groups, it also adds the encrypted note with the transfer's details.
  */
 export async function withReference(
-  { group, account, terms }: Step,
+  { group, account, terms }: Step & { readonly terms: Terms },
   plan: Plan,
   { asset, to, text, keys: known }: NewReference,
 ): Promise<Plan> {

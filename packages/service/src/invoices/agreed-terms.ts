@@ -3,7 +3,7 @@
  * @module
  */
 import { until } from '@bcos-ts/common/internal'
-import type { Terms } from '../api/types.ts'
+import type { MoneyTerms, Terms } from '../api/terms.ts'
 import type { Scope } from '../business/action.ts'
 import { amountText, moneyText } from '../business/amounts.ts'
 import { isSameAsset } from '../business/asset-claims.ts'
@@ -51,7 +51,7 @@ export async function checkTerms(
   claim: Claim,
   expected: Terms,
   adviceFor: (asset: KnownAsset) => string = () => '',
-): Promise<Terms> {
+): Promise<MoneyTerms & Pick<OpenedTerms, 'invoiceNumber' | 'dueDate'>> {
   const { invoiceNumber, dueDate, units, assetId } = await readTerms(scope.group, claim)
   const asset = await scope.names.asset(assetId)
   const amount = amountText(units, asset)

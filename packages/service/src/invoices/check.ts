@@ -4,7 +4,7 @@
  * only stop the payment.
  * @module
  */
-import type { Terms } from '../api/types.ts'
+import type { InvoiceTie, Terms } from '../api/terms.ts'
 import type { ActionScope, InvoicePayment } from '../business/action.ts'
 import { unitsOf } from '../business/amounts.ts'
 import { assetIdOf, hiddenNameIn } from '../business/asset-claims.ts'
@@ -25,12 +25,15 @@ const REFERENCE_MAX = 200
  */
 export type CheckedPayment = Terms & { readonly remarks?: string | undefined }
 
+/** An invoice can change the reference of its payment, and the receiver of its repayment. */
+type Tie = InvoiceTie & { readonly reference?: string; readonly to?: string }
+
 /**
  * Checks a payment against the invoices that this member owes. Resolves with the fields that tie the payment to its
  * invoice. Throws `SERVICE_REFUSED` if the payment could pay an
  * invoice twice, or pay the wrong member.
  */
-export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
+export async function checkPayment(scope: ActionScope, payment: CheckedPayment): Promise<Tie> {
   const { to = '', creditor = to, keepsInvoiceOpen, allowsOverpayment } = payment
   const choices = { keepsInvoiceOpen, allowsOverpayment }
   const number = namedNumberOf(payment) ?? ''
@@ -75,7 +78,7 @@ async function checkForInvoice(
   payment: CheckedPayment,
   record: InvoiceRecord,
   invoice: Debt,
-): Promise<Terms> {
+): Promise<Tie> {
   const { number: receivable, invoiceNumber } = invoice
   const { creditor } = record
   const reference = referenceWith(invoiceNumber, payment)
@@ -192,7 +195,7 @@ async function checkPrepayment(
  * Refuses a payment whose free text, such as its reference, mentions an invoice of its receiver, whether open or ended.
  * If the caller has overridden that refusal, resolves with those invoices in `keptInvoices`.
  */
-async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<Terms> {
+async function checkTexts(scope: ActionScope, payment: CheckedPayment): Promise<InvoiceTie> {
   const { to = '', amount, remarks, keepsInvoiceOpen, allowsOverpayment } = payment
   const texts: FreeText[] = namingTextsOf(payment).map((text) => ({ text }))
   if (remarks) texts.push({ text: remarks, isWeak: true })

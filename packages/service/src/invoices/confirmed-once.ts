@@ -17,6 +17,8 @@ import { type Claim, claimOf, CONFIRMED, invoiceContracts } from './claims.ts'
 import { foldedNumber } from './numbers.ts'
 import { findTerms } from './sealed-terms.ts'
 
+type Confirmation = Step<'confirmReceivable'>
+
 /**
  * Returns the journal keys under which a confirmed invoice is recorded: one each for its document id, its content and
  * its number. Each key maps to the phrase for the error message about a duplicate of that kind.
@@ -55,7 +57,7 @@ async function digestOf(group: Group, document: string): Promise<string | undefi
  * `SERVICE_NOT_READY` while that cannot be decided. Resolves with the digest of the invoice document, which the caller
  * must store in the operation's result for later checks.
  */
-export async function assertFirstConfirmation(step: Step, claim: Claim): Promise<string> {
+export async function assertFirstConfirmation(step: Confirmation, claim: Claim): Promise<string> {
   const { group, store, terms } = step
   const { number, document } = claim
   const digest =
@@ -81,7 +83,7 @@ const identityIn = ({ terms, result }: StoredOperation): InvoiceIdentity | undef
   result?.digest === undefined ? undefined : { ...terms, digest: result.digest }
 
 function assertNoneInFlight(
-  { store, terms }: Step,
+  { store, terms }: Confirmation,
   own: InvoiceIdentity,
   plans: Map<number, InvoiceIdentity>,
 ): void {
@@ -97,7 +99,7 @@ function assertNoneInFlight(
   }
 }
 
-async function followChain(step: Step): Promise<void> {
+async function followChain(step: Confirmation): Promise<void> {
   const { group, store } = step
   const toBlock = await group.client.getBlockNumber()
   const { indexedBlock } = await group.client.index.status()
@@ -115,7 +117,7 @@ async function followChain(step: Step): Promise<void> {
   }
 }
 
-function add({ store }: Step, number: number, identity: InvoiceIdentity): void {
+function add({ store }: Confirmation, number: number, identity: InvoiceIdentity): void {
   for (const entry of entriesOf(identity).keys()) store.setCounter(entry, number)
 }
 
@@ -124,7 +126,7 @@ function add({ store }: Step, number: number, identity: InvoiceIdentity): void {
  * invoice document is taken from the confirming operation if the journal has that, because the creditor may have erased
  * the document. Otherwise the document is read.
  */
-async function addConfirmation(step: Step, number: number, block: number): Promise<void> {
+async function addConfirmation(step: Confirmation, number: number, block: number): Promise<void> {
   const { group, store } = step
   for await (const [, one] of store.list('committed', {
     gt: padded(block),
@@ -148,7 +150,7 @@ async function addConfirmation(step: Step, number: number, block: number): Promi
  * Adds an invoice to the journal's list of confirmed invoices by reading its document. If the document's content is
  * missing, because it is erased or not yet fetched after a recovery, resolves with the creditor's name.
  */
-async function addFromDocument(step: Step, claim: Claim): Promise<string | undefined> {
+async function addFromDocument(step: Confirmation, claim: Claim): Promise<string | undefined> {
   const { group, store } = step
   const { number, document } = claim
   const record = await findDocument(group, document).catch(unlessOutage)
@@ -167,7 +169,7 @@ async function addFromDocument(step: Step, claim: Claim): Promise<string | undef
  * missing, because the invoice that is being confirmed could be a copy of it. A user can accept that risk with
  * `lostUpTo`. If such a document turns up later, it is compared again.
  */
-async function readMissing(step: Step, creditor: string): Promise<void> {
+async function readMissing(step: Confirmation, creditor: string): Promise<void> {
   const { group, store, terms } = step
   const list = `confirmed/missing/${creditor}`
   const lost = `confirmed/lost/${creditor}`

@@ -13,6 +13,7 @@ import { memberOf } from '../business/parties.ts'
 import { withReference } from '../business/references.ts'
 import { ensureShared } from '../business/shipped.ts'
 import { problemOf, refuse } from '../errors.ts'
+import { explain } from '../refusals/reasons.ts'
 import { checkTerms, readTerms } from './agreed-terms.ts'
 import { assertWithinOpenAmount } from './check.ts'
 import { approveClaim, type Claim, claimOf, openClaim } from './claims.ts'
@@ -28,6 +29,8 @@ import { NEW_INVOICES, owedTerms, owedText, restAdvice, termsText } from './term
  */
 const OFFER_MINUTES = 5
 
+type Repayment = Step<'repayReceivable'>
+
 /**
  * Throws `SERVICE_REFUSED` unless this member owes the receivable, has confirmed it, and does not own it itself. The rest of
  * an invoice that is paid in parts needs no confirmation while its creditor owns it.
@@ -40,9 +43,9 @@ export function assertRepayable(invoice: Receivable, isRest = false): void {
   if (owner.isOwn) refuse('ownInvoice', { receivable })
 }
 
-export async function planRepayment(step: Step): Promise<Plan> {
+export async function planRepayment(step: Repayment): Promise<Plan> {
   const { group, terms, account } = step
-  const claim = await openClaim(group, terms.receivable ?? 0)
+  const claim = await openClaim(group, terms.receivable)
   const { contract, number } = claim
   assertRepayable(await shownClaim(step, claim))
   await checkTerms(step, claim, terms)
@@ -70,7 +73,7 @@ export async function planRepayment(step: Step): Promise<Plan> {
  * Approves `InvoiceBook` to take the amount of a repayment. That is safe, because the contract takes tokens only from the account
  * that calls it.
  */
-async function allowToken(step: Step, book: string): Promise<void> {
+async function allowToken(step: Repayment, book: string): Promise<void> {
   const { group, terms, account } = step
   const { asset, units } = await moneyOf(step, terms)
   await assertTokens(step, asset, units)
@@ -91,7 +94,7 @@ async function allowToken(step: Step, book: string): Promise<void> {
  * an earlier attempt has done so. Only the paying account can complete that offer.
  */
 async function offerToOwner(
-  step: Step,
+  step: Repayment,
   claim: Claim,
   blinding: Uint8Array,
   earlier: readonly EarlierOffer[],
@@ -146,19 +149,15 @@ export async function assertRest(scope: Scope, claim: Claim, offered: Terms): Pr
 }
 
 async function planEnding(
-  { group, account, terms: { receivable = 0 } }: Step,
+  { group, account, terms: { receivable } }: Step<'rejectReceivable' | 'cancelReceivable'>,
   verb: 'reject' | 'cancel',
 ): Promise<Plan> {
   const claim = await openClaim(group, receivable)
   const { name, address } = await group.parties.ofAddress(
     verb === 'reject' ? claim.debtor : claim.owner,
   )
-  const signer = await actingFor(
-    group,
-    account,
-    address,
-    `only ${name} ${verb}s receivable ${receivable}`,
-  )
+  const refusal = explain('otherParty', { name, does: `${verb}s`, receivable })
+  const signer = await actingFor(group, account, address, refusal)
   if (verb === 'reject' && claim.isConfirmed) refuse('rejectionTooLate', { receivable })
   const book = await ensureShared(group, 'InvoiceBook', account)
   if (verb === 'cancel') await approveClaim(group, signer, claim, book)

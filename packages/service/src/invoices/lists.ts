@@ -9,6 +9,7 @@ import { amountText } from '../business/amounts.ts'
 import { findDocument, shownDocument } from '../business/documents.ts'
 import type { Group } from '../business/group.ts'
 import { unlessOutage } from '../errors.ts'
+import { explain } from '../refusals/reasons.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
 import { debtIn, noteDebt } from './debts.ts'
 import { ownOpenClaims } from './open-claims.ts'
@@ -145,10 +146,10 @@ export async function listReceivables(
     next = before
     break
   }
-  const gap = `these open invoices have no due date that this member can read: ${undated.join(', ')}`
+  const { message, ...cause } = explain('undatedInvoices', { receivables: undated.join(', ') })
   return {
     items,
     ...(next > 1 && { next: String(next) }),
-    ...(undated.length > 0 && { gaps: [gap] }),
+    ...(undated.length > 0 && { gaps: [message], gapCauses: { [message]: cause } }),
   }
 }

@@ -1,3 +1,4 @@
+import type { InvoiceTerms } from '../api/terms.ts'
 import type { Receivable, Terms } from '../api/types.ts'
 import { moneyText } from '../business/amounts.ts'
 
@@ -16,7 +17,7 @@ export function termsText({
  * Returns the fields that describe an invoice in an operation whose own amount is not the invoice's: an offer, a sale
  * or a cancellation.
  */
-export const owedTerms = (invoice: Receivable): Terms => ({
+export const owedTerms = (invoice: Receivable): InvoiceTerms => ({
   receivable: invoice.number,
   name: invoice.documentName,
   debtor: invoice.debtor.name,

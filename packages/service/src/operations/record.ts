@@ -6,9 +6,9 @@ import { hash } from 'node:crypto'
 import type { Kind, Operation, Problem, Result, State, Terms } from '../api/types.ts'
 import type { Action, Payload } from '../business/action.ts'
 import { moneyText } from '../business/amounts.ts'
+import { ASSETS } from '../business/assets.ts'
 import { CONTRACTS } from '../business/contracts.ts'
 import { DOCUMENTS } from '../business/documents.ts'
-import { MONEY } from '../business/money.ts'
 import { OFFERS } from '../business/offers.ts'
 import { PAY } from '../business/pay.ts'
 import { RECEIVABLES } from '../business/receivables.ts'
@@ -138,7 +138,7 @@ const SET_RULE: Action<'setApprovalRule'> = {
 }
 
 export const ACTIONS: Readonly<Record<Kind, Action>> = {
-  ...MONEY,
+  ...ASSETS,
   ...PAY,
   ...REDEMPTIONS,
   ...TRANSFERS,

@@ -18,6 +18,8 @@ import {
 import type { LinkablePayment, LinkOutcome } from '@bcos-ts/privacy/internal'
 import { Transaction } from '@bcos-ts/protocol'
 import { isNeverCommitted, type NeverCommitted, type SigningAccount } from '@bcos-ts/sdk'
+import type { TermsOf } from '../api/terms.ts'
+import type { Kind } from '../api/types.ts'
 import type { Action, Plan, Step } from '../business/action.ts'
 import { planLink } from '../business/chained-payments.ts'
 import { problemOf, refuse, ServiceError, unlessOutage } from '../errors.ts'
@@ -182,7 +184,7 @@ export class Runner {
     const basis = this.#current(id)
     if (basis?.state !== 'preparing' || basis.kind !== 'pay' || basis.ending !== undefined)
       return undefined
-    const prepared = await this.#stepOf(basis)
+    const prepared = await this.#stepOf<'pay'>(basis)
     const link = await planLink(prepared, chain)
     if (link === undefined) return undefined
     await this.#parts.claimStock(basis)
@@ -215,8 +217,10 @@ export class Runner {
     }
   }
 
-  async #stepOf(record: PreparingRecord): Promise<Step> {
-    const { terms, payload = {}, round, key, timeMs } = record
+  async #stepOf<TKind extends Kind>(record: PreparingRecord): Promise<Step<TKind>> {
+    const { payload = {}, round, key, timeMs } = record
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the check of its kind has returned these terms
+    const terms = record.terms as TermsOf<TKind>
     const { scope, scanner, store } = this.#parts
     const account = await scope.group.writer(terms.account ?? MAIN)
     scanner.addSender(`0x${account.address}`)

@@ -56,10 +56,9 @@ function generateInHsm(root: string): string | undefined {
       // giving up on it.
       if (isFirst) continue
       if (ACCEPTS_FILES.test(root)) return undefined
-      return fail(
-        'SERVICE_REFUSED',
-        `the HSM of the root key creates no key for an account: ${error.message}. Let it generate keys. To accept key files instead, append "&x-account-keys=files" to the URI in the file of the root key`,
-      )
+      return refuse('forOperator', {
+        message: `the HSM of the root key creates no key for an account: ${error.message}. Let it generate keys. To accept key files instead, append "&x-account-keys=files" to the URI in the file of the root key`,
+      })
     }
   }
 }

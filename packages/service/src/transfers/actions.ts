@@ -6,13 +6,15 @@
 import { publishedData } from '@bcos-ts/sdk/internal'
 import { foldedName } from '@bcos-ts/sdk/internal/audit'
 import { NEW_NAME } from '../api/fields.ts'
+import type { TermsOf } from '../api/terms.ts'
 import type { Requests, Terms } from '../api/types.ts'
 import type { Actions, ActionScope, Plan, Step } from '../business/action.ts'
 import { amountText, moneyText, unitsOf } from '../business/amounts.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
-import { actingFor, auditorOf, checkMoney, moneyOf, planPayment } from '../business/money.ts'
+import { actingFor, auditorOf, checkMoney, moneyOf } from '../business/money.ts'
 import { type KnownAsset, shortNameIn } from '../business/names.ts'
 import { isAddress, memberOf, partyText } from '../business/parties.ts'
+import { planPayment } from '../business/pay.ts'
 import { referenceTerms } from '../business/references.ts'
 import { shippedAssetAt } from '../business/shipped-assets.ts'
 import { abiOf, creationOf } from '../business/shipped.ts'
@@ -21,7 +23,14 @@ import { LINK_ACCOUNT } from '../host.ts'
 import { checkPayment } from '../invoices/check.ts'
 import { explain } from '../refusals/reasons.ts'
 import { partyName } from '../text.ts'
-import { type CurrentLink, linkAt, openLinksOf, reportCall, reportOf } from './links.ts'
+import {
+  type CurrentLink,
+  linkAt,
+  openLinksOf,
+  OTHER_ACCOUNT,
+  reportCall,
+  reportOf,
+} from './links.ts'
 import { returnTermsOf } from './payouts.ts'
 import { findPart } from './status.ts'
 
@@ -104,7 +113,7 @@ async function knownLink(scope: ActionScope, asset: KnownAsset, text: string, na
   )
 }
 
-async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Promise<Terms> {
+async function checkLink(request: Requests['linkAsset'], scope: ActionScope) {
   const asset = await scope.names.pinnedAsset(request.asset)
   await assertOwn(scope, asset)
   const limit = amountText(unitsOf(request.limit, asset), asset)
@@ -135,11 +144,11 @@ async function checkLink(request: Requests['linkAsset'], scope: ActionScope): Pr
   return { ...terms, toGroup: await there.group.name(), transfer }
 }
 
-async function planLink(step: Step): Promise<Plan | undefined> {
+async function planLink(step: Step<'linkAsset'>): Promise<Plan | undefined> {
   const { group, names, terms, account } = step
-  const { group: number = 0, otherAsset = '', link: address } = terms.transfer ?? {}
-  const asset = await names.pinnedAsset(terms.asset ?? '')
-  const limit = unitsOf(terms.limit ?? '', asset)
+  const { group: number, otherAsset = '', link: address } = terms.transfer
+  const asset = await names.pinnedAsset(terms.asset)
+  const limit = unitsOf(terms.limit, asset)
   const link = (await openLinksOf(step, asset)).find(
     (one) =>
       one.otherGroup === number &&
@@ -154,7 +163,7 @@ async function planLink(step: Step): Promise<Plan | undefined> {
     return group.unsigned(link.address, { signature: 'setLimit(uint256)', values: [limit] })
   if (limit === 0n) return undefined
   if (asset.isHidden) await group.open(asset.id, account)
-  const values = [assetIdOf(asset), number, terms.toGroup ?? '', otherAsset, limit]
+  const values = [assetIdOf(asset), number, terms.toGroup, otherAsset, limit]
   return {
     data: creationOf(group, 'AssetLink', values),
     description: publishedData({ name: 'AssetLink' }, abiOf('AssetLink')),
@@ -191,7 +200,10 @@ async function assertTakes(scope: ActionScope, link: CurrentLink, units: bigint)
   await scope.group.parties.address(account, asset.isHidden ? asset.id : undefined)
 }
 
-async function checkOrder(request: Requests['transfer'], scope: ActionScope): Promise<Terms> {
+async function checkOrder(
+  request: Requests['transfer'],
+  scope: ActionScope,
+): Promise<TermsOf<'transfer'>> {
   const { asset, units } = await moneyOf(scope, request)
   if ((await scope.otherScope(request.toGroup))?.group === scope.group) refuse('sameGroup')
   const link = await requiredLink(scope, asset, request.toGroup)
@@ -239,9 +251,9 @@ async function checkInvoicesThere(scope: ActionScope, link: CurrentLink, order: 
  * Builds the payer's payment to the issuer, which starts a transfer between groups. The issuer's link to the target
  * group is checked again, because it can have been closed or changed while the operation awaited approval.
  */
-async function planOrder(step: Step): Promise<Plan> {
+async function planOrder(step: Step<'transfer'>): Promise<Plan> {
   const { terms } = step
-  const { group = 0 } = terms.transfer ?? {}
+  const { group } = terms.transfer
   const { asset, units } = await moneyOf(step, terms)
   const link = await requiredLink(step, asset, String(group), terms.toGroup)
   await assertTakes(step, link, units)
@@ -250,7 +262,7 @@ async function planOrder(step: Step): Promise<Plan> {
   return planPayment({ ...step, terms: { ...terms, transfer } }, link.account)
 }
 
-async function checkEnding(request: Requests['endTransfer'], scope: ActionScope): Promise<Terms> {
+async function checkEnding(request: Requests['endTransfer'], scope: ActionScope) {
   const order = await findPart(scope, request.transfer.toLowerCase())
   const terms = await returnTermsOf(scope, order, 'decided')
   const payment = request.deliveredBy?.toLowerCase()
@@ -268,16 +280,18 @@ async function checkEnding(request: Requests['endTransfer'], scope: ActionScope)
   return { account, amount, asset, transfer: { ...transfer, role: undefined, reason } }
 }
 
-async function planEnding(step: Step): Promise<Plan> {
+async function planEnding(step: Step<'endTransfer'>): Promise<Plan> {
   const { group, terms, account } = step
-  const { id = '', link: address = '', payment, role } = terms.transfer ?? {}
-  if (role === 'return' && payment === undefined) return planPayment(step)
+  const { id = '', link: address = '', payment, role } = terms.transfer
+  const { to = '' } = terms
+  if (role === 'return' && payment === undefined)
+    return planPayment({ ...step, terms: { ...terms, to } })
   const link =
     (await linkAt(step, address)) ?? refuse('unusableLink', { message: 'the link is unknown' })
   const call = reportCall(
-    payment === undefined ? [] : [{ id, payer: terms.to ?? '', state: 'delivered', payment }],
+    payment === undefined ? [] : [{ id, payer: to, state: 'delivered', payment }],
   )
-  const signer = await actingFor(group, account, link.account, 'the link has another account')
+  const signer = await actingFor(group, account, link.account, OTHER_ACCOUNT)
   const viewingKey = link.asset.isHidden ? await group.open(link.asset.id, account) : undefined
   return { ...group.unsigned(address, call), signer, viewingKey }
 }

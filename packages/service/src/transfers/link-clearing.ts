@@ -21,7 +21,7 @@ import { below, padded } from '../store/journal.ts'
 import { type LostHalf, succeeded } from './comparison.ts'
 import { type NextStep, nextStep } from './decision.ts'
 import {
-  correctionOf,
+  OTHER_ACCOUNT,
   type Link,
   type LinkState,
   readReport,
@@ -30,6 +30,7 @@ import {
   stateOf,
 } from './links.ts'
 import { sealedNoteOf } from './notes.ts'
+import { inTurns, type OpenOrder, type OwedOrder, reportIdOf } from './open-order.ts'
 import {
   decisionKey,
   deliveryKey,
@@ -61,40 +62,6 @@ interface LinkParts extends ClearingParts {
   lostHalvesOf(context: GroupContext, link: Link): Promise<readonly LostHalf[]>
 }
 
-/** A transfer between groups that has not ended, so that the issuer may still have to refund its amount. */
-interface OwedOrder {
-  readonly units: bigint
-  /** Whether the refund of this transfer is signed, so that its money may already have left the issuer's balance. */
-  isBeingReturned(): boolean
-}
-
-/**
- * A payment to the issuer's account `transfers` that may order a transfer between groups, and whose result the issuer
- * has not yet reported in the link contract.
- */
-interface OpenOrder {
-  readonly id: string
-  readonly key: string
-  readonly block: number
-  readonly payer: string
-  /**
-   * The time of the block with the payer's payment. A stored entry without it gets the time at
-   * which the service started.
-   */
-  readonly timeMs: number
-  /** Set if the other group has lost the first delivery, and the issuer's people have decided how the transfer ends again. */
-  readonly isLost?: true | undefined
-  /** The amount of the transfer in smallest units. It is set once the payer's payment has been read. */
-  units?: bigint
-  /** Set once this process has checked that the link contract has no report yet that this transfer was delivered or refunded. */
-  isUnreported?: true
-  problem?: string | undefined
-  backoff?: Backoff
-  dueMs?: number
-}
-
-const reportIdOf = ({ id, isLost }: OpenOrder): string => (isLost ? correctionOf(id) : id)
-
 /** The state that all transfers share during one call of `advance`. */
 interface Round {
   readonly state: LinkState
@@ -102,20 +69,6 @@ interface Round {
   readonly writesThere: boolean
   readonly reader: PaymentReader
   readonly ended: (readonly [OpenOrder, Report])[]
-}
-
-/**
- * Sorts the waiting transfers so that their payers take turns. A flood of transfers from one payer then delays no other
- * payer.
- */
-function inTurns(orders: readonly OpenOrder[]): OpenOrder[] {
-  const counts = new Map<string, number>()
-  const ranked = orders.map((order) => {
-    const rank = counts.get(order.payer) ?? 0
-    counts.set(order.payer, rank + 1)
-    return { order, rank }
-  })
-  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ order }) => order)
 }
 
 export class LinkClearing {
@@ -535,7 +488,7 @@ export class LinkClearing {
       ended.map(([order, report]) => ({ ...report, id: reportIdOf(order), payer: order.payer })),
     )
     const own = await group.inTurn(LINK_ACCOUNT, () => group.writer(LINK_ACCOUNT))
-    const signer = await actingFor(group, own, account, 'the link has another account')
+    const signer = await actingFor(group, own, account, OTHER_ACCOUNT)
     await group.contract(signer, address).write(call)
     for (const [order] of ended) this.#drop(order)
   }

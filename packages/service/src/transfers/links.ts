@@ -17,6 +17,7 @@ import { memberOf } from '../business/parties.ts'
 import { creationOf, inputOf } from '../business/shipped.ts'
 import { unlessOutage } from '../errors.ts'
 import { LINK_ACCOUNT, type NamedMember } from '../host.ts'
+import { explain, type Explanation } from '../refusals/reasons.ts'
 
 /** How many of another member's latest link contracts, which connect its assets to other groups, are read. */
 const LINKS_MAX = 200
@@ -72,6 +73,10 @@ export function linkAccountsOf(group: Group, members: readonly NamedMember[]): r
       .map(({ address }) => address),
   )
 }
+
+export const OTHER_ACCOUNT: Explanation = explain('forOperator', {
+  message: 'the link has another account',
+})
 
 export const groupsWithLinkAccount = ({ accounts }: NamedMember): readonly number[] =>
   accounts.filter(hasLinkLabel).flatMap(({ group }) => group ?? [])

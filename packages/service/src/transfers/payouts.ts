@@ -3,7 +3,8 @@
  * *delivery* to the receiver, and the *return* to the payer.
  * @module
  */
-import type { ReturnReason, Terms, TransferTerms } from '../api/types.ts'
+import type { TermsOf } from '../api/terms.ts'
+import type { ReturnReason } from '../api/types.ts'
 import type { Scope } from '../business/action.ts'
 import { assetIdOf } from '../business/asset-claims.ts'
 import { auditorOf } from '../business/money.ts'
@@ -14,7 +15,7 @@ import { LINK_ACCOUNT } from '../host.ts'
 import { type CurrentLink, openLinksOf } from './links.ts'
 import type { PartPayment } from './status.ts'
 
-type PayoutTerms = Terms & { readonly transfer: TransferTerms }
+type PayoutTerms = TermsOf<'endTransfer'>
 
 /**
  * The idempotency key of the issuer's payout of a transfer between groups. Like the key of a refund, it contains

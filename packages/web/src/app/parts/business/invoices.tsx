@@ -90,12 +90,12 @@ function Invoices(props: {
   const { b } = useWords()
   const { value, error } = useService('receivables', { ...paging.query, ...filterOf(view) })
   if (value === undefined) return <Waiting error={error} />
-  const { items, gaps, next } = value
+  const { items, gaps, gapCauses, next } = value
   const isWhole = next === undefined && paging.cursors.length === 0
   return (
     <>
       <Waiting error={error} isQuiet />
-      <Gaps gaps={gaps} />
+      <Gaps {...{ gaps, gapCauses }} />
       {view !== 'allInvoices' &&
         (isWhole ? <Totals invoices={items} /> : <TotalsOfAllPages view={view} />)}
       {isWhole && items.length === 0 && (
