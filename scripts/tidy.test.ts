@@ -302,7 +302,7 @@ describe('the repository', () => {
     )
   })
 
-  it.each(['node', 'cli', 'provision'])(
+  it.each(['node', 'cli', 'provision', 'service'])(
     '%s has no circular imports between its folders',
     (name) => {
       const sources = sourcesOf(name)

@@ -4,26 +4,27 @@
  */
 import { ROUTES, WAIT_SECONDS } from './api/routes.ts'
 import type { Api, Kind, Operation, RouteName } from './api/types.ts'
-import { auditedAsset, listAssets, listBalances } from './business/balances.ts'
-import { query } from './business/contracts.ts'
-import { findDocument, listDocuments, shownDocument } from './business/documents.ts'
-import { listOffers } from './business/offers.ts'
-import { getEvidence, listPayments } from './business/payments.ts'
-import { listRedemptions } from './business/redemptions.ts'
 import type { ServiceCall } from './call.ts'
+import { query } from './chain/contracts.ts'
+import { findDocument, listDocuments, shownDocument } from './chain/documents.ts'
+import { listLinks } from './chain/links.ts'
 import { fail, ServiceError } from './errors.ts'
 import type { GroupContext } from './group-context.ts'
 import { claimOf } from './invoices/claims.ts'
 import { listReceivables, shownWithSums } from './invoices/lists.ts'
 import { listPrepayments } from './invoices/prepayments.ts'
 import { unlessIncomplete } from './lists/refusal.ts'
+import { listOffers } from './offers/offers.ts'
+import { isPartlyPaid } from './offers/received-parts.ts'
 import { shownRule } from './operations/approval.ts'
 import { payMany } from './operations/batch.ts'
 import { listMessages } from './operations/messages.ts'
 import { shownOperation } from './operations/record.ts'
+import { auditedAsset, listAssets, listBalances } from './payments/balances.ts'
+import { getEvidence, listPayments } from './payments/list.ts'
+import { listRedemptions } from './payments/redemptions.ts'
 import { explain } from './refusals/reasons.ts'
 import { getStatement } from './statements/statement.ts'
-import { listLinks } from './transfers/links.ts'
 import { getTransfer, listTransfers } from './transfers/status.ts'
 
 const LIMIT_DEFAULT = 50
@@ -102,7 +103,11 @@ const HANDLERS: Handlers = {
   getDocument,
   readDocument: getDocument,
   listReceivables: (context, { cursor, limit = LIMIT_DEFAULT, ...filter }) =>
-    listReceivables(context, { ...filter, before: before(cursor), limit }),
+    listReceivables(
+      context,
+      { ...filter, before: before(cursor), limit },
+      (one) => filter.partlyPaid !== true || isPartlyPaid(context, one),
+    ),
   getReceivable: async (context, { receivable }) =>
     shownWithSums(context, await claimOf(context.group, receivable)),
   listPrepayments: async (context, { cursor, limit = LIMIT_DEFAULT }) => {

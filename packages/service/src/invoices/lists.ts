@@ -4,16 +4,15 @@
  */
 import { everyItem } from '@bcos-ts/sdk'
 import type { Page, Receivable, ReceivableFilter } from '../api/types.ts'
-import type { ActionScope, Scope, ScopeWithNotes } from '../business/action.ts'
-import { amountText } from '../business/amounts.ts'
-import { findDocument, shownDocument } from '../business/documents.ts'
-import type { Group } from '../business/group.ts'
+import type { ActionScope, ScopeWithNotes, Scope } from '../chain/action.ts'
+import { amountText } from '../chain/amounts.ts'
+import { findDocument, shownDocument } from '../chain/documents.ts'
+import type { Group } from '../chain/group.ts'
 import { unlessOutage } from '../errors.ts'
 import { explain } from '../refusals/reasons.ts'
 import { type Claim, claimCount, claimOf, CONFIRMED, findClaim, isOpenFor } from './claims.ts'
 import { debtIn, noteDebt } from './debts.ts'
 import { ownOpenClaims } from './open-claims.ts'
-import { partsReceivedFor } from './received-parts.ts'
 import { recordOf, sumsOf } from './record.ts'
 import { knownTerms } from './sealed-terms.ts'
 
@@ -115,22 +114,10 @@ function isWanted(one: Receivable, { awaiting, dueBy }: ReceivableFilter): boole
   return dueBy === undefined || (one.isConfirmed && (one.dueDate ?? '') <= dueBy)
 }
 
-/** Applies the filter `partlyPaid`. The debtor knows its payments, and the owner those that it has received. */
-async function unlessUnpaid(
-  scope: ScopeWithNotes,
-  one: Receivable,
-  { partlyPaid }: ReceivableFilter,
-) {
-  const isListed =
-    partlyPaid !== true ||
-    /[1-9]/.test(`${one.paidAmount}${one.mentionedAmount}`) ||
-    (await partsReceivedFor(scope, one)).length > 0
-  return isListed ? [one] : []
-}
-
 export async function listReceivables(
   scope: ActionScope,
   filter: ReceivableFilter & { readonly before: number; readonly limit: number },
+  isListed: (invoice: Receivable) => Promise<boolean> | boolean,
 ): Promise<Page<Receivable>> {
   const items: Receivable[] = []
   const undated: number[] = []
@@ -138,10 +125,10 @@ export async function listReceivables(
   let next = 0
   for await (const [before, claim] of search(scope, filter.before, filter)) {
     const one = claim && (await shownClaim(scope, claim))
-    if (claim !== undefined && one !== undefined && isWanted(one, filter)) {
-      if (filter.dueBy !== undefined && one.dueDate === undefined) undated.push(one.number)
-      else items.push(...(await unlessUnpaid(scope, await withSums(scope, claim, one), filter)))
-    }
+    const wanted = claim && one && isWanted(one, filter) && (await withSums(scope, claim, one))
+    if (wanted && filter.dueBy !== undefined && wanted.dueDate === undefined)
+      undated.push(wanted.number)
+    else if (wanted && (await isListed(wanted))) items.push(wanted)
     if (items.length < filter.limit && ++reads < READS_MAX) continue
     next = before
     break

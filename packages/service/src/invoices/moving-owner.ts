@@ -6,9 +6,10 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import type { HiddenOffer } from '@bcos-ts/privacy'
-import type { Step } from '../business/action.ts'
-import type { KnownAsset } from '../business/names.ts'
-import { madeOffers } from '../business/open-offers.ts'
+import type { Terms } from '../api/types.ts'
+import type { Step } from '../chain/action.ts'
+import type { KnownAsset } from '../chain/names.ts'
+import { madeOffers } from '../chain/open-offers.ts'
 import { refuse } from '../errors.ts'
 import type { Claim } from './claims.ts'
 import { subjectOf } from './deliveries.ts'
@@ -57,7 +58,11 @@ export async function checkOwner(
   return offers
 }
 
-async function earlierOffers({ group, account, terms }: Step, claim: Claim, asset: string) {
+async function earlierOffers(
+  { group, account, terms }: Step & { readonly terms: Terms },
+  claim: Claim,
+  asset: string,
+) {
   const purpose = terms.isRepayment === true ? 'acceptRepayment' : 'repay'
   const offers: EarlierOffer[] = []
   for (const stored of await madeOffers(group, asset, account.address)) {

@@ -3,10 +3,11 @@
  * @module
  */
 import { recordOf } from '@bcos-ts/common/internal'
+import type { Terms } from '../api/types.ts'
 import type { Kind, Operation, Requests } from '../api/types.ts'
-import type { ActionScope, Payload } from '../business/action.ts'
-import { assertAuditorIsAccepted } from '../business/money.ts'
-import type { KnownAsset } from '../business/names.ts'
+import type { ActionScope, Payload } from '../chain/action.ts'
+import { assertAuditorIsAccepted } from '../chain/money.ts'
+import type { KnownAsset } from '../chain/names.ts'
 import { refuse } from '../errors.ts'
 import type { Actor } from '../host.ts'
 import type { StoredRule } from '../store/settings.ts'
@@ -50,7 +51,7 @@ export async function resolveSubmission(
   present: StoredRule | undefined,
 ): Promise<Resolved> {
   const { account, reference, arguments: values, artifact } = recordOf(request)
-  const checked = await ACTIONS[kind].check(request, scope)
+  const checked: Terms = await ACTIONS[kind].check(request, scope)
   if (auditor !== undefined && checked.notice !== undefined && checked.auditor !== auditor)
     refuse('otherAuditor', { notice: checked.notice })
   assertAuditorIsAccepted(scope, checked)

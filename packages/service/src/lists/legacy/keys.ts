@@ -4,14 +4,8 @@
  * @module
  */
 import type { Terms } from '../../api/types.ts'
-import { contentOf, isListRow, type RowContent } from '../keys.ts'
+import { contentOf, isListRow, type RowContent } from '../../store/row-keys.ts'
 import type { LegacyReading } from './reading.ts'
-
-/**
- * The list id under which the journal indexes all legacy payments, because those name no payment list.
- * It is part of stored keys, so it must not change.
- */
-export const LEGACY_LIST = 'former'
 
 /** A row of a payment list, together with its reading by the legacy headers. */
 export interface RowWithLegacy extends RowContent {

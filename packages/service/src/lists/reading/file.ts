@@ -3,7 +3,7 @@
  * @module
  */
 import { UsageError } from '@bcos-ts/shell/internal/client'
-import type { DecimalMark } from '../../business/typed-amount.ts'
+import type { DecimalMark } from '../../chain/typed-amount.ts'
 import { counted, safe } from '../../text.ts'
 import { type LegacyCells, legacyCellsOf } from '../legacy/reading.ts'
 import {

@@ -8,17 +8,17 @@ import { hasWording, isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { UsageError } from '@bcos-ts/shell/internal/client'
 import type { ListCheck, ListRequest } from '../../api/list-types.ts'
 import type { Asset, Party, Requests } from '../../api/types.ts'
+import { hasLostDigits } from '../../chain/invoice-numbers.ts'
 import {
   codesOf,
   type DecimalMark,
   isSignOf,
   requestMoney,
   typedUnits,
-} from '../../business/typed-amount.ts'
-import { digestOf } from '../../digest.ts'
-import { hasLostDigits } from '../../invoices/numbers.ts'
+} from '../../chain/typed-amount.ts'
+import { digestOf } from '../../store/digest.ts'
+import { comparable, isStableSerial } from '../../store/row-keys.ts'
 import { partyName } from '../../text.ts'
-import { comparable, isStableSerial } from '../keys.ts'
 import { type LegacyReading, legacyReadingOf } from '../legacy/reading.ts'
 import type { Refuse } from './columns.ts'
 import { type FileRow, type ListFile, openList } from './file.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import type { Asset } from '../../api/types.ts'
-import { amountText } from '../../business/amounts.ts'
-import { isSignOf, readingsOf } from '../../business/typed-amount.ts'
+import { amountText } from '../../chain/amounts.ts'
+import { isSignOf, readingsOf } from '../../chain/typed-amount.ts'
 import { counted } from '../../text.ts'
 import { type Refuse, roleOf } from './columns.ts'
 import type { Line } from './lines.ts'
