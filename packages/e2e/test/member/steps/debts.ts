@@ -178,13 +178,13 @@ export const DEBTS: Moves = {
       const amount = part + rest
       let funds = amount + model.unique(5 * LIMIT)
       const isDone = async (line: string) => (await ally.run(`${line} -g business`)).code === 0
-      const book = (from: string, to: string, paid: number, reference?: string): void => {
-        const payment = { asset, from, to, amount: paid, ...(reference && { reference }) }
+      const book = (from: string, to: string, paid: number, reference = 'funds'): void => {
+        const payment = { asset, from, to, amount: paid, reference }
         Object.assign(model.order('rival', { payment }), { isReported: true, effects: 1 })
         if (from === 'ally') funds -= paid
       }
       if (!(await isDone('account open main hkd'))) skip()
-      await rival.must(`pay ally ${funds} hkd -g business`, TRIES)
+      await rival.must(`pay ally ${funds} hkd --reference funds -g business`, TRIES)
       book('rival', 'ally', funds)
       const terms = `--also home --number S-${amount} --amount ${amount} --asset hkd`
       const receivable = await send(rival, `For sale ${amount}`, terms, 'ally')
@@ -211,7 +211,7 @@ export const DEBTS: Moves = {
         await rival.must(`offer accept ${receivable} ${rest} hkd -g business`, TRIES)
         book('ally', 'rival', rest)
       }
-      await ally.must(`pay rival ${funds} hkd -g business`, TRIES)
+      await ally.must(`pay rival ${funds} hkd --reference funds -g business`, TRIES)
       book('ally', 'rival', funds)
     },
   }),
