@@ -61,7 +61,7 @@ export async function confirmInvoices(month: Month): Promise<void> {
   await month.sendInvoice(month.split, '5,000')
   await confirmDebt(month, month.listed)
   const owed = clerk.getByRole('listitem').filter({ hasText: month.say(['You owe', '应付合计']) })
-  await month.sees(owed, ['69,000.00', '51,000.00'])
+  await month.sees(owed, ['64,000.00', '46,000.00'])
   expect(await clerk.getByRole('button', { name: `${month.split}.txt` }).count()).toBe(1)
   await month.check(clerk, 'web-invoices')
 }
