@@ -35,7 +35,7 @@ export const nodeErrorGuide: Readonly<Record<string, ErrorGuide>> = {
   },
   CONFIG_SYNTAX: {
     cause:
-      'A line is neither section, `key=value` nor a comment that begins with `;` or `#`; or a section or key is duplicated; or a key of access or TLS is misspelt or outside `[rpc]` of `config.ini`.',
+      'A line is neither section, `key=value` nor a comment that begins with `;` or `#`; or a section or key is duplicated; or a key of access, TLS, encryption or a list of nodes or SDKs is misspelt or outside its section.',
     evidence: `${NO_START} File and line are named.`,
     remedy:
       'Repair that line. A comment after a value is part of the value: put it on its own line.',

@@ -11,6 +11,7 @@ import {
   nameOf,
 } from '@bcos-ts/protocol/internal/ini'
 import { RULE_KEYS } from './access-config.ts'
+import { refuseMisspeltProtections } from './misspelt-protections.ts'
 
 const PROXY = 'trusted_proxy.0'
 const KEYS = [...RULE_KEYS, 'tls_cert', 'tls_key', 'management', PROXY]
@@ -20,6 +21,7 @@ const SHORT = 8
 
 /** Call it before any key is read. Throws `CONFIG_SYNTAX`. */
 export function refuseMisplacedKeys(ini: IniFile, kind: 'node' | 'group'): void {
+  refuseMisspeltProtections(ini, kind)
   for (const entry of ini.unknown()) {
     const { section, key, line } = entry
     const isKnown = KEYS.includes(key) || key.startsWith('trusted_proxy.')

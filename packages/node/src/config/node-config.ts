@@ -9,6 +9,7 @@ import { LaterReleaseError } from '../errors.ts'
 import { type AccessConfig, originWarnings, readAccessConfig } from './access-config.ts'
 import { readForwarding } from './forwarding-config.ts'
 import { refuseMisplacedKeys } from './misplaced-keys.ts'
+import { refuseMisspeltProtections } from './misspelt-protections.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
 
 export interface Endpoint {
@@ -244,7 +245,9 @@ function readEndpoint(ini: IniFile, entry: IniEntry): Endpoint {
 
 /** Reads only the lists, after a change. Throws `CONFIG_SYNTAX` or `CONFIG_INVALID_VALUE`. */
 export function parseNodeLists(text: string, file: string): Pick<NodeConfig, 'allowed' | 'denied'> {
-  return readNodeLists(parseIni(text, file))
+  const ini = parseIni(text, file)
+  refuseMisspeltProtections(ini, 'node')
+  return readNodeLists(ini)
 }
 
 function readNodeLists(ini: IniFile): Pick<NodeConfig, 'allowed' | 'denied'> {
