@@ -21,7 +21,7 @@ import {
   startNode,
 } from '@bcos-ts/node/internal'
 import { withKeys } from '@bcos-ts/protocol/internal/ini'
-import { accountOf, Client, httpTransport, Tables } from '@bcos-ts/sdk'
+import { accountOf, Client, httpTransport, isOutcomeUnknown, Tables } from '@bcos-ts/sdk'
 import { webSocketTransport } from '@bcos-ts/sdk/websocket'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { localTokenOf, nodeTransport } from '@bcos-ts/shell/internal'
@@ -149,6 +149,49 @@ describe('a public node', () => {
     for (const way of ways)
       await expect(ask(...way, '--ca-file', caFile)).rejects.toThrow('unknown or revoked')
     expect(log()).not.toContain(token)
+  })
+
+  it('ends the subscriptions of a revoked token, and keeps those of a replaced one', async () => {
+    let token = await tokenFor('watcher')
+    const next = await tokenFor('next-watcher')
+    const transports = [socketOf(token), httpTransport({ url, ca, token })]
+    const ends = transports.flatMap((transport) => {
+      const client = new Client({ transport })
+      onTestFinished(() => client.close())
+      const watches = [client.watchBlocks(() => {}), client.watchEvents({ from: 0 }, () => {})]
+      return watches.map(({ ended }) => ended.catch(String))
+    })
+    // This application learns of the next token only after one refusal.
+    let [isRevoked, requests] = [false, 0]
+    const getToken = () => {
+      const present = token
+      if (isRevoked) [token, requests] = [next, requests + 1]
+      return present
+    }
+    const renewing = new Client({ transport: httpTransport({ url, ca, getToken }) })
+    const { ended } = renewing.watchBlocks(() => {})
+    await Promise.all(transports.map((transport) => transport.request('getBlockNumber', [1])))
+    await run('token', 'revoke', folder, 'watcher')
+    await expect
+      .poll(() => transports[1]!.request('getGroupList', []).catch(String))
+      .toMatch('revoked')
+    isRevoked = true
+    for (const end of await Promise.all(ends)) expect(end).toContain('unknown or revoked')
+    await expect.poll(() => requests, { timeout: 10_000 }).toBeGreaterThan(3)
+    await renewing.close()
+    await expect(ended).resolves.toBeUndefined()
+  })
+
+  it('refuses the transaction of a token that may only read, and leaves no doubt', async () => {
+    const token = await tokenFor('reader', '--methods', 'read')
+    for (const transport of [socketOf(token), httpTransport({ url, ca, token })]) {
+      const tables = new Tables(new Client({ transport }), account)
+      const error: unknown = await tables.create('t_no', 'k', ['v']).catch((one: unknown) => one)
+      expect([String(error), isOutcomeUnknown(error)]).toEqual([
+        expect.stringContaining('Forbidden'),
+        false,
+      ])
+    }
   })
 
   it('shows a token nothing of another group', async () => {

@@ -4,6 +4,7 @@
  */
 import { isBcosError, messageOf } from '@bcos-ts/common/internal'
 import { TRANSACTION_BYTES_MAX, TransactionStatus } from '@bcos-ts/protocol/internal'
+import { isAccessRefusal } from '../access-refusal.ts'
 import {
   type NoConnectionError,
   type RequestTooLongError,
@@ -92,6 +93,7 @@ export function isPermanent(status: number): boolean {
 
 /** Whether a transaction that sealers could accept may have left the client, although its submission failed with this error. */
 export function hasLeft(error: unknown): boolean {
+  if (isAccessRefusal(error)) return false
   if (isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION')) return error.details.wasSent
   if (!isBcosError<RequestTooLongError>(error, 'SDK_REQUEST_TOO_LONG')) return true
   return error.details.bytes < REQUEST_BYTES_MAX
@@ -99,6 +101,7 @@ export function hasLeft(error: unknown): boolean {
 
 /** Whether an honest node may have accepted a transaction although its submission failed with this error, which is no refusal. */
 export function mayBeAccepted(error: unknown): boolean {
+  if (isAccessRefusal(error)) return false
   if (isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION')) return error.details.wasSent
   if (isBcosError<RpcError>(error, 'SDK_RPC_ERROR')) {
     const { rpcCode } = error.details

@@ -80,6 +80,7 @@ export class BlockWatch implements Subscription {
     try {
       const height = await reads.height(this.#next === undefined)
       isAnswered = true
+      this.#end.noteAnswer()
       this.#next ??= height + 1
       this.#learn(height)
     } catch (error) {

@@ -161,6 +161,7 @@ export class EventWatch implements Subscription {
           onLost: (error) => leave(() => this.#retry(error, () => this.#search(push))),
         },
       )
+      this.#end.noteAnswer()
       if (isActive && !this.#end.isOver) this.#stopSearch = stop
       else stop()
     } catch (error) {
@@ -206,8 +207,12 @@ export class EventWatch implements Subscription {
       async (number) => {
         if (!(await this.#scanBlock(number, trail))) blocks.doubt()
       },
-      { from: this.#place.blockNumber, onError: (error) => this.#end.report(error) },
+      {
+        from: this.#place.blockNumber,
+        ...(this.#end.isHeard && { onError: (error: Error) => this.#end.report(error) }),
+      },
     )
+    blocks.ended.catch((error: unknown) => this.#end.fail(error))
     blocks.doubt()
     this.#stopSearch = () => blocks.stop()
   }
@@ -231,6 +236,7 @@ export class EventWatch implements Subscription {
   async #scanBlock(number: number, trail: Trail): Promise<boolean> {
     try {
       const block = await this.#parts.reads.block(number)
+      this.#end.noteAnswer()
       if (!(await trail.continuesWith(block, number))) return false
       await this.#deliver(logsOf(block, this.#pattern ?? patternOf({})))
       trail.add(number, block.blockHash)

@@ -1,4 +1,5 @@
 import { asError, sleep, type Timers } from '@bcos-ts/common/internal'
+import { isLastingRefusal } from '../access-refusal.ts'
 
 /** A running subscription. */
 export interface Subscription {
@@ -15,8 +16,8 @@ export interface Subscription {
 export interface WatchOptions {
   /**
    * Receives errors. After an error of the listener, the same block or event is offered again until the listener accepts
-   * it or you call `stop`. Without `onError`, such an error ends the subscription. It continues after a lost connection,
-   * and ends when the node refuses it.
+   * it or you call `stop`. Without `onError`, such an error ends the subscription, and so does a refused token. It
+   * continues after a lost connection, and ends when the node refuses its filter.
    */
   readonly onError?: (error: Error) => void
 }
@@ -24,6 +25,8 @@ export interface WatchOptions {
 /** Pause before a listener that has failed is called again. It doubles. */
 const AGAIN_FIRST_MS = 100
 const AGAIN_MAX_MS = 5000
+/** Refusals in a row that end a subscription. `getToken` can replace a token that has just expired before that. */
+const REFUSALS_MAX = 3
 
 /** Ends a subscription and reports its errors. */
 export class SubscriptionEnd {
@@ -33,6 +36,7 @@ export class SubscriptionEnd {
   #resolve: () => void = () => {}
   #reject: (error: Error) => void = () => {}
   #isOver = false
+  #refusals = 0
 
   /** `onOver` is called once, whatever the reason. */
   constructor({ onError }: WatchOptions, onOver: () => void) {
@@ -61,9 +65,21 @@ export class SubscriptionEnd {
     }
   }
 
-  /** An error of `onError` ends the subscription. */
+  /** Whether the application receives the errors after which the subscription goes on. */
+  get isHeard(): boolean {
+    return this.#onError !== undefined
+  }
+
+  /** Notes that the node has served the subscription. */
+  noteAnswer(): void {
+    this.#refusals = 0
+  }
+
+  /** An error of `onError` ends the subscription. Without `onError`, a token that stays refused ends it. */
   report(error: unknown): void {
     if (this.#isOver) return
+    if (!this.isHeard && isLastingRefusal(error) && ++this.#refusals >= REFUSALS_MAX)
+      return this.fail(error)
     try {
       this.#onError?.(asError(error))
     } catch (thrown) {
