@@ -90,10 +90,15 @@ export class ContractRefusalError extends CliError<
 > {
   constructor(
     command: string,
-    { code, message }: { readonly code: number; readonly message: string },
+    {
+      code,
+      message,
+      advice,
+    }: { readonly code: number; readonly message: string; readonly advice?: string | undefined },
     transactionHash: string | null,
   ) {
-    super('CONSOLE_CONTRACT_REFUSED', `${command} is refused: ${message} (${code})`, {
+    const end = advice === undefined ? '' : `: ${advice}`
+    super('CONSOLE_CONTRACT_REFUSED', `${command} is refused: ${message} (${code})${end}`, {
       details: { command, resultCode: code, transactionHash },
     })
   }

@@ -10,6 +10,7 @@ import { type Json, json, type Output } from './output.ts'
 interface Result {
   readonly code: number
   readonly message: string
+  readonly advice?: string | undefined
   readonly receipt?: { readonly transactionHash: string } | undefined
 }
 
@@ -55,7 +56,7 @@ export async function withRefusalOf(command: string, run: () => Promise<Output>)
     const { nativeCode: code, reason: message } = error.details
     throw new ContractRefusalError(
       command,
-      { code, message },
+      { code, message, advice: error.advice },
       error.receipt?.transactionHash ?? null,
     )
   }

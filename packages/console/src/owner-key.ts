@@ -57,7 +57,8 @@ async function plainFirst(keys: readonly (string | Uint8Array)[]): Promise<typeo
   return [...keys.filter((_, at) => !asks[at]), ...keys.filter((_, at) => asks[at])]
 }
 
-function nothingIf(code: string): (error: unknown) => undefined {
+/** For `catch`: turns an error with this code into `undefined`. */
+export function nothingIf(code: string): (error: unknown) => undefined {
   return (error) => {
     if (isBcosError(error, code)) return undefined
     throw error

@@ -413,6 +413,12 @@ export class Session {
     return { client: this.#client, account: owner.account }
   }
 
+  /** {@link user} if it is among these accounts, which have a right besides the owner. Otherwise {@link administrator}. */
+  async userAmong(list: (user: NativeUser) => Promise<readonly string[]>): Promise<NativeUser> {
+    const user = await this.user()
+    return (await list(user)).includes(`0x${user.account.address}`) ? user : this.administrator()
+  }
+
   useAccount(account: LoadedAccount): void {
     this.#account = account
     this.#isChosen = true

@@ -394,7 +394,10 @@ describe('the commands of 2.x', () => {
     const { contractAddress } = deployed as { readonly contractAddress: string }
     const other = `0x${'c0'.repeat(20)}`
     // The owner hands the chain over to the account of the console.
-    await data(`loadAccount ${join(chain.folder, 'owner.pem')}`, `grantCommitteeMember ${me}`)
+    const handover = await runHere(['--url', url, '--yes', '-c', `grantCommitteeMember ${me}`])
+    expect(handover.exitCode).toBe(0)
+    // The console asks before a committee needs the vote of an account that the chain does not know.
+    await data(`grantCharger ${me}; charge ${other} 1; deduct ${other} 1; revokeCharger ${me}`)
     const results = await data(
       `grantUserTableManager t_fruit ${me}; listUserTableManager t_fruit; revokeUserTableManager t_fruit ${me}`,
       `freezeContract ${contractAddress}; getContractStatus ${contractAddress}; unfreezeContract ${contractAddress}`,

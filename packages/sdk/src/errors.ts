@@ -3,6 +3,7 @@ import { detailsOfText } from '@bcos-ts/common/internal'
 import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol/internal'
 import type { ContractError } from '@bcos-ts/protocol/internal/abi'
 import type { SdkErrorCode } from './error-guide.ts'
+import { adviceOnStatus, adviceOnTable } from './permission-advice.ts'
 import type { TransactionReceipt } from './receipt.ts'
 
 export type { SdkErrorCode }
@@ -183,7 +184,7 @@ export class TransactionFailedError extends SdkError<
     const { transactionHash: hash, status } = receipt
     super(
       'SDK_TRANSACTION_FAILED',
-      `transaction ${hash} failed: ${withCode(reason, nativeCode)} (status ${status})${advised(status, advice)}`,
+      `transaction ${hash} failed: ${withCode(reason, nativeCode)} (status ${status})${advised(status, advice ?? adviceOnStatus(receipt))}`,
       { details: { hash, status, reason, nativeCode } },
     )
     this.receipt = receipt
@@ -373,7 +374,9 @@ export class TableError extends SdkError<
 
   constructor(table: string, nativeCode: number, receipt?: TransactionReceipt) {
     const failure = receipt === undefined ? 'cannot be read' : 'was not changed'
-    super('SDK_TABLE_ERROR', withCode(`table ${table} ${failure}`, nativeCode), {
+    const advice = receipt && adviceOnTable(table, nativeCode, receipt)
+    const text = withCode(`table ${table} ${failure}`, nativeCode)
+    super('SDK_TABLE_ERROR', advice === undefined ? text : `${text}: ${advice}`, {
       details: { table, nativeCode },
     })
     this.receipt = receipt

@@ -15,7 +15,13 @@ export {
   withoutLogin,
 } from './transports/credentials.ts'
 export { assertPayableCall, isUnregistered } from './services/owners.ts'
-export { SystemContractError, withRefusalAsCode } from './services/system-contract.ts'
+export { ownerToKeep } from './services/permission.ts'
+export { adviceOnTable } from './permission-advice.ts'
+export {
+  SystemContract,
+  SystemContractError,
+  withRefusalAsCode,
+} from './services/system-contract.ts'
 export { uploadDocument } from './documents/documents.ts'
 export { assertTimeUnitsFit } from './contract/time-units.ts'
 export { functionNamed } from './contract/find-item.ts'

@@ -2,13 +2,20 @@
  * Commands for committee, votes and operators.
  * @module
  */
-import { Governance, type GovernanceMember, type NativeResult } from '@bcos-ts/sdk'
+import {
+  Governance,
+  type GovernanceMember,
+  NativeAddress,
+  type NativeResult,
+  SystemContract,
+} from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, NotFoundError } from '../errors.ts'
+import { confirmFirstGrant, riskOfFounding, riskOfMember } from '../lock-out.ts'
 import { resultOutput, voteOutput } from '../native.ts'
 import { json, message, type Output, table, toJson } from '../output.ts'
 import type { Session } from '../session.ts'
-import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
+import { ACCOUNT, ACCOUNT_EXAMPLE, UNCHANGED } from './shared.ts'
 
 export async function governance(session: Session): Promise<Governance> {
   return new Governance(await session.user())
@@ -40,15 +47,30 @@ function aboutAccount(
   }
 }
 
+const VOTING =
+  'Each member of the committee votes by this command; it is done when the votes are enough.'
+
+async function grantMember(session: Session, account: string): Promise<Output> {
+  const name = 'grantCommitteeMember'
+  const user = await session.administrator()
+  const risk =
+    (await riskOfFounding(session, user, account)) ?? (await riskOfMember(session, user, account))
+  if (risk !== undefined && !(await session.confirm(`${name}: ${risk}.`))) return UNCHANGED
+  // `Governance` refuses the handover that the user may have confirmed.
+  const contract = new SystemContract(user, NativeAddress.chainGovernance)
+  return voteOutput(
+    name,
+    await contract.write({ signature: `${name}(address)`, values: [account] }),
+  )
+}
+
 function vote(
   name: string,
   summary: string,
   perform: (governance: Governance, account: string) => Promise<NativeResult>,
 ): ConsoleCommand {
-  const details =
-    'Each member of the committee votes by this command; it is done when the votes are enough.'
   return aboutAccount(
-    { name, summary, details },
+    { name, summary, details: VOTING },
     async (chain, account) => voteOutput(name, await perform(chain, account)),
     governing,
   )
@@ -74,11 +96,16 @@ function listOf(
 }
 
 export const COMMITTEE_COMMANDS: readonly ConsoleCommand[] = [
-  vote(
-    'grantCommitteeMember',
-    'vote for a new committee member; without a committee, the account becomes its first member',
-    async (chain, account) => chain.grantCommitteeMember(account),
-  ),
+  {
+    name: 'grantCommitteeMember',
+    theme: 'committee',
+    summary:
+      'vote for a new committee member; without a committee, the account becomes its first member',
+    details: `${VOTING} The console asks before the signer could lose its rights to the account; a script then needs --yes.`,
+    parameters: [ACCOUNT],
+    example: `grantCommitteeMember ${ACCOUNT_EXAMPLE}`,
+    run: async (session, args) => grantMember(session, args.get('account')),
+  },
   vote('revokeCommitteeMember', 'vote to remove a committee member', async (chain, account) =>
     chain.revokeCommitteeMember(account),
   ),
@@ -156,17 +183,25 @@ export const COMMITTEE_COMMANDS: readonly ConsoleCommand[] = [
     example: 'queryVotesOfThreshold',
     run: async (session) => json(toJson(await (await governance(session)).queryVotesOfThreshold())),
   },
-  aboutAccount(
-    {
-      name: 'grantOperator',
-      summary:
-        'make an account an operator, who can deploy contracts, create tables and register names',
-      details: 'Only committee members can do this.',
+  {
+    name: 'grantOperator',
+    theme: 'committee',
+    summary:
+      'make an account an operator, who can deploy contracts, create tables and register names',
+    details: 'Only the owner or a committee member can do this.',
+    parameters: [ACCOUNT],
+    example: `grantOperator ${ACCOUNT_EXAMPLE}`,
+    run: async (session, args) => {
+      const user = await session.administrator()
+      if (!(await confirmFirstGrant(session, user, ['deployAndCreate', 'cns']))) return UNCHANGED
+      const result = await new Governance(user).grantOperator(args.get('account'))
+      return resultOutput('grantOperator', result)
     },
-    async (chain, account) => resultOutput('grantOperator', await chain.grantOperator(account)),
-  ),
-  aboutAccount({ name: 'revokeOperator', summary: 'remove an operator' }, async (chain, account) =>
-    resultOutput('revokeOperator', await chain.revokeOperator(account)),
+  },
+  aboutAccount(
+    { name: 'revokeOperator', summary: 'remove an operator' },
+    async (chain, account) => resultOutput('revokeOperator', await chain.revokeOperator(account)),
+    governing,
   ),
   listOf('listOperators', 'list the operators', async (chain) => chain.listOperators()),
 ]

@@ -33,7 +33,8 @@ function change(
     details: DETAILS,
     example: `${name} ${ACCOUNT_EXAMPLE} 1000000`,
     run: async (session, args) => {
-      const service = await gasCharge(session)
+      const charging = await session.userAmong((user) => new GasCharge(user).listChargers())
+      const service = new GasCharge(charging)
       const result = await service[alias](args.get('account'), BigInt(args.get('gas')))
       return resultOutput(name, result, { remainGas: result.remainGas.toString() })
     },

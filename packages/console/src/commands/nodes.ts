@@ -7,11 +7,11 @@ import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { NodeRefusalError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
-import { json, message, type Output, value } from '../output.ts'
+import { json, type Output, value } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import { lossOfSealer } from '../quorum.ts'
 import type { Session } from '../session.ts'
-import { NODE_ID_EXAMPLE } from './shared.ts'
+import { NODE_ID_EXAMPLE, UNCHANGED } from './shared.ts'
 
 const NODE_ID: Parameter = {
   name: 'nodeId',
@@ -53,7 +53,7 @@ function member(
       const loss = takesVote ? await lossOfSealer(session.client, nodeId) : undefined
       const inScripts = loss?.stopsGroup === true ? undefined : true
       if (loss !== undefined && !(await session.confirm(`${name}: ${loss.warning}.`, inScripts))) {
-        return message('Nothing was changed.', { isChanged: false })
+        return UNCHANGED
       }
       return resultOutput(name, await change(new Consensus(await session.administrator()), nodeId))
     },
@@ -123,7 +123,7 @@ export const NODE_COMMANDS: readonly ConsoleCommand[] = [
       const [key, newValue] = [args.get('key'), args.get('value')]
       const warning = warningOfGas(key, newValue)
       if (warning !== undefined && !(await session.confirm(`${key}: ${warning}.`))) {
-        return message('Nothing was changed.', { isChanged: false })
+        return UNCHANGED
       }
       const config = new SystemConfig(await session.administrator())
       const result = await config.setValueByKey(key, newValue)

@@ -4,21 +4,39 @@
  */
 import {
   type NativeResult,
+  type NativeUser,
+  ownerToKeep,
   Permission,
   type PermissionEntry,
   type PermissionKind,
-} from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/internal'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
+import {
+  confirmFirstGrant,
+  riskOfAssigning,
+  riskOfEarlyGrant,
+  riskOfFounding,
+} from '../lock-out.ts'
 import { resultOutput } from '../native.ts'
 import { table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
-import { ACCOUNT, CONTRACT_ADDRESS } from './shared.ts'
+import type { Session } from '../session.ts'
+import { ACCOUNT, CONTRACT_ADDRESS, UNCHANGED } from './shared.ts'
+import { managerOf } from './status.ts'
 
 const TABLE: Parameter = { name: 'tableName', kind: 'table', help: 'name of the table' }
 
 const ACCOUNT_EXAMPLE = '0xc0d0e6ccc0b44c12196266548bec4a3616160e7d'
 const CONTRACT_EXAMPLE = '0xc0ce097a5757e2b6e189aa70c7d55770ace47767'
+
+/** A grant that the user has typed. */
+interface Grant {
+  readonly session: Session
+  readonly user: NativeUser
+  readonly account: string
+  readonly subject: string
+}
 
 /** A permission, with its commands to grant, revoke and list. */
 interface Right {
@@ -29,6 +47,8 @@ interface Right {
   readonly lost: string
   /** The table or contract that it is about; missing for a permission of the whole group. */
   readonly subject?: { readonly parameter: Parameter; readonly example: string }
+  /** Says what a grant does to other accounts. Resolves with `false` if the user declines it. */
+  confirm?(grant: Grant): Promise<boolean>
   grant(service: Permission, account: string, subject: string): Promise<NativeResult>
   revoke(service: Permission, account: string, subject: string): Promise<NativeResult>
   list(service: Permission, subject: string): Promise<readonly PermissionEntry[]>
@@ -39,10 +59,32 @@ function groupRight(name: string, what: string, kind: PermissionKind): Right {
     name,
     what,
     lost: 'do it',
+    confirm: (grant) =>
+      kind === 'permission'
+        ? confirmManager(grant)
+        : confirmFirstGrant(grant.session, grant.user, [kind]),
     grant: (service, account) => service.grant(kind, account),
     revoke: (service, account) => service.revoke(kind, account),
     list: (service) => service.list(kind),
   }
+}
+
+async function confirmManager({ session, user, account }: Grant): Promise<boolean> {
+  const { supportedVersion } = await user.client.node.getClientVersion()
+  // From 2.5 on, the chain refuses this grant.
+  const risk = /^2\.[0-4]\./.test(supportedVersion)
+    ? await riskOfFounding(session, user, account)
+    : undefined
+  return risk === undefined || session.confirm(`grantPermissionManager: ${risk}.`)
+}
+
+async function confirmWriter({ session, user, account, subject }: Grant): Promise<boolean> {
+  const risk = await riskOfEarlyGrant(user, subject)
+  if (risk !== undefined) return session.confirm(`grantUserTableManager: ${risk}.`)
+  const owner = await ownerToKeep(user, subject, account)
+  if (owner !== undefined)
+    session.say(`${owner} owns ${subject}, so this first grant keeps it as a writer too`)
+  return true
 }
 
 const RIGHTS: readonly Right[] = [
@@ -55,6 +97,7 @@ const RIGHTS: readonly Right[] = [
     name: 'UserTableManager',
     what: 'write a table',
     lost: 'write it',
+    confirm: confirmWriter,
     subject: { parameter: TABLE, example: 't_test' },
     grant: (service, account, name) => service.grantUserTable(name, account),
     revoke: (service, account, name) => service.revokeUserTable(name, account),
@@ -84,10 +127,11 @@ function commandsOf(right: Right): readonly ConsoleCommand[] {
     example: `${verb}${example} ${ACCOUNT_EXAMPLE}`,
     run: async (session, args) => {
       const isOfContract = subject?.parameter === CONTRACT_ADDRESS
-      const service = new Permission(
-        await (isOfContract ? session.user() : session.administrator()),
-      )
-      const result = await right[verb](service, args.get('account'), subjectIn(args))
+      const [account, target] = [args.get('account'), subjectIn(args)]
+      const user = await (isOfContract ? managerOf(session, target) : session.administrator())
+      const grant = { session, user, account, subject: target }
+      if (verb === 'grant' && (await right.confirm?.(grant)) === false) return UNCHANGED
+      const result = await right[verb](new Permission(user), account, target)
       return resultOutput(`${verb}${name}`, result)
     },
   })
@@ -115,11 +159,15 @@ const ASSIGN_TABLE: ConsoleCommand = {
   theme: 'permissions',
   summary: 'give a table from before safe_rules its owner: the account or contract that writes it',
   parameters: [TABLE, ACCOUNT],
-  details: 'The owner stays for good. grantUserTableManager allows further writers.',
+  details:
+    'The owner stays for good. grantUserTableManager allows further writers. A script needs --yes for an address that the chain has not seen.',
   example: `assignTable t_test ${CONTRACT_EXAMPLE}`,
   run: async (session, args) => {
-    const service = new Permission(await session.administrator())
-    const result = await service.assignTable(args.get(TABLE.name), args.get(ACCOUNT.name))
+    const user = await session.administrator()
+    const [name, owner] = [args.get(TABLE.name), args.get(ACCOUNT.name)]
+    const risk = await riskOfAssigning(session, user, { table: name, owner })
+    if (risk !== undefined && !(await session.confirm(`assignTable: ${risk}.`))) return UNCHANGED
+    const result = await new Permission(user).assignTable(name, owner)
     return resultOutput('assignTable', result)
   },
 }

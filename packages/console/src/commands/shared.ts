@@ -2,6 +2,7 @@
  * Parameters and examples that commands of several themes have.
  * @module
  */
+import { message, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 
 export const ACCOUNT: Parameter = {
@@ -15,6 +16,9 @@ export const CONTRACT_ADDRESS: Parameter = {
   kind: 'contractAddress',
   help: 'address of the contract',
 }
+
+/** The result of a command whose warning the user has not accepted. */
+export const UNCHANGED: Output = message('Nothing was changed.', { isChanged: false })
 
 export const ACCOUNT_EXAMPLE = '0x61d88abf7ce4a7f8479cff9cc1422bef2dac9b9a'
 export const NODE_ID_EXAMPLE: string = 'c1f0'.repeat(32)

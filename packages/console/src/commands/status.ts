@@ -2,7 +2,7 @@
  * Commands to freeze contracts and accounts.
  * @module
  */
-import { ContractLifeCycle, type NativeResult } from '@bcos-ts/sdk'
+import { ContractLifeCycle, type NativeResult, type NativeUser } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { resultOutput } from '../native.ts'
@@ -23,6 +23,11 @@ interface Description {
 
 async function lifeCycle(session: Session): Promise<ContractLifeCycle> {
   return new ContractLifeCycle(await session.user())
+}
+
+/** The signer of a change of a contract: the console's account if it is a manager, and otherwise the owner of the group. */
+export function managerOf(session: Session, contract: string): Promise<NativeUser> {
+  return session.userAmong((user) => new ContractLifeCycle(user).listManager(contract))
 }
 
 function ofContract(
@@ -63,10 +68,14 @@ function change(
     {
       name,
       summary,
-      details: 'Only managers of the contract can do this, such as the account that deployed it.',
+      details:
+        'The managers of the contract can do this, such as its deployer, and the owner or the committee of the group.',
     },
-    async (session, args) =>
-      resultOutput(name, await perform(await lifeCycle(session), args.get('contractAddress'))),
+    async (session, args) => {
+      const contract = args.get('contractAddress')
+      const cycle = new ContractLifeCycle(await managerOf(session, contract))
+      return resultOutput(name, await perform(cycle, contract))
+    },
   )
 }
 
@@ -79,7 +88,8 @@ function changeManager(
     { name, summary },
     async (session, args) => {
       const [contract, account] = [args.get('contractAddress'), args.get('account')]
-      return resultOutput(name, await perform(await lifeCycle(session), contract, account))
+      const cycle = new ContractLifeCycle(await managerOf(session, contract))
+      return resultOutput(name, await perform(cycle, contract, account))
     },
     [ACCOUNT],
   )
@@ -118,7 +128,8 @@ export const STATUS_COMMANDS: readonly ConsoleCommand[] = [
     {
       name: 'freezeAccount',
       summary: 'freeze an account: the chain no longer executes its transactions',
-      details: 'Only committee members can do this, and only for accounts that exist on the chain.',
+      details:
+        'The owner or a committee member can do this. An account that has deployed nothing may need chargeGas first.',
     },
     async (session, account) =>
       resultOutput('freezeAccount', await (await governing(session)).freezeAccount(account)),

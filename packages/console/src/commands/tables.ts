@@ -2,8 +2,8 @@
  * SQL commands for tables of the chain.
  * @module
  */
-import { type TableDescription, type TableRow, Tables } from '@bcos-ts/sdk'
-import { withRefusalAsCode } from '@bcos-ts/sdk/internal'
+import { type NativeResult, type TableDescription, type TableRow, Tables } from '@bcos-ts/sdk'
+import { adviceOnTable, withRefusalAsCode } from '@bcos-ts/sdk/internal'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, SqlMeaningError } from '../errors.ts'
 import { accepted } from '../native.ts'
@@ -60,6 +60,11 @@ async function tables(session: Session): Promise<Tables> {
   return new Tables(client, account)
 }
 
+/** The result of a write. Throws `CONSOLE_CONTRACT_REFUSED`, which says who may write. */
+function written(command: string, name: string, result: NativeResult): NativeResult {
+  return accepted(command, { ...result, advice: adviceOnTable(name, result.code, result.receipt) })
+}
+
 async function describe(session: Session, name: string): Promise<TableDescription> {
   const description = await (await tables(session)).desc(name)
   if (description !== undefined) return description
@@ -102,7 +107,7 @@ async function insert(
     valueFields.map((field) => [field, row.get(field) ?? '']),
   )
   const found = await withRefusalAsCode((await tables(session)).insert(name, key, full))
-  const result = accepted('insert', found)
+  const result = written('insert', name, found)
   return message(`Insert OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
     transactionHash: result.receipt.transactionHash,
@@ -137,7 +142,7 @@ async function update(session: Session, statement: StatementOf<'update'>): Promi
   const found = await withRefusalAsCode(
     (await tables(session)).update(name, key, row, where, limit),
   )
-  const result = accepted('update', found)
+  const result = written('update', name, found)
   return message(`Update OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
     transactionHash: result.receipt.transactionHash,
@@ -148,7 +153,7 @@ async function remove(session: Session, statement: StatementOf<'delete'>): Promi
   const { table: name, limit } = statement
   const { key, where } = await conditions(session, statement)
   const found = await withRefusalAsCode((await tables(session)).remove(name, key, where, limit))
-  const result = accepted('delete', found)
+  const result = written('delete', name, found)
   return message(`Remove OK, ${rowsWord(result.code)} affected.`, {
     rows: result.code,
     transactionHash: result.receipt.transactionHash,
@@ -168,7 +173,7 @@ export const TABLE_COMMANDS: readonly ConsoleCommand[] = [
       const found = await withRefusalAsCode(
         (await tables(session)).create(name, keyField, valueFields),
       )
-      const { receipt } = accepted('create', found)
+      const { receipt } = written('create', name, found)
       return message(`Create '${name}' Ok.`, {
         table: name,
         transactionHash: receipt.transactionHash,

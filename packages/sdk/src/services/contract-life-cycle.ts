@@ -77,7 +77,8 @@ export class ContractLifeCycle {
       const managers = code === ResultCode.notManager ? await this.listManager(contract) : []
       if (managers.length === 0) throw error
       const message = `${reason}; its managers are ${managers.join(', ')}`
-      throw new SystemContractError(name, { code, message, receipt: error.receipt })
+      const { receipt, advice } = error
+      throw new SystemContractError(name, { code, message, receipt, advice })
     }
   }
 }

@@ -1,8 +1,9 @@
-import type { Address } from '@bcos-ts/protocol'
+import { type Address, ResultCode } from '@bcos-ts/protocol/internal'
 import { address0x } from '../client/hex.ts'
 import { JsonReader, readList, readText } from '../json/read.ts'
 import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
-import { SystemContract } from './system-contract.ts'
+import { governingOwnerOf } from './refusal-advice.ts'
+import { SystemContract, SystemContractError } from './system-contract.ts'
 
 /** A committee member or operator. */
 export interface GovernanceMember {
@@ -52,8 +53,20 @@ export class Governance {
     this.#contract = new SystemContract(user, NativeAddress.chainGovernance)
   }
 
-  /** Without a committee, the first member is accepted without a vote. */
-  grantCommitteeMember(account: Address): Promise<NativeResult> {
+  /**
+   * Without a committee, the first member is accepted without a vote. The owner of a group must name itself first,
+   * because any other first member ends its rights: that throws `SDK_SYSTEM_CONTRACT_ERROR`, and nothing is sent.
+   */
+  async grantCommitteeMember(account: Address): Promise<NativeResult> {
+    const signer = address0x(this.#contract.account.address)
+    const isOther = signer !== address0x(account).toLowerCase()
+    if (isOther && (await governingOwnerOf(this.#contract)) === signer) {
+      throw new SystemContractError('grantCommitteeMember', {
+        code: ResultCode.noAuthorized,
+        message: 'the owner would lose all its rights for good',
+        advice: `make the owner ${signer} the first member`,
+      })
+    }
     return this.#about('grantCommitteeMember', account)
   }
 

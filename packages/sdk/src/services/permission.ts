@@ -1,8 +1,11 @@
+import { isBcosError } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol/internal'
 import { address0x } from '../client/hex.ts'
+import { TransactionFailedError } from '../errors.ts'
 import { JsonReader, readList } from '../json/read.ts'
 import { NativeAddress, type NativeResult, type NativeUser } from './native-contract.ts'
 import { SystemContract, SystemContractError } from './system-contract.ts'
+import { ownerOfTable } from './table-owner.ts'
 
 /** A permission of an account. */
 export interface PermissionEntry {
@@ -56,8 +59,10 @@ export class Permission {
     return this.#list(TABLES[kind])
   }
 
-  /** Write a user table. */
-  grantUserTable(table: string, account: Address): Promise<NativeResult> {
+  /** Write a user table. The first grant for a table with an owner lists that owner too, in a transaction before. */
+  async grantUserTable(table: string, account: Address): Promise<NativeResult> {
+    const owner = await ownerToKeep(this.#contract, table, account)
+    if (owner !== undefined) await this.#insert(table, owner).catch(unlessGranted)
     return this.#insert(table, account)
   }
 
@@ -72,7 +77,11 @@ export class Permission {
   /** Gives a table from before the extension `safe_rules` its owner: an account or a contract. That cannot be undone. */
   async assignTable(table: string, owner: Address): Promise<NativeResult> {
     const values = [table, address0x(owner)]
-    const result = await this.#contract.write({ signature: 'assignTable(string,address)', values })
+    const result = await this.#contract
+      .write({ signature: 'assignTable(string,address)', values })
+      .catch((error: unknown) => {
+        throw withWayOn(error, `grantUserTableManager ${table} ${address0x(owner)}`)
+      })
     // 2.x answers an unknown function of this contract with an empty success.
     if (result.receipt.output.length > 0) return result
     const message = 'the group lacks the extension safe_rules'
@@ -176,6 +185,32 @@ export class Permission {
     const found = await this.#contract.readJson({ signature, values: [table] })
     return readList(signature, found, readEntry)
   }
+}
+
+/** The owner of a table that a grant to this account would lock out, because the table has no access list yet. */
+export async function ownerToKeep(
+  user: NativeUser,
+  table: string,
+  account: Address,
+): Promise<string | undefined> {
+  if ((await new Permission(user).listUserTable(table)).length > 0) return undefined
+  const owner = await ownerOfTable(user.client, table)
+  return owner === address0x(account).toLowerCase() ? undefined : owner
+}
+
+/** A simultaneous grant may have listed the same account. */
+function unlessGranted(error: unknown): void {
+  const isGranted =
+    error instanceof SystemContractError && error.details.nativeCode === ResultCode.grantExists
+  if (!isGranted) throw error
+}
+
+/** Adds the command that helps to the refusal of a second owner. */
+function withWayOn(error: unknown, command: string): unknown {
+  if (!isBcosError<TransactionFailedError>(error, 'SDK_TRANSACTION_FAILED')) return error
+  if (!error.details.reason.endsWith(' already.')) return error
+  const advice = `its owner stays. To let this address write too, type in the console: ${command}`
+  return new TransactionFailedError(error.receipt, { ...error.details, advice })
 }
 
 function readEntry(method: string, value: unknown): PermissionEntry {

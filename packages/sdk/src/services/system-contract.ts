@@ -6,12 +6,14 @@ import { ResultCode, resultCodeMessage } from '@bcos-ts/protocol/internal'
 import { SdkError, TableError } from '../errors.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { type NativeCall, NativeContract, type NativeResult } from './native-contract.ts'
+import { adviceOnRefusal } from './refusal-advice.ts'
 
 /** A vote that needs further votes is no refusal. */
 const OPEN_VOTES: ReadonlySet<number> = new Set([ResultCode.voteCounted, ResultCode.voteRepeated])
 
 interface Refusal extends Pick<NativeResult, 'code' | 'message'> {
   readonly receipt?: TransactionReceipt | undefined
+  readonly advice?: string | undefined
 }
 
 /** A system contract has refused a write, or would refuse it. Nothing has changed. */
@@ -21,18 +23,24 @@ export class SystemContractError extends SdkError<
 > {
   /** The receipt of the refused transaction; `undefined` if the client has sent none. */
   readonly receipt: TransactionReceipt | undefined
+  /** Who may do it, or another way on. The message ends with it. */
+  readonly advice: string | undefined
 
-  constructor(name: string, { code, message, receipt }: Refusal) {
-    super('SDK_SYSTEM_CONTRACT_ERROR', `${name} is refused: ${message} (${code})`, {
+  constructor(name: string, { code, message, receipt, advice }: Refusal) {
+    const end = advice === undefined ? '' : `: ${advice}`
+    super('SDK_SYSTEM_CONTRACT_ERROR', `${name} is refused: ${message} (${code})${end}`, {
       details: { name, nativeCode: code, reason: message },
     })
     this.receipt = receipt
+    this.advice = advice
   }
 }
 
+const isRefused = ({ code }: Refusal): boolean => code < 0 && !OPEN_VOTES.has(code)
+
 /** The result of a write to a system contract. Throws `SDK_SYSTEM_CONTRACT_ERROR` if the contract has refused it. */
 export function unlessRefused<TResult extends Refusal>(name: string, result: TResult): TResult {
-  if (result.code >= 0 || OPEN_VOTES.has(result.code)) return result
+  if (!isRefused(result)) return result
   throw new SystemContractError(name, result)
 }
 
@@ -40,7 +48,10 @@ export function unlessRefused<TResult extends Refusal>(name: string, result: TRe
 export class SystemContract extends NativeContract {
   override async writeAndDecode(call: NativeCall): ReturnType<NativeContract['writeAndDecode']> {
     const [name = ''] = call.signature.split('(')
-    return unlessRefused(name, await super.writeAndDecode(call))
+    const result = await super.writeAndDecode(call)
+    if (!isRefused(result)) return result
+    const advice = await adviceOnRefusal(this, call, result)
+    throw new SystemContractError(name, { ...result, advice })
   }
 }
 
