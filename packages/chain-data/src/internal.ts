@@ -6,6 +6,7 @@ export * from './index.ts'
 export { openPlace } from './archive/open-place.ts'
 export { refusalOf, type Removal } from './archive/place.ts'
 export { S3Bucket } from './archive/s3-bucket.ts'
+export { decodeBackup } from '@bcos-ts/storage-crud/backup'
 export { tableBytesOf } from '@bcos-ts/storage-crud/internal/maintenance'
 export { Archiver } from './archive/archiver.ts'
 export {

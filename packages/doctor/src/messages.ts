@@ -190,7 +190,7 @@ const TEXTS = {
   openTablesRemedy:
     'For each, type in the console: assignTable TABLE OWNER. OWNER is the contract that writes the table, or else its account.',
   tablesUnlisted:
-    'an encrypted database cannot list its tables; each table from before safe_rules needs assignTable TABLE OWNER in the console',
+    'the tables of its encrypted database could not be listed, so every account may still write those from before safe_rules; "bcos-ts extension adopt CHAIN_FOLDER" lists them without a time limit',
   noCommittee:
     'it has no committee, so any account can remove its sealers, or make itself the committee',
   noCommitteeRemedy:

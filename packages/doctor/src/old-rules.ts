@@ -20,6 +20,9 @@ import { say, sayMissing } from './messages.ts'
 
 const TIMEOUT_MS = 5000
 
+/** The tables of an encrypted database are found by reading its whole state. */
+const LISTING_MS = 20_000
+
 const TABLES_SHOWN = 20
 
 const SEALERS_FOR_ONE_LIAR = 4
@@ -49,8 +52,8 @@ export async function checkRules(
     try {
       const extensions = await readExtensions(group, client)
       findings.push(...checkGroup(group, extensions))
-      if (client !== undefined && extensions.names.has('safe_rules'))
-        findings.push(...(await checkTables(group, client)))
+      if (client !== undefined && running !== undefined)
+        findings.push(...(await checkTables(group, extensions, { client, files: running })))
       uses.push(...usesOf(group, extensions))
     } catch (error) {
       // The check of the data has the remedy.
@@ -76,8 +79,7 @@ function checkGroup(
     ),
   )
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
-  // C++ nodes can run no extension.
-  for (const name of hasCppMembers && names.size === 0 ? [] : missingExtensions(names))
+  for (const name of missingExtensions(names))
     findings.push(warning(check, ...sayMissing(name, group)))
   if (!hasCommittee && !names.has('closed_group') && !names.has('safe_rules'))
     findings.push(warning(check, say('noCommittee'), say('noCommitteeRemedy')))
@@ -90,21 +92,28 @@ function checkGroup(
   return findings
 }
 
-async function checkTables(stored: StoredGroup, client: Client): Promise<Finding[]> {
+async function checkTables(
+  stored: StoredGroup,
+  { names }: GroupExtensions,
+  { client, files }: { readonly client: Client; readonly files: NodeFiles },
+): Promise<Finding[]> {
   const group = stored.genesis.groupId
-  const open = await openTablesOf(client.group(group), stored).catch((error: unknown) => {
+  const source = { group: stored, files, limitMs: LISTING_MS }
+  const open = await openTablesOf(client.group(group), source).catch((error: unknown) => {
     // The group is stopped, or the node is no member of it.
     if (isBcosError(error, 'SDK_RPC_ERROR')) return []
     throw error
   })
   const check = say('groupRules', { group })
-  if (open === undefined) return [skipped(check, say('tablesUnlisted'))]
+  // `assignTable` needs the extension.
+  const remedy = names.has('safe_rules')
+    ? say('openTablesRemedy')
+    : sayMissing('safe_rules', group)[1]
+  if (open === undefined) return [warning(check, say('tablesUnlisted'), remedy)]
   if (open.length === 0) return []
   const more = open.length > TABLES_SHOWN ? ', …' : ''
   const tables = open.slice(0, TABLES_SHOWN).join(', ') + more
-  return [
-    warning(check, say('openTables', { count: open.length, tables }), say('openTablesRemedy')),
-  ]
+  return [warning(check, say('openTables', { count: open.length, tables }), remedy)]
 }
 
 function checkChainIds(uses: readonly ChainIdUse[]): Finding[] {

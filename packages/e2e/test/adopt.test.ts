@@ -40,6 +40,7 @@ it('adopts the protections, also with a node on another machine', async () => {
   const before = (await run('doctor', folder)).text
   expect(before).toContain('lacks the extension safe_rules')
   expect(before).toContain('it has no committee')
+  expect(before).toContain('1 of its tables from before safe_rules: t_old')
 
   // The folder of the host has only the first node now. The other one keeps running.
   const elsewhere = join(chain.folder, '..', 'elsewhere')
@@ -74,12 +75,20 @@ it('adopts the protections, also with a node on another machine', async () => {
   const beside = join(chain.folder, '..', 'another')
   mkdirSync(beside)
   writeFileSync(join(beside, 'owner.pem'), 'not a key')
-  const command = ['--url', chain.nodes[0]!.url, '-c', `assignTable t_old ${creator.address0x}`]
-  expect(await runIn(join(chain.folder, '..'), 'console', ...command)).toMatchObject({ isOk: true })
+  const type = (command: string) =>
+    runIn(join(chain.folder, '..'), 'console', '--url', chain.nodes[0]!.url, '-c', command)
+  expect(await type(`assignTable t_old 0x${'c0'.repeat(20)}`)).toEqual({
+    isOk: false,
+    text: expect.stringContaining('may be mistyped'),
+  })
+  expect(await type(`assignTable t_old ${creator.address0x}`)).toMatchObject({ isOk: true })
   const writeOld = (account: Account) => new Tables(client, account).insert('t_old', '1', {})
   await expect(writeOld(stranger)).rejects.toThrow(creator.address)
   expect((await writeOld(creator)).code).toBe(1)
   await expect(assign(chain.owner()!, 't_old')).rejects.toThrow(`belongs to ${creator.address0x}`)
+  const again = await type(`assignTable t_old ${stranger.address0x}`)
+  expect((await type(/grantUserTableManager \w+ \w+/.exec(again.text)![0])).isOk).toBe(true)
+  for (const account of [creator, stranger]) expect((await writeOld(account)).code).toBe(1)
   await expect(assign(chain.owner()!, 't_none')).rejects.toThrow('does not exist')
 
   const done = await run('extension', 'adopt', chain.folder)

@@ -90,18 +90,21 @@ async function adoptInGroup(adoption: Adoption): Promise<boolean> {
 /** The chain has not recorded who has created its older tables, and a guess could lock their writers out. */
 async function reportTables({ nodes, client, terminal }: Adoption): Promise<boolean> {
   const { groupId } = client
-  const open = await openTablesOf(client, nodes[0]!.group(groupId))
+  const open = await openTablesOf(client, {
+    group: nodes[0]!.group(groupId),
+    files: nodes[0]!.files,
+  })
   if (open?.length === 0) {
     terminal.print(`Group ${groupId} has all protections of a new group.`)
     return true
   }
   terminal.print(
     open === undefined
-      ? `Group ${groupId} has the safe rules, but its encrypted database cannot list its older tables. For each, type in the console: assignTable TABLE OWNER`
+      ? `Group ${groupId} has the safe rules, but its older tables cannot be listed, so every account may still write them. Repeat this command when "bcos-ts backup" works for ${nodes[0]!.files.folder}. For each table, type in the console: assignTable TABLE OWNER`
       : `Every account still writes these older tables of group ${groupId}: ${open.join(', ')}. For each, type in the console: assignTable TABLE OWNER`,
   )
   terminal.print('OWNER is the contract that writes the table, or else its account.')
-  return open === undefined
+  return false
 }
 
 async function switchOn(name: ExtensionName, adoption: Adoption): Promise<boolean> {
