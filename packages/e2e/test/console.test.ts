@@ -394,7 +394,8 @@ describe('the commands of 2.x', () => {
     const { contractAddress } = deployed as { readonly contractAddress: string }
     const other = `0x${'c0'.repeat(20)}`
     // The owner hands the chain over to the account of the console.
-    const handover = await runHere(['--url', url, '--yes', '-c', `grantCommitteeMember ${me}`])
+    const asOwner = ['--url', url, '--account', join(chain.folder, 'owner.pem')]
+    const handover = await runHere([...asOwner, '--yes', '-c', `grantCommitteeMember ${me}`])
     expect(handover.exitCode).toBe(0)
     // The console asks before a committee needs the vote of an account that the chain does not know.
     await data(`grantCharger ${me}; charge ${other} 1; deduct ${other} 1; revokeCharger ${me}`)

@@ -1,9 +1,18 @@
 // @module-tag system
 /** The owner of a new chain grants rights in the console, and locks nobody out by accident. */
 import { join } from 'node:path'
+import { startDevNode } from '@bcos-ts/node'
 import { parseHostList } from '@bcos-ts/provision'
-import { generateAccount, Governance, Permission, Tables } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import {
+  accountOf,
+  Client,
+  generateAccount,
+  Governance,
+  httpTransport,
+  Permission,
+  Tables,
+} from '@bcos-ts/sdk'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
@@ -66,6 +75,20 @@ it('keeps the account that has created a table, until the owner revokes it', asy
   await own.create('t_alone', 'id', ['note'])
   await permission.grantUserTable('t_alone', creator.address)
   expect(await permission.listUserTable('t_alone')).toHaveLength(1)
+})
+
+it('keeps the creator of a table in a closed group, where the sealers vote', async () => {
+  const node = await startDevNode({ extensions: ['closed_group'] })
+  onTestFinished(() => node.stop())
+  const client = new Client({ transport: httpTransport({ url: node.url }) })
+  const account = accountOf(node.accounts[0]!.secretKey, await client.suite())
+  const tables = new Tables(client, account)
+  await tables.create('t_own', 'id', ['note'])
+  const permission = new Permission({ client, account })
+  await permission.grantUserTable('t_own', TYPO)
+  const listed = await permission.listUserTable('t_own')
+  expect(listed.map(({ address }) => address)).toEqual([account.address0x, TYPO])
+  expect((await tables.insert('t_own', '1', {})).code).toBe(1)
 })
 
 it('signs with the key of the owner only for the contract of another account', async () => {
