@@ -37,7 +37,7 @@ async function bundle(entry: string): Promise<{ code: string; builtins: string[]
       outDir: join(folder, entry),
       minify: false,
       lib: { entry: join(SOURCES, `${entry}.ts`), formats: ['es'], fileName: 'bundle' },
-      rolldownOptions: { treeshake: false },
+      rolldownOptions: { treeshake: false, output: { codeSplitting: false } },
     },
   })
   return { code: readFileSync(join(folder, entry, 'bundle.js'), 'utf8'), builtins }

@@ -18,7 +18,6 @@ import { TOKEN_ABIS } from '@bcos-ts/protocol/internal/abi'
 import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
-import { NoEvidenceError } from './errors.ts'
 import { chainReceiptOf } from '../json/proof.ts'
 import { chainHeaderOf, transactionOf } from '../verify/rebuild.ts'
 import {
@@ -29,6 +28,7 @@ import {
   summaryOf,
   WORKING_SEALERS,
 } from './contents.ts'
+import { NoEvidenceError } from './errors.ts'
 import {
   type Evidence,
   EVIDENCE_FORMAT,

@@ -5,8 +5,8 @@
  */
 import { equalBytes, fromUtf8, toHex } from '@bcos-ts/common/internal'
 import { type BlockHeader, type CryptoSuite, hashHeader, type Transaction } from '@bcos-ts/protocol'
-import { InvalidEvidenceError } from './errors.ts'
 import { headerOf, inclusionOf, requireLinked, WORKING_SEALERS } from './contents.ts'
+import { InvalidEvidenceError } from './errors.ts'
 import type { EvidenceLineage } from './format.ts'
 
 /** What a genesis block says (protocol/blocks §6). */

@@ -3,8 +3,8 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import type { InconclusiveEvidenceError } from './errors.ts'
 import { describeEvidence } from './describe.ts'
+import type { InconclusiveEvidenceError } from './errors.ts'
 import type { Evidence } from './format.ts'
 import { REBUILD } from './undone.ts'
 import {

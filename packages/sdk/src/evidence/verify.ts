@@ -12,7 +12,6 @@ import {
   hashHeader,
   type NodeId,
 } from '@bcos-ts/protocol'
-import { InconclusiveEvidenceError, InvalidEvidenceError, UntrustedEvidenceError } from './errors.ts'
 import {
   checksumOf,
   headerOf,
@@ -27,6 +26,11 @@ import {
   summaryOf,
   WORKING_SEALERS,
 } from './contents.ts'
+import {
+  InconclusiveEvidenceError,
+  InvalidEvidenceError,
+  UntrustedEvidenceError,
+} from './errors.ts'
 import {
   canonicalJson,
   type Evidence,

@@ -174,7 +174,7 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   openTablesRemedy:
     '请在控制台逐个输入：assignTable TABLE OWNER。OWNER 是写入该表的合约；如果没有合约，则是写入该表的账户。',
   tablesUnlisted:
-    '加密的数据库无法列出其中的表；早于 safe_rules 的每张表都需要在控制台执行 assignTable TABLE OWNER',
+    '未能列出加密数据库中的表，因此早于 safe_rules 的表可能仍可被任何账户写入；“bcos-ts extension adopt CHAIN_FOLDER”会不限时地列出它们',
   noCommittee: '没有委员会，任何账户都能移除共识节点，或让自己成为委员会',
   noCommitteeRemedy:
     '请运行：bcos-ts extension adopt CHAIN_FOLDER。如果有 C++ 节点，请改为在控制台输入 grantCommitteeMember ACCOUNT。',
